@@ -21,7 +21,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Finds members of etcd clusters, with the certificates and the user that they require. */
+/** Creates clients for the members of etcd clusters, with the required certificates and credentials. */
 final class Clusters {
 
     private static final Kind<Secret> SECRETS = Kind.of(Secret.class);
@@ -32,7 +32,7 @@ final class Clusters {
         this.api = api;
     }
 
-    /** The first member that answers, and has what the cluster has. */
+    /** Returns the first member that responds and has caught up with its cluster. */
     Member member(String namespace, EtcdConnection etcd) {
         List<Member> members = members(namespace, etcd);
         List<EtcdException> problems = new ArrayList<>();
@@ -60,7 +60,7 @@ final class Clusters {
         }
     }
 
-    /** All that are named. Nothing is asked of them yet. */
+    /** Returns a client for each configured endpoint, without sending a request. */
     List<Member> members(String namespace, EtcdConnection etcd) {
         Map<String, String> secret = secret(namespace, etcd.secretRef());
         Tls tls = secret.containsKey("ca.crt")
@@ -99,7 +99,7 @@ final class Clusters {
         return data;
     }
 
-    /** Without the line break that ends a file. */
+    /** Returns a value without its trailing newline. */
     private static String text(Map<String, String> data, String key) {
         return new String(bytes(data, key), StandardCharsets.UTF_8).replaceFirst("\\r?\\n\\z", "");
     }

@@ -19,7 +19,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** Defragments etcd, and gets it out of alarms. */
+/** Reconciles EtcdMaintenances: defragments etcd and clears its alarms. */
 @Operator
 public final class EtcdMaintenances {
 
@@ -29,7 +29,7 @@ public final class EtcdMaintenances {
     private final Clusters clusters;
     private final InstantSource clock;
 
-    /** The UIDs of those whose etcd was full when it was looked after last. */
+    /** The UIDs of the resources whose etcd was full at the last maintenance. */
     private final Set<String> full = ConcurrentHashMap.newKeySet();
 
     EtcdMaintenances(Clusters clusters, InstantSource clock) {
@@ -81,7 +81,7 @@ public final class EtcdMaintenances {
                 .retryAfter(PAUSE);
     }
 
-    /** In MiB, since each byte that changes here may be a write to the very same etcd. */
+    /** Reports sizes in MiB, because every status change may itself be a write to the same etcd. */
     private static EtcdMaintenance.Member tell(Upkeep.Seen seen) {
         return new EtcdMaintenance.Member(
                 seen.member().endpoint(),

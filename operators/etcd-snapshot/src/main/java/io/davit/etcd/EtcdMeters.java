@@ -18,13 +18,15 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Snapshots of etcd in numbers. */
+/** The metrics of the etcd snapshot operator. */
 final class EtcdMeters {
 
     private static final String NAME = "davit.etcd.";
     private static final List<String> RESULTS = List.of("verified", "different", "failed");
 
-    /** Each schedule is looked at once an hour; one that was not is gone, and has no numbers any more. */
+    /**
+     * Each schedule is reconciled hourly. One that has not been for this long was deleted, and its metrics are removed.
+     */
     private static final Duration GONE = Duration.ofHours(3);
 
     private final MeterRegistry registry;
@@ -39,7 +41,7 @@ final class EtcdMeters {
                 .register(registry);
     }
 
-    /** What is known of a schedule. */
+    /** The metric values of one schedule. */
     private static final class Shown {
         private volatile Instant seen = Instant.EPOCH;
         private volatile @Nullable Instant verified;
@@ -61,7 +63,7 @@ final class EtcdMeters {
         }
     }
 
-    /** Everything until now is kept. */
+    /** Records that all changes up to now are stored. */
     void followed(EtcdSnapshotSchedule schedule) {
         shown(schedule).followed = clock.instant();
     }
@@ -73,7 +75,7 @@ final class EtcdMeters {
     private Shown register(Key key) {
         Shown shown = new Shown();
         Tags tags = tags(key.namespace(), key.name());
-        // From the start: Prometheus sees no increase in a counter that begins at 1.
+        // Register the counters at zero, because Prometheus sees no increase in a counter that starts at 1.
         RESULTS.forEach(result -> snapshots(tags, result));
         age("verified.age", "Time since the newest verified snapshot started", tags, shown, each -> each.verified);
         age("due.age", "Time since a snapshot was last due", tags, shown, each -> each.due);

@@ -22,7 +22,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Everything that keeps copies of etcd, with what its parts share. */
+/** The etcd controllers, wired with their shared components. */
 public record EtcdOperators(
         EtcdSnapshots snapshots,
         EtcdSnapshotSchedules schedules,
@@ -33,11 +33,11 @@ public record EtcdOperators(
     private static final Duration PATIENCE = Duration.ofSeconds(30);
 
     /**
-     * For one cluster.
+     * Creates the controllers for one cluster.
      *
-     * @param home where copies go that name no location
-     * @param store that snapshots without etcd are of; null if there is none
-     * @param scratch where snapshots are restored for a test: it needs room for two databases
+     * @param home the storage for snapshots that specify no location
+     * @param store the source of snapshots that specify no etcd; null if there is none
+     * @param scratch the directory for test restores, with space for two databases
      */
     public static EtcdOperators of(
             KubernetesClient client,
@@ -50,7 +50,7 @@ public record EtcdOperators(
         return of(client, json, home, DataMover.DEFAULT, store, scratch, clock, registry);
     }
 
-    /** The same with other settings for the pods that write into PVCs. */
+    /** Creates the controllers with custom settings for the pods that write to PVCs. */
     public static EtcdOperators of(
             KubernetesClient client,
             KubernetesJson json,
@@ -86,7 +86,7 @@ public record EtcdOperators(
                 new LocationStatusController(locations));
     }
 
-    /** The operators, for a process in which the backup operator reports the status of BackupLocations. */
+    /** Returns the operators for a process in which the backup operator reports the status of BackupLocations. */
     public Map<OperatorPlan, Object> plans() {
         return Stream.of(snapshots, schedules, maintenances, restores)
                 .collect(Collectors.toMap(operator -> OperatorPlan.of(operator.getClass()), Function.identity()));

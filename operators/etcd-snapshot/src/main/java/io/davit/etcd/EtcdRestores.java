@@ -20,7 +20,7 @@ import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Brings back members of etcd clusters. */
+/** Reconciles EtcdRestores: restores or replaces the members of etcd clusters. */
 @Operator
 public final class EtcdRestores {
 
@@ -44,7 +44,7 @@ public final class EtcdRestores {
         EtcdRestore.Status before = restore.getStatus();
         if (before != null && (before.completionTime() != null || before.failure() != null)) {
             // An earlier release or an unavailable location may have left no record. A spec that was corrected after a
-            // failure has not run.
+            // failure has not run yet.
             if (before.failure() == null || Objects.equals(restore.getMetadata().getGeneration(), 1L)) {
                 history.record(restore, before);
             }
@@ -79,7 +79,7 @@ public final class EtcdRestores {
         return result.withRestarts(count);
     }
 
-    /** It waits for whoever starts the new member, however long that takes. */
+    /** Replaces a member. Waits indefinitely for the new member to be started. */
     private EtcdRestore.Status replaced(EtcdRestore restore) {
         try {
             Optional<EtcdRestore.Status> earlier = history.find(restore, now());
@@ -118,7 +118,9 @@ public final class EtcdRestores {
                         progress, before.snapshot(), before.revision(), before.members(), null, failure);
     }
 
-    /** Keeps a restore that failed from being {@code Ready}. The message of the condition starts with the name of this method. */
+    /**
+     * Prevents a failed restore from becoming {@code Ready}. The condition's message starts with this method's name.
+     */
     @External(keep = true, every = "1d")
     void failed(EtcdRestore resource, EtcdRestore.Status restore) {
         if (restore.failure() != null) {
@@ -126,7 +128,7 @@ public final class EtcdRestores {
         }
     }
 
-    /** Adds to the conditions that the operator has restarted during the work. */
+    /** Reports in the conditions that the operator restarted during the restore. */
     @External(keep = true, every = "1d")
     void restarted(EtcdRestore resource, Optional<EtcdRestore.Status> restore) {
         Optional<Integer> count = restore.filter(status -> status.completionTime() == null && status.failure() == null)

@@ -41,16 +41,19 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Starts an EtcdSnapshot whenever a schedule says so or the changes need one to go on from, and deletes what is no longer kept. */
+/**
+ * Reconciles EtcdSnapshotSchedules: creates an EtcdSnapshot on schedule or when change recording needs a new base, and
+ * deletes expired ones.
+ */
 @Operator
 @RbacRule(apiGroups = "davit.io", resources = "etcdsnapshots", verbs = "delete")
 @RbacRule(apiGroups = "davit.io", resources = "etcdsnapshots", verbs = "connect", allNamespaces = true)
 public final class EtcdSnapshotSchedules {
 
-    /** After a snapshot that failed: what passes was tried again for an hour by then. */
+    /** The delay after a failed snapshot. Transient failures have already been retried for an hour by then. */
     private static final Duration PAUSE = Duration.ofHours(1);
 
-    /** Whatever changes the answer starts a reconcile: there is no need to look. */
+    /** The resync period. Every relevant change triggers a reconcile, so no polling is needed. */
     private static final Duration LOOK = Duration.ofHours(1);
 
     private final Following following;
@@ -93,7 +96,10 @@ public final class EtcdSnapshotSchedules {
         return settings;
     }
 
-    /** Keeps every change, until the settings change. Where it waits for a snapshot, it begins when that has changed. */
+    /**
+     * Records every change until the settings change. A recording that is waiting for a snapshot starts when the
+     * snapshots change.
+     */
     @External(keep = true, every = "10s", endless = true)
     Followed changes(
             EtcdSnapshotSchedule schedule,
@@ -106,7 +112,7 @@ public final class EtcdSnapshotSchedules {
                 : new Followed(null, null, "change recording is disabled");
     }
 
-    /** Snapshots stay when their schedule is deleted, as the copies do. */
+    /** Returns the snapshot that is due. EtcdSnapshots and their stored data outlive the schedule. */
     @Desired(keep = true, awaited = false)
     Optional<EtcdSnapshot> next(
             EtcdSnapshotSchedule schedule, List<EtcdSnapshot> snapshots, Optional<Followed> changes, Now now) {
@@ -127,7 +133,10 @@ public final class EtcdSnapshotSchedules {
                 });
     }
 
-    /** Changes that were lost need a new snapshot at once, unless there is one that they can go on from, or the last one has just failed. */
+    /**
+     * Returns the time of the snapshot that lost changes require. One is needed immediately, unless recording can
+     * continue from an existing one or the last one has just failed.
+     */
     private static Optional<Instant> wanted(
             EtcdSnapshotSchedule schedule, List<EtcdSnapshot> snapshots, Optional<Followed> changes) {
         return changes.map(Followed::snapshotNeededSince)
@@ -135,14 +144,14 @@ public final class EtcdSnapshotSchedules {
                         && snapshots.stream().allMatch(snapshot -> isBefore(snapshot, since)));
     }
 
-    /** Where no changes ask for it. */
+    /** Returns the time of the initial snapshot of the embedded store, which has no change recording to request one. */
     private static Optional<Instant> first(EtcdSnapshotSchedule schedule, List<EtcdSnapshot> snapshots) {
         boolean missing =
                 schedule.getSpec().etcd() == null && !schedule.getSpec().suspend() && snapshots.isEmpty();
         return missing ? Optional.of(created(schedule)) : Optional.empty();
     }
 
-    /** Only etcd tells of them. */
+    /** Returns whether the schedule records changes, which is possible only for etcd. */
     private static boolean keepsChanges(EtcdSnapshotSchedule schedule) {
         return schedule.getSpec().keepChanges() && schedule.getSpec().etcd() != null;
     }
@@ -168,7 +177,7 @@ public final class EtcdSnapshotSchedules {
         return retention.flatMap(Ownership.Notice::condition);
     }
 
-    /** Whether the schedule is {@code Ready}: only while everything until now can be restored. */
+    /** Keeps the schedule {@code Ready} only while every change up to now can be restored. */
     @External(keep = true, every = "1h")
     void safety(EtcdSnapshotSchedule schedule, List<EtcdSnapshot> snapshots, Followed changes) {
         if (changes.snapshotNeededSince() != null) {
@@ -195,7 +204,7 @@ public final class EtcdSnapshotSchedules {
             EtcdSnapshotSchedule schedule, List<EtcdSnapshot> snapshots, Optional<Followed> changes, Now now) {
         List<EtcdSnapshot> own = own(schedule, snapshots);
         EtcdSnapshotSchedule.Status before = schedule.getStatus();
-        // One that could not be made is still due: nothing is settled before it is there.
+        // A snapshot that could not be created is still due: its time counts as handled only once it exists.
         Optional<Due> due =
                 Optional.of(due(schedule, own, now)).filter(each -> each.start().isEmpty());
         EtcdSnapshotSchedule.Status status = new EtcdSnapshotSchedule.Status(
@@ -215,7 +224,7 @@ public final class EtcdSnapshotSchedules {
         return status;
     }
 
-    /** Whether everything until now can be restored, not the snapshots alone. */
+    /** Reports whether every change up to now can be restored, and not only the snapshots. */
     @Reported
     Optional<Condition> changesKept(EtcdSnapshotSchedule schedule, Optional<Followed> changes) {
         return changes.filter(_ -> keepsChanges(schedule))
@@ -241,7 +250,7 @@ public final class EtcdSnapshotSchedules {
         return Instant.parse(schedule.getMetadata().getCreationTimestamp());
     }
 
-    /** As for Backups; one at a time. */
+    /** Evaluates the schedule as for Backups, allowing one snapshot at a time. */
     private static Due due(EtcdSnapshotSchedule schedule, List<EtcdSnapshot> snapshots, Now now) {
         EtcdSnapshotSchedule.Status before = schedule.getStatus();
         return Due.of(

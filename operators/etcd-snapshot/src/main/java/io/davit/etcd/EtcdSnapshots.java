@@ -12,7 +12,7 @@ import io.davit.operator.Stalled;
 import io.fabric8.kubernetes.api.model.Condition;
 import java.util.Optional;
 
-/** Takes the snapshot that an EtcdSnapshot stands for, and restores it for a test. */
+/** Reconciles EtcdSnapshots: takes the snapshot and verifies it with a test restore. */
 @Operator
 @RbacRule(
         resources = "secrets",
@@ -45,7 +45,9 @@ public final class EtcdSnapshots {
         return status;
     }
 
-    /** Keeps a snapshot that failed from being {@code Ready}. The message of the condition starts with the name of this method. */
+    /**
+     * Prevents a failed snapshot from becoming {@code Ready}. The condition's message starts with this method's name.
+     */
     @External(keep = true, every = "1d")
     void failed(EtcdSnapshot snapshot, EtcdSnapshot.Status take) {
         if (take.failure() != null) {
@@ -56,7 +58,7 @@ public final class EtcdSnapshots {
         }
     }
 
-    /** Adds to the conditions that the operator has restarted during the work. */
+    /** Reports in the conditions that the operator restarted during the snapshot. */
     @External(keep = true, every = "1d")
     void restarted(EtcdSnapshot snapshot, Optional<EtcdSnapshot.Status> take) {
         Optional<Integer> count = take.filter(status -> status.completionTime() == null && status.failure() == null)

@@ -23,7 +23,10 @@ import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Deletes the snapshots that a schedule no longer keeps, and changes that nobody needs. The newest verified snapshot always stays. */
+/**
+ * Applies a schedule's retention policy: deletes expired snapshots and unneeded changes. The newest verified snapshot
+ * is always kept.
+ */
 final class Expiry {
 
     private static final Logger LOG = LoggerFactory.getLogger(Expiry.class);
@@ -36,7 +39,9 @@ final class Expiry {
     private final Semaphore turn;
     private final InstantSource clock;
 
-    /** @param turn of who reads whole snapshots or changes */
+    /**
+     * @param turn serializes the tasks that read entire snapshots or change logs
+     */
     Expiry(ApiClient api, Locations locations, Semaphore turn, InstantSource clock) {
         this.api = api;
         this.locations = locations;
@@ -44,7 +49,10 @@ final class Expiry {
         this.clock = clock;
     }
 
-    /** An EtcdSnapshot goes before its copy: if this is cut off in between, the copy goes the next time. */
+    /**
+     * Deletes expired snapshots. The EtcdSnapshot is deleted before its stored data, so after an interruption the next
+     * call deletes the data.
+     */
     Ownership.Notice tidy(EtcdSnapshotSchedule schedule) {
         forgetFailures(schedule);
         Instant now = clock.instant();
@@ -85,7 +93,7 @@ final class Expiry {
         }
     }
 
-    /** The own snapshots, except those whose changes a snapshot of another cluster needs, too. */
+    /** Returns this cluster's snapshots, except those whose changes a snapshot of another cluster also needs. */
     private static List<Run> withoutSharedChanges(Ownership ownership) {
         Set<String> shared = ownership.foreign().stream()
                 .map(copy -> SnapshotFacts.of(copy).history())
@@ -95,7 +103,7 @@ final class Expiry {
                 .toList();
     }
 
-    /** Not while somebody reads them for a test. The next time is soon enough. */
+    /** Merges the segments of the change logs, unless a verification is reading them; then the next call does so. */
     private void mergeChanges(Repository repository, List<Run> copies) {
         if (!copies.isEmpty() && turn.tryAcquire()) {
             try {
@@ -106,7 +114,10 @@ final class Expiry {
         }
     }
 
-    /** If the newest snapshot should turn out to be damaged, the one before leads to the present, too. Histories go with their last snapshot. */
+    /**
+     * Deletes old changes, but keeps enough to reach the present from the previous snapshot, in case the newest is
+     * corrupt. A history is deleted with its last snapshot.
+     */
     private static void forgetChanges(Repository repository, List<Run> copies, List<Run> expired) {
         copies.stream()
                 .collect(Collectors.groupingBy(copy -> SnapshotFacts.of(copy).history()))
@@ -123,7 +134,10 @@ final class Expiry {
                         .forgetBefore(SnapshotFacts.of(copy).revision()));
     }
 
-    /** Failed ones have no copy that retention could delete. The newest stay, so that people see them. */
+    /**
+     * Deletes old failed EtcdSnapshots, which have no stored data for retention to act on. The newest are kept for
+     * troubleshooting.
+     */
     private void forgetFailures(EtcdSnapshotSchedule schedule) {
         api.list(SNAPSHOTS, Set.of(schedule.getMetadata().getNamespace()))
                 .filter(snapshot -> snapshot.getSpec().scheduleRef() != null

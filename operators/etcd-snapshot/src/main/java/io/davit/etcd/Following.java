@@ -30,7 +30,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Records the changes after the snapshots of a schedule, for as long as its settings stay the same.
+ * Records the changes that follow a schedule's snapshots, for as long as its settings are unchanged.
  *
  * <p>A running recording makes no request to the API server, which may depend on the etcd that is failing.
  */
@@ -38,7 +38,9 @@ final class Following {
 
     private static final Logger LOG = LoggerFactory.getLogger(Following.class);
 
-    /** What an object tells is itself a change where etcd is that of this very cluster. */
+    /**
+     * The minimum interval between status updates. Each update is itself a change if the etcd belongs to this cluster.
+     */
     private static final Duration NEWS = Duration.ofMinutes(10);
 
     private static final Duration SOON = Duration.ofSeconds(2);
@@ -58,27 +60,27 @@ final class Following {
     }
 
     /**
-     * How far the changes are kept.
+     * The progress of a recording.
      *
-     * @param revision the last one that can be restored; null without a snapshot
-     * @param snapshotNeededSince since when a new snapshot is needed to go on from; null if none is
-     * @param message why
+     * @param revision the last restorable revision; null if there is no snapshot
+     * @param snapshotNeededSince since when a new base snapshot has been needed; null if none is
+     * @param message the explanation for users
      */
     record Followed(@Nullable Long revision, @Nullable Instant snapshotNeededSince, String message) {}
 
     /**
-     * What a recording was started with.
+     * The settings that a recording was started with.
      *
-     * @param location null for the operator's own, and for one that does not exist
+     * @param location null for the default location, and for one that does not exist
      */
     record Settings(EtcdSnapshotSchedule.Spec schedule, BackupLocation.@Nullable Spec location) {}
 
-    /** Ends a running recording of the schedule that has other settings. */
+    /** Stops the schedule's running recording if its settings differ. */
     void configure(EtcdSnapshotSchedule schedule, Settings settings) {
         current.put(Key.of(schedule), settings);
     }
 
-    /** Returns when the settings have changed, or a new snapshot is needed; what else ends it is thrown. */
+    /** Records until the settings change or a new snapshot is needed. Any other cause of termination is thrown. */
     Followed follow(EtcdSnapshotSchedule schedule, Settings settings, Consumer<Followed> progress)
             throws InterruptedException {
         String namespace = schedule.getMetadata().getNamespace();
@@ -103,7 +105,7 @@ final class Following {
                                         .formatted(member.endpoint()));
             }
         } catch (EtcdException | RepositoryException | BackupException e) {
-            // Until it goes on, changes are in etcd alone.
+            // Until recording resumes, new changes exist only in etcd.
             Trouble trouble = Taking.trouble(e);
             throw trouble.retry(schedule).retryAfter(trouble.passes() ? SOON : LOOK);
         }

@@ -28,8 +28,9 @@ import java.util.concurrent.ConcurrentHashMap;
 /**
  * Reports the status of the BackupLocations that no backup operator reports on.
  *
- * <p>The two operators may get different results, because each has its own directory and credentials. So they never both write: the managed fields
- * show whether the backup operator has observed the current generation, and then the status is left to it.
+ * <p>The two operators may get different results, because each has its own directory and credentials, so only one
+ * writes the status. If the managed fields show that the backup operator has observed the current generation, the
+ * status is left to it.
  */
 @RbacRule(
         apiGroups = "davit.io",
@@ -54,7 +55,7 @@ public final class LocationStatusController implements Controller {
         this.locations = locations;
     }
 
-    /** When one generation of a location is checked next. */
+    /** The time of the next check for one generation of a location. */
     private record NextCheck(String uid, Long generation, Instant time) {
 
         static NextCheck of(ObjectMeta location, Instant time) {
@@ -128,8 +129,8 @@ public final class LocationStatusController implements Controller {
     }
 
     /**
-     * Removes the status fields that only this manager owns: server-side apply by the other one would leave them for ever. It keeps {@code
-     * observedGeneration}, because the API server rejects an apply that empties the status.
+     * Removes the status fields that only this field manager owns, which server-side apply by the other manager would
+     * never remove. Keeps {@code observedGeneration}, because the API server rejects an apply that empties the status.
      */
     private static BackupLocation release(ApiClient api, BackupLocation location, String manager) {
         if (!statusFields(api, location, manager).has("f:conditions")

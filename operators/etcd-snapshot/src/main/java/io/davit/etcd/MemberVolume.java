@@ -23,10 +23,11 @@ import java.util.Objects;
 import java.util.stream.Stream;
 
 /**
- * The volume of a member that runs in a pod. Data are written into it by a pod of our own.
+ * The volume of an etcd member that runs in a pod. A helper pod writes the data to it.
  *
- * <p>A mark beside them names the EtcdRestore that they are from: if that is cut off it writes them anew, and another one does not.
- * Further marks stay when the member is done, so that an EtcdRestore that has lost its status does not overwrite it again.
+ * <p>A marker file identifies the EtcdRestore that wrote the data: after an interruption, only that restore may
+ * overwrite it. Further markers remain once the member is restored, so that an EtcdRestore that has lost its status
+ * does not overwrite it again.
  */
 final class MemberVolume implements AutoCloseable {
 
@@ -34,7 +35,10 @@ final class MemberVolume implements AutoCloseable {
     private static final String MARK = ".davit-restore-";
     private static final String DONE = ".davit-restored-";
 
-    /** Etcd may run as another user, whom the volume then belongs to. Nobody else shall read the data: they have every Secret. */
+    /**
+     * Gives the data to the volume's owner, because etcd may run as another user, and denies access to everyone else,
+     * because it contains every Secret.
+     */
     private static final String FINISH = """
             if command -v chown > /dev/null; then
               chmod -R go-rwx member
@@ -61,9 +65,9 @@ final class MemberVolume implements AutoCloseable {
     }
 
     /**
-     * Opens the volume of a member that does not run.
+     * Opens the volume of a stopped member.
      *
-     * @throws EtcdException with the reason {@code NotEmpty} if there are data that must not be overwritten
+     * @throws EtcdException with the reason {@code NotEmpty} if it holds data that must not be overwritten
      */
     static MemberVolume open(KubernetesClient client, DataMover mover, EtcdRestore restore, EtcdRestore.Member member)
             throws IOException {
@@ -102,12 +106,15 @@ final class MemberVolume implements AutoCloseable {
         }
     }
 
-    /** Whether this very EtcdRestore has finished the member. */
+    /** Returns whether this EtcdRestore object has already restored the member. */
     boolean isRestored(long revision) throws IOException {
         return exists(done(revision));
     }
 
-    /** @throws EtcdException with the reason {@code AlreadyRestored} if an EtcdRestore with this name and spec has finished the member */
+    /**
+     * @throws EtcdException with the reason {@code AlreadyRestored} if an EtcdRestore with this name and spec has
+     *     already restored the member
+     */
     void rejectRepetition() throws IOException {
         if (exists(done)) {
             throw new EtcdException(
@@ -129,12 +136,12 @@ final class MemberVolume implements AutoCloseable {
         return !run("if [ -e " + file + " ]; then echo found; fi").isBlank();
     }
 
-    /** Leaves nothing of what the member had. */
+    /** Deletes all of the member's data. */
     void clear() throws IOException {
         run("rm -rf member && sync");
     }
 
-    /** Puts a member's data in the place of what is there. */
+    /** Replaces the volume's contents with a member's data directory. */
     void write(Path data) throws IOException {
         run("rm -f " + MARK + "* && touch " + mark + " && rm -rf member");
         try (Stream<Path> found = Files.walk(data)) {
@@ -147,7 +154,9 @@ final class MemberVolume implements AutoCloseable {
         run(FINISH);
     }
 
-    /** @param name of letters, digits, dots, hyphens and slashes: etcd has no others */
+    /**
+     * @param name only letters, digits, dots, hyphens and slashes, as in all of etcd's file names
+     */
     private void copy(Path file, String name) throws IOException {
         try (InputStream data = Files.newInputStream(file);
                 RunningCommand running = start("cat > " + name, true)) {

@@ -27,8 +27,8 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes new data for all members of a cluster that has lost its quorum, from a snapshot and the changes after it. After a crash it goes on with the same
- * snapshot, and the members that are left.
+ * Recovers a cluster that has lost quorum, by writing new data directories for all members from a snapshot and the
+ * subsequent changes. After a crash, it resumes with the same snapshot and the remaining members.
  */
 final class Rebuilding {
 
@@ -39,7 +39,9 @@ final class Rebuilding {
     private final Semaphore turn;
     private final InstantSource clock;
 
-    /** @param turn of who reads whole snapshots or changes */
+    /**
+     * @param turn serializes the tasks that read entire snapshots or change logs
+     */
     Rebuilding(
             KubernetesClient client,
             DataMover mover,
@@ -84,13 +86,13 @@ final class Rebuilding {
             InitialCluster cluster,
             SnapshotCopies copies)
             throws IOException, InterruptedException {
-        // It is refused before anything large is read.
+        // Fail before reading anything large.
         try (MemberVolume volume = MemberVolume.open(client, mover, restore, member)) {
             if (volume.isRestored(point.revision())) {
                 return;
             }
             volume.rejectRepetition();
-            // Nobody merges the changes meanwhile.
+            // Prevent the changes from being merged concurrently.
             turn.acquire();
             try {
                 copies.restore(
@@ -111,7 +113,10 @@ final class Rebuilding {
         return status == null || status.members() == null ? List.of() : status.members();
     }
 
-    /** Another one for each EtcdRestore: members of different ones shall never talk to each other. */
+    /**
+     * Returns the initial cluster. It differs for each EtcdRestore, so that members of different restores never
+     * communicate.
+     */
     private static InitialCluster cluster(EtcdRestore restore) {
         try {
             return InitialCluster.of(
@@ -124,7 +129,10 @@ final class Rebuilding {
         }
     }
 
-    /** What the status names, if the work has started: all members must get the same. */
+    /**
+     * Returns the recovery point. Once the restore has started, this is the one in the status, because all members must
+     * get the same.
+     */
     private RecoveryPoint point(Repository repository, EtcdRestore restore) throws IOException, InterruptedException {
         EtcdRestore.Spec spec = restore.getSpec();
         EtcdRestore.Status before = restore.getStatus();

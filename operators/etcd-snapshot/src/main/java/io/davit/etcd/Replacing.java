@@ -16,9 +16,10 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * Puts a new member in the place of a lost one, while the others go on. It gets its data from them: no snapshot has any that they lack.
+ * Replaces a lost member while the others keep running. The new member replicates its data from them, so no snapshot is
+ * needed.
  *
- * <p>Each call does the next step. What was done before is read in the cluster's own list of members.
+ * <p>Each call performs the next step, which it derives from the cluster's member list.
  */
 final class Replacing {
 
@@ -34,7 +35,9 @@ final class Replacing {
         this.clusters = clusters;
     }
 
-    /** @throws Waiting until the new member has all data, and a vote */
+    /**
+     * @throws Waiting until the new member has caught up and been promoted to a voting member
+     */
     String replace(EtcdRestore restore) throws IOException {
         EtcdConnection etcd = Objects.requireNonNull(restore.getSpec().etcd());
         EtcdRestore.Member wanted = restore.getSpec().members().getFirst();
@@ -52,7 +55,7 @@ final class Replacing {
             if (old.isPresent() && answers(restore, old.get())) {
                 return wanted.name() + " is already a responding voting member";
             }
-            // The lost member stays until then: it may come back.
+            // Keep the lost member until then, because it may come back.
             if (members.stream()
                     .anyMatch(member -> member.learner() && !member.name().equals(wanted.name()))) {
                 throw otherLearner();
@@ -106,7 +109,10 @@ final class Replacing {
                 .retryAfter(SOON);
     }
 
-    /** Whether it is there after all: by its own number, since another one may have its address now. */
+    /**
+     * Returns whether the member is alive after all. It is identified by its ID, because another member may have taken
+     * its address.
+     */
     private boolean answers(EtcdRestore restore, ListedMember member) {
         EtcdConnection etcd = Objects.requireNonNull(restore.getSpec().etcd());
         List<Member> ways = clusters.members(

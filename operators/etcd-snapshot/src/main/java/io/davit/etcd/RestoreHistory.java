@@ -21,8 +21,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Records the results of EtcdRestores in their location. The status is not enough: it is lost when the etcd that stores it is restored, or when a backup or
- * GitOps creates the object again.
+ * Records the results of EtcdRestores in their location. The status is not enough, because it is lost when the etcd
+ * that stores it is restored, or when a backup or GitOps recreates the object.
  */
 final class RestoreHistory {
 
@@ -40,7 +40,10 @@ final class RestoreHistory {
 
     record Result(String uid, EtcdRestore.Status status) {}
 
-    /** Identifies what an EtcdRestore asks for. It is stored, so it must be the same in every release; the image is left out since its default is not. */
+    /**
+     * Returns a fingerprint of an EtcdRestore's request. It is stored, so it must be stable across releases; the image
+     * is omitted because its default is not.
+     */
     static String fingerprint(EtcdRestore restore) {
         EtcdRestore.Spec spec = restore.getSpec();
         Object[] request = {
@@ -75,7 +78,10 @@ final class RestoreHistory {
         }
     }
 
-    /** Never a success: whoever has created the object again on purpose must not take the members for restored. */
+    /**
+     * Returns the status of a repeated restore. It is never a success, so that a user who recreated the object on
+     * purpose does not assume that the members were restored.
+     */
     private static EtcdRestore.Status repeated(EtcdRestore.Status first, Instant now) {
         Failure earlier = first.failure();
         Failure failure = earlier == null
@@ -92,7 +98,10 @@ final class RestoreHistory {
         return new EtcdRestore.Status("not run again: " + failure.message(), null, null, null, null, failure);
     }
 
-    /** Keeps the first result. A location that cannot be written, such as a read-only one, does not fail the restore. */
+    /**
+     * Records the result, unless one is already recorded. An unwritable location, such as a read-only one, does not
+     * fail the restore.
+     */
     void record(EtcdRestore restore, EtcdRestore.Status status) {
         try (Repository repository = open(restore).orElse(null)) {
             if (repository != null && journal(repository, restore).numbers().isEmpty()) {
@@ -105,7 +114,10 @@ final class RestoreHistory {
         }
     }
 
-    /** Empty if it names no location and the operator has none: replacing a member needs none. */
+    /**
+     * Opens the restore's location; empty if it specifies none and there is no default. Replacing a member needs no
+     * location.
+     */
     private Optional<Repository> open(EtcdRestore restore) {
         try {
             return Optional.of(locations.open(

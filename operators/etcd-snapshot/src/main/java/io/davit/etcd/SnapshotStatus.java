@@ -14,7 +14,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** What an EtcdSnapshot tells. */
+/** Builds and interprets the status of an EtcdSnapshot. */
 final class SnapshotStatus {
 
     private SnapshotStatus() {}
@@ -45,7 +45,7 @@ final class SnapshotStatus {
                 test.time().truncatedTo(ChronoUnit.SECONDS), test.passed(), test.compared(), test.message());
     }
 
-    /** Of a snapshot that was complete, and whose copy somebody has deleted. */
+    /** Returns the status of a completed snapshot whose stored data has been deleted. */
     static Status lost(Status before, Instant now, String message) {
         return new Status(
                 "verification failed: " + message,
@@ -67,7 +67,7 @@ final class SnapshotStatus {
         return ended(snapshot).isPresent();
     }
 
-    /** When it was complete, or given up. */
+    /** Returns when the snapshot completed or failed. */
     static Optional<Instant> ended(EtcdSnapshot snapshot) {
         Status status = snapshot.getStatus();
         if (status == null) {

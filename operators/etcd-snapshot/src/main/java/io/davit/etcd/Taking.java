@@ -39,9 +39,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Takes the snapshot of an EtcdSnapshot, and restores it for a test.
+ * Takes the snapshot of an EtcdSnapshot, and verifies it with a test restore.
  *
- * <p>What is done is read in the repository alone. So after a crash at any moment the work goes on where it was, or begins anew.
+ * <p>Progress is derived from the repository alone, so after a crash at any point the task either resumes or starts
+ * over.
  */
 final class Taking {
 
@@ -49,7 +50,7 @@ final class Taking {
 
     private static final String QUEUED = "waiting for other snapshots";
 
-    /** Files may be damaged long after they were written. */
+    /** How long a verification is valid. Files can become corrupt long after they were written. */
     private static final Duration GOOD_FOR = Duration.ofDays(7);
 
     private final Clusters clusters;
@@ -60,12 +61,12 @@ final class Taking {
     private final Instant began;
     private final Restarts restarts = new Restarts();
 
-    /** Each snapshot needs room for two databases while it is restored for a test. */
+    /** Serializes test restores, each of which needs disk space for two databases. */
     private final Semaphore turn;
 
     /**
-     * @param store what snapshots without etcd are of; null if there is none
-     * @param turn of who reads whole snapshots or changes
+     * @param store the source of snapshots that specify no etcd; null if there is none
+     * @param turn serializes the tasks that read entire snapshots or change logs
      */
     Taking(
             Clusters clusters,
@@ -93,9 +94,9 @@ final class Taking {
     }
 
     /**
-     * Does what is left to do.
+     * Performs the remaining steps.
      *
-     * @throws Waiting if another try may help
+     * @throws Waiting if a retry may succeed
      */
     EtcdSnapshot.Status take(EtcdSnapshot snapshot, Consumer<EtcdSnapshot.Status> progress) {
         EtcdSnapshot.Status before = snapshot.getStatus();
@@ -123,7 +124,10 @@ final class Taking {
         return result.withRestarts(count);
     }
 
-    /** What a complete snapshot is like today. Trouble on the way says nothing about it: there will be another look. */
+    /**
+     * Returns the current status of a completed snapshot. A failure to check it does not change the status, and the
+     * check is repeated later.
+     */
     private EtcdSnapshot.Status retold(EtcdSnapshot snapshot, Consumer<EtcdSnapshot.Status> progress) {
         try {
             return inTurn(snapshot, progress);
@@ -190,7 +194,10 @@ final class Taking {
         return new StoreCopies(repository, store, scratch, clock);
     }
 
-    /** The changes since the snapshot before must lead to this one. If they don't, nobody shall restore them. */
+    /**
+     * Verifies that the changes since the previous snapshot reproduce this one. If they do not, they must never be
+     * restored.
+     */
     private static void proveChanges(Repository repository, SnapshotCopies copies, Run copy) throws IOException {
         long revision = SnapshotFacts.of(copy).revision();
         String history = SnapshotFacts.of(copy).history();
@@ -211,7 +218,7 @@ final class Taking {
         }
     }
 
-    /** Either the changes are wrong, or the snapshot that they begin from was damaged since. */
+    /** Determines whether the changes are wrong or their base snapshot has become corrupt. */
     private static void settle(
             Repository repository, SnapshotCopies copies, Run earlier, Chain chain, Verification test)
             throws IOException {
@@ -236,7 +243,7 @@ final class Taking {
                 : Trouble.of(thrown);
     }
 
-    /** As operators say it: whether another try may help. */
+    /** Translates the exception into one that tells the operator runtime whether to retry. */
     static RuntimeException translated(EtcdException e) {
         Trouble trouble = trouble(e);
         return trouble.passes()
@@ -244,7 +251,7 @@ final class Taking {
                 : new Stalled(trouble.reason(), trouble.message());
     }
 
-    /** The same for work that {@link Tries} does not log. */
+    /** Like {@link #translated}, and also logs the failure, for work that {@link Tries} does not log. */
     static RuntimeException logged(EtcdException e, HasMetadata resource) {
         Trouble trouble = trouble(e);
         if (trouble.passes()) {
@@ -294,7 +301,7 @@ final class Taking {
         return found.get();
     }
 
-    /** The location can be read, and the copy is not there any more. */
+    /** Thrown when the location is readable but no longer contains the snapshot. */
     private static final class CopyDeletedException extends RuntimeException {
 
         private static final long serialVersionUID = 1;

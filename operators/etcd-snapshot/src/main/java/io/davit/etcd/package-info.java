@@ -1,4 +1,4 @@
-/** The operators that take snapshots of etcd, and keep the changes after them. */
+/** The controllers that take etcd snapshots and record the subsequent changes. */
 @NullMarked
 package io.davit.etcd;
 

@@ -2,14 +2,16 @@ package io.davit.copies;
 
 import org.jspecify.annotations.Nullable;
 
-/** Why something cannot be backed up or restored. The message names the cause, and what helps. */
+/** Thrown when a backup or restore fails. The message states the cause and the remedy. */
 public final class BackupException extends RuntimeException {
 
     private static final long serialVersionUID = 1;
 
     private final String reason;
 
-    /** @param reason one word in CamelCase, as conditions have it */
+    /**
+     * @param reason the condition reason, in CamelCase
+     */
     public BackupException(String reason, String message, @Nullable Throwable cause) {
         super(message, cause);
         this.reason = reason;

@@ -9,16 +9,18 @@ import io.fabric8.kubernetes.client.KubernetesClientException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What an operator's account may do. Few rights are always needed: the others are given to it by a binding, where and as long as they are.
+ * Checks the permissions of an operator's service account. The operator has few by default: an administrator grants the
+ * others with a role binding, where and when they are needed.
  *
- * @see <a href="https://kubernetes.io/docs/reference/access-authn-authz/authorization/#checking-api-access">access reviews</a>
+ * @see <a href="https://kubernetes.io/docs/reference/access-authn-authz/authorization/#checking-api-access">access
+ *     reviews</a>
  */
 public final class Permission {
 
-    /** The ClusterRole of every cluster that has what pods take, commands in them among it. */
+    /** The built-in ClusterRole that allows managing pods, including {@code pods/exec}. */
     public static final String EDIT = "edit";
 
-    /** The ClusterRole of every cluster that has all rights. */
+    /** The built-in ClusterRole that has all permissions. */
     public static final String ALL = "cluster-admin";
 
     private static final String ANY = "*";
@@ -30,7 +32,9 @@ public final class Permission {
         this.client = client;
     }
 
-    /** @param namespace null for the whole cluster */
+    /**
+     * @param namespace null for cluster scope
+     */
     public boolean hasAll(@Nullable String namespace) {
         return has(new ResourceAttributesBuilder()
                 .withNamespace(namespace)
@@ -53,7 +57,7 @@ public final class Permission {
                 .getAllowed();
     }
 
-    /** Makes sure that commands can run in pods of a namespace. */
+    /** Checks that the operator may run commands in the pods of a namespace. */
     public void requireCommands(String namespace) {
         if (isMissing(namespace)) {
             throw new BackupException("NamespaceNotFound", "namespace " + namespace + " does not exist");
@@ -70,11 +74,11 @@ public final class Permission {
     }
 
     /**
-     * Says how to allow it: it is tried again for a while.
+     * Returns a retryable exception that explains how to grant a missing permission.
      *
-     * @param what as in: the operator may not write to namespace shop
-     * @param role the ClusterRole that is enough
-     * @param namespace null for the whole cluster
+     * @param what completes "the operator may not", such as "write to namespace shop"
+     * @param role a ClusterRole that grants the permission
+     * @param namespace null for cluster scope
      */
     public BackupException refused(String what, String role, @Nullable String namespace) {
         String user = user();
@@ -97,7 +101,7 @@ public final class Permission {
                                 namespace == null ? "" : " -n " + namespace));
     }
 
-    /** False if the operator may not find out. */
+    /** Returns whether the namespace does not exist; false if the operator is not allowed to check. */
     private boolean isMissing(String namespace) {
         return has(new ResourceAttributesBuilder()
                         .withVerb("get")
@@ -118,7 +122,7 @@ public final class Permission {
                     .getUserInfo()
                     .getUsername();
         } catch (KubernetesClientException e) {
-            return "this account"; // clusters before 1.28 don't tell
+            return "this account"; // Clusters before 1.28 do not serve SelfSubjectReviews.
         }
     }
 }

@@ -12,8 +12,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Counts how often the operator stopped while it worked on a resource, so that work that keeps crashing the operator ends. Callers keep the count in the
- * resource's status.
+ * Counts how often the operator restarted while processing a resource, so that work that keeps crashing the operator
+ * eventually fails. Callers store the count in the resource's status.
  */
 public final class Restarts {
 
@@ -24,14 +24,14 @@ public final class Restarts {
     private static final String ADVICE =
             "if its container was OOMKilled, raise resources.limits.memory; otherwise see kubectl logs --previous";
 
-    /** By uid, for the unfinished resources that this process has worked on. */
+    /** The counts by UID, for the unfinished resources that this process has worked on. */
     private final Map<String, Integer> counts = new ConcurrentHashMap<>();
 
     /**
-     * Returns the count, which is one more than the recorded one if another process left the work unfinished.
+     * Returns the restart count: the recorded one, plus one if another process left the work unfinished.
      *
      * @param recorded the count in the status
-     * @param step what the status says is being done; null if the work has not started or is queued
+     * @param step the current step according to the status; null if the work has not started or is queued
      */
     public int count(HasMetadata resource, @Nullable Integer recorded, @Nullable String step) {
         return counts.computeIfAbsent(resource.getMetadata().getUid(), _ -> {
@@ -44,19 +44,19 @@ public final class Restarts {
         });
     }
 
-    /** Waiting for a retry is not work. */
+    /** Returns whether the work was in progress. Waiting for a retry does not count. */
     private static boolean wasInProgress(HasMetadata resource) {
         return resource.getMetadata() instanceof ObservedMeta observed
                 && observed.conditions().stream()
                         .anyMatch(each -> each.getType().equals("Ready") && "Progressing".equals(each.getReason()));
     }
 
-    /** To be called when the work has ended. */
+    /** Discards the count. Call this when the work has finished. */
     public void forget(HasMetadata resource) {
         counts.remove(resource.getMetadata().getUid());
     }
 
-    /** The notice for the conditions of work that continues. */
+    /** Returns the notice for the conditions of work that continues after a restart. */
     public static Waiting notice(int count) {
         return new Waiting(
                 "OperatorRestarted",
@@ -64,7 +64,7 @@ public final class Restarts {
                         .formatted(Math.min(count + 1, LIMIT), LIMIT, ADVICE));
     }
 
-    /** The failure of work that has reached the limit. */
+    /** Returns the exception for work that has reached the limit. */
     public static BackupException exceeded(int count, @Nullable String step) {
         return new BackupException(
                 "OperatorRestarted",

@@ -7,7 +7,7 @@ import java.time.Instant;
 import java.util.concurrent.Callable;
 import java.util.function.Function;
 
-/** Tries what may fail for a while: again after growing pauses, until an hour after its resource was made, or after the operator began. */
+/** Retries transient failures with backoff, until an hour after the resource was created or the operator started. */
 public final class Tries {
 
     private static final Duration PATIENCE = Duration.ofHours(1);
@@ -16,11 +16,11 @@ public final class Tries {
     private Tries() {}
 
     /**
-     * Makes one try.
+     * Makes one attempt.
      *
-     * @param began when this operator did: what passed before was no try
-     * @param given what comes of trouble that stays
-     * @throws Waiting if another try may help
+     * @param began when this operator started; earlier time does not count toward the deadline
+     * @param given maps a permanent failure to the result
+     * @throws Waiting if a retry may succeed
      */
     public static <T> T of(
             HasMetadata resource, Instant began, Instant now, Callable<T> work, Function<Trouble, T> given) {
@@ -29,7 +29,7 @@ public final class Tries {
         } catch (Exception e) {
             Trouble trouble = Trouble.of(e);
             if (e instanceof InterruptedException || Thread.currentThread().isInterrupted()) {
-                // The operator shuts down or has lost its Lease: the work has not failed.
+                // The operator is shutting down or has lost its Lease, so the work has not failed.
                 throw new Waiting("Interrupted", trouble.message());
             }
             Instant made = Instant.parse(resource.getMetadata().getCreationTimestamp());

@@ -12,10 +12,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Why a run or a restore did not get through.
+ * The cause of a failed backup or restore.
  *
- * @param reason in one word
- * @param passes whether another try may help
+ * @param reason the condition reason
+ * @param passes whether the failure is transient, so that a retry may succeed
  */
 public record Trouble(String reason, String message, boolean passes) {
 
@@ -30,7 +30,7 @@ public record Trouble(String reason, String message, boolean passes) {
             "SnapshotFailed",
             "StillDeleting");
 
-    /** Beside the server's own trouble: a conflict, and a page token that has expired. */
+    /** The retryable status codes other than server errors: a conflict and an expired continue token. */
     private static final Set<Integer> PASSING_CODES = Set.of(409, 410);
 
     public static Trouble of(Exception thrown) {
@@ -52,7 +52,10 @@ public record Trouble(String reason, String message, boolean passes) {
         };
     }
 
-    /** The message of an exception for people: of a rejected request only what the API server said, without the client's dump of the whole Status. */
+    /**
+     * Returns an exception's message for users. For a rejected request, this is only the API server's message, without
+     * the client's dump of the Status.
+     */
     public static String describe(Exception thrown) {
         String message = thrown.getMessage() == null ? thrown.toString() : thrown.getMessage();
         if (!(thrown instanceof KubernetesClientException)) {
@@ -72,7 +75,10 @@ public record Trouble(String reason, String message, boolean passes) {
                 : message + " " + root.getMessage();
     }
 
-    /** Returns the exception that has the resource retried, and logs a warning unless its conditions already say the same. */
+    /**
+     * Returns the exception that requeues the resource, and logs a warning unless its conditions already report the
+     * same failure.
+     */
     public Waiting retry(HasMetadata resource) {
         boolean known = resource.getMetadata() instanceof ObservedMeta observed
                 && observed.conditions().stream()
@@ -83,7 +89,7 @@ public record Trouble(String reason, String message, boolean passes) {
         return new Waiting(reason, message);
     }
 
-    /** Logs that the resource has failed for good. */
+    /** Logs that the resource has failed permanently. */
     public void logFailure(HasMetadata resource) {
         LOG.warn("{} failed ({}): {}", Kind.describe(resource), reason, message);
     }

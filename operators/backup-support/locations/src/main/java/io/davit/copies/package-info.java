@@ -1,4 +1,4 @@
-/** What can go wrong with copies, and how long it is tried again. */
+/** The failures of backups and restores, and their retry policy. */
 @NullMarked
 package io.davit.copies;
 

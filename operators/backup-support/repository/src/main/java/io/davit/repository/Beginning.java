@@ -39,7 +39,9 @@ import org.jspecify.annotations.Nullable;
 /** Begins a run: finds out what is known already, in the order that {@code Collection} relies on. */
 final class Beginning {
 
-    /** Each takes about 64 bytes. Chunks beyond the limit are stored again. */
+    /**
+     * The size limit of the deduplication index, at about 64 bytes per chunk. Chunks beyond the limit are stored again.
+     */
     private static final int MOST_KNOWN = HeapShare.items(6, 64, 4_000_000);
 
     private final Place place;
@@ -129,7 +131,10 @@ final class Beginning {
                 Reason.Exists, "run " + id + " already exists in the location; choose another name");
     }
 
-    /** Takes the newest run of each series of the owner. Those of others would tell what others have. */
+    /**
+     * Indexes the chunks of the newest run in each of the owner's series. Deduplicating against other owners would
+     * reveal their contents.
+     */
     private Map<PackId, PackUsage> find(RunId id, KnownChunks known) {
         Map<String, Long> good = goodPacks();
         Map<PackId, PackUsage> packs = new HashMap<>();
@@ -142,7 +147,7 @@ final class Beginning {
         return packs;
     }
 
-    /** The sizes of those that new runs may use. This is read before any manifest is. */
+    /** Returns the sizes of the packs that new runs may reuse. Must be called before any manifest is read. */
     private Map<String, Long> goodPacks() {
         Set<String> condemned = new HashSet<>();
         for (Condemned each : Condemned.all(place, documents).values()) {
@@ -157,7 +162,7 @@ final class Beginning {
         return good;
     }
 
-    /** A run that is damaged is no reason not to make a new one. */
+    /** Indexes the chunks of one run. A corrupt run is skipped, so that it does not prevent a new one. */
     private void learn(RunId run, Map<String, Long> good, KnownChunks known, Map<PackId, PackUsage> packs) {
         try {
             for (Slot slot : catalog.slots(names.of(run))) {

@@ -16,8 +16,8 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * Numbered records that are written as things happen, beside the runs of a repository. No record is ever changed, and of all who write one number, only the
- * first does: so whoever comes second knows that somebody else is at work.
+ * An append-only log of numbered records, stored alongside a repository's runs. Records are immutable and only the
+ * first write of a number succeeds, which lets a second writer detect the first.
  */
 public final class Journal {
 
@@ -28,7 +28,9 @@ public final class Journal {
     private final Secrets secrets;
     private final String prefix;
 
-    /** @param name that nobody can read without the key */
+    /**
+     * @param name a name that is meaningless without the key
+     */
     Journal(Place place, Secrets secrets, String name) {
         this.place = place;
         this.secrets = secrets;
@@ -36,9 +38,9 @@ public final class Journal {
     }
 
     /**
-     * Adds a record; it is safe on disk afterwards.
+     * Adds a record durably.
      *
-     * @return false if there is one of this number, which stays as it is
+     * @return false if a record with this number exists; it is left unchanged
      */
     public boolean add(long number, byte[] record) {
         String file = file(number);
@@ -54,7 +56,9 @@ public final class Journal {
         return numbers;
     }
 
-    /** @throws RepositoryException if it is not there, or not what was written */
+    /**
+     * @throws RepositoryException if the record is missing or corrupt
+     */
     public byte[] read(long number) {
         String file = file(number);
         byte[] packed = secrets.open(place, file, place.read(file));
@@ -62,7 +66,8 @@ public final class Journal {
     }
 
     /**
-     * Several records in this order; empty for one that is damaged or gone. The next ones are on their way while one is looked at, as many as the place likes.
+     * Reads records in the given order; a corrupt or missing one is empty. Subsequent records are prefetched, up to the
+     * blob store's concurrency.
      */
     public Stream<Optional<byte[]>> read(Collection<Long> numbers) {
         return Parallel.stream(place.requests(), numbers, this::readable);

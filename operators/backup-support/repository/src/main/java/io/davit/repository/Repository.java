@@ -35,9 +35,9 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
- * Backups in one place. Any number of processes may write, read and delete runs there at once.
+ * A backup repository in one blob store. Any number of processes may write, read and delete runs concurrently.
  *
- * <p>What goes wrong is a {@link RepositoryException}.
+ * <p>Failures are thrown as {@link RepositoryException}.
  */
 public final class Repository implements AutoCloseable {
 
@@ -74,7 +74,7 @@ public final class Repository implements AutoCloseable {
         this.names = new SlotNames(secrets);
     }
 
-    /** Opens the repository at a place; makes one if nothing is there. */
+    /** Opens the repository in a blob store, and initializes one if the store is empty. */
     public static Repository open(Place place, Key key, InstantSource clock) {
         KeyFiles keys = new KeyFiles(place);
         if (!keys.exist()) {
@@ -83,7 +83,7 @@ public final class Repository implements AutoCloseable {
         return new Repository(place, key, clock);
     }
 
-    /** Opens one that is there, for reading commands. */
+    /** Opens an existing repository, for commands that only read. */
     public static Repository openExisting(Place place, Key key, InstantSource clock) {
         if (!new KeyFiles(place).exist()) {
             throw new RepositoryException(
@@ -106,7 +106,7 @@ public final class Repository implements AutoCloseable {
         return identity.map(each -> each.apply(runs).cluster());
     }
 
-    /** Whether every change is rejected. */
+    /** Returns whether all writes are rejected. */
     public boolean isReadOnly() {
         return place instanceof ReadOnlyPlace;
     }
@@ -123,17 +123,20 @@ public final class Repository implements AutoCloseable {
                 .begin(id, identity.map(each -> each.apply(runs(id.series()))));
     }
 
-    /** The complete runs of all series, newest first, without those that are damaged: see {@link #problems}. */
+    /** Returns the committed runs of all series, newest first. Corrupt runs are omitted: see {@link #problems}. */
     public List<Run> runs() {
         return catalog.list("").runs();
     }
 
-    /** The complete runs of a series, newest first. */
+    /** Returns the committed runs of a series, newest first. */
     public List<Run> runs(String series) {
         return catalog.list(names.ofSeries(series)).runs();
     }
 
-    /** The complete runs of a series, newest first, without those that record another cluster than the one that {@linkplain #usedBy uses} it. */
+    /**
+     * Returns the committed runs of a series, newest first, omitting those that record a cluster other than {@linkplain
+     * #usedBy this one}.
+     */
     public List<Run> localRuns(String series) {
         List<Run> runs = runs(series);
         Optional<String> own = cluster(runs);
@@ -214,22 +217,22 @@ public final class Repository implements AutoCloseable {
                 : cluster(runs).map(id::qualified).filter(named::contains).orElse(id);
     }
 
-    /** The runs of all series with those whose verification alone is damaged: they count as not tested. */
+    /** Returns the runs of all series, including as unverified those whose verification record alone is corrupt. */
     public List<Run> runsWithUntested() {
         return catalog.list("").readable();
     }
 
-    /** The same of a series. */
+    /** Like {@link #runsWithUntested()}, for one series. */
     public List<Run> runsWithUntested(String series) {
         return catalog.list(names.ofSeries(series)).readable();
     }
 
-    /** The damaged manifests and verifications of a series. */
+    /** Returns an error for each corrupt manifest and verification record of a series. */
     public List<RepositoryException> unreadableRuns(String series) {
         return catalog.list(names.ofSeries(series)).problems();
     }
 
-    /** One whose verification alone is damaged counts as not tested. */
+    /** Returns a run. If only its verification record is corrupt, it counts as unverified. */
     public Optional<Run> run(RunId id) {
         Catalog.Listing listing = catalog.list(names.of(id));
         List<Run> readable = listing.readable();
@@ -244,17 +247,17 @@ public final class Repository implements AutoCloseable {
         return new Reader(manifest.run(), new Contents(new Blocks(place, secrets), manifest.list()));
     }
 
-    /** Keeps what became of restoring the run for a test. */
+    /** Records the result of verifying a run. */
     public void add(RunId id, Verification verification) {
         catalog.add(slot(id), verification);
     }
 
-    /** The records that are kept beside the runs of a series. */
+    /** Returns the journal that is stored alongside the runs of a series. */
     public Journal journal(String series) {
         return new Journal(place, secrets, names.ofSeries(series));
     }
 
-    /** Deletes a run if it is there, also a damaged one. Its content goes with {@link #collectGarbage}. */
+    /** Deletes a run if it exists, even a corrupt one. Its data is reclaimed by {@link #collectGarbage}. */
     public void delete(RunId id) {
         for (Slot slot : catalog.slots(names.of(id))) {
             place.delete(slot.manifest());
@@ -262,36 +265,43 @@ public final class Repository implements AutoCloseable {
         }
     }
 
-    /** Finds what no run needs, and deletes what was found so a day ago or earlier. Others may go on writing. */
+    /**
+     * Marks unreferenced data, and deletes data that was marked at least a day ago. Safe to run concurrently with
+     * writers.
+     */
     public Collected collectGarbage() {
         return collectGarbage(GRACE);
     }
 
     /**
-     * The same with another time.
+     * Collects garbage with a custom grace period.
      *
-     * @param grace for how long what no run needs is kept, for those who still read it; writers that were silent for so long are given up
+     * @param grace how long unreferenced data is kept for readers that still use it; writers that have been inactive
+     *     for this long are abandoned
      */
     public Collected collectGarbage(Duration grace) {
         return new Collection(place, documents, catalog, clock.instant(), grace).run();
     }
 
-    /** What is damaged, each with the file and what helps. It reads little: that all content is good only a restore tells. */
+    /**
+     * Returns the corruption found, each error with its file and remedy. Reads only metadata: only a restore verifies
+     * all data.
+     */
     public List<RepositoryException> problems() {
         return new Inspection(place, catalog).problems();
     }
 
-    /** The size of everything in the place. */
+    /** Returns the total size of the blob store's contents. */
     public long storedBytes() {
         return place.list("").stream().mapToLong(Place.Stored::size).sum();
     }
 
-    /** Lets another key open the repository, too. */
+    /** Adds a key that can open the repository. */
     public void addKey(Key key) {
         keys.add(key, secrets);
     }
 
-    /** Lets no key but this one open the repository from now on. */
+    /** Revokes all keys except this one. */
     public void removeOtherKeys(Key key) {
         keys.removeAllBut(key);
     }

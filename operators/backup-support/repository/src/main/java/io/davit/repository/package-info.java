@@ -1,4 +1,4 @@
-/** Backups in one place: encrypted, each content stored once, and never changed after it was written. */
+/** The backup repository: encrypted, deduplicated and immutable storage. */
 @NullMarked
 package io.davit.repository;
 

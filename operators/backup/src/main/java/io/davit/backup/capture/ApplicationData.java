@@ -52,7 +52,9 @@ final class ApplicationData {
         this.storage = new Snapshots(client, api);
     }
 
-    /** @param home the namespace of the Backup */
+    /**
+     * @param home the Backup's namespace
+     */
     void copy(Command command, String home, RunWriter run) {
         String namespace = Objects.requireNonNullElse(command.namespace(), home);
         DataPath path = new DataPath(DataPath.COMMANDS, namespace, command.name());

@@ -24,8 +24,8 @@ final class Selection {
     private Selection() {}
 
     /**
-     * @param home the namespace of the Backup
-     * @param served all resources of the cluster
+     * @param home the Backup's namespace
+     * @param served all resources that the cluster serves
      */
     static List<ListPart> of(Source source, String home, List<ServerResource> served) {
         ResourceNames names = ResourceNames.of(source.resources(), source.excludedResources());

@@ -37,7 +37,7 @@ public final class ObjectPage {
     }
 
     /**
-     * Reads a page to its end, with one object in memory at a time.
+     * Reads an entire page, with one object in memory at a time.
      *
      * @throws IOException if it is not a list, or is truncated
      */
@@ -113,7 +113,7 @@ public final class ObjectPage {
         visitor.visit(path, typed ? page.take(begin, end) : withKind(resource, page.take(begin, end)));
     }
 
-    /** Lists of built-in kinds omit the kind of their items. */
+    /** Adds the kind to an object, because lists of built-in kinds omit it from their items. */
     private static byte[] withKind(ServerResource kind, byte[] object) {
         byte[] prefix = "{\"kind\":\"%s\",\"apiVersion\":\"%s\","
                 .formatted(kind.kind(), kind.apiVersion())

@@ -22,14 +22,17 @@ import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
 /**
- * The objects of a list, streamed from the API server into a {@link Spool}. They can then be processed at any pace: neither a request timeout nor the
- * expiry of a continue token applies any more.
+ * The objects of a list, streamed from the API server into a {@link Spool}. They can then be processed at any pace,
+ * unaffected by request timeouts and the expiry of continue tokens.
  */
 public final class SpooledList {
 
     private static final int PAGE = 500;
 
-    /** For resources whose objects are often large: a page must arrive within the API server's request timeout. */
+    /**
+     * The page size for resources whose objects are often large: a page must arrive within the API server's request
+     * timeout.
+     */
     private static final int SHORT_PAGE = 100;
 
     private static final Set<String> LARGE = Set.of("secrets", "configmaps", "customresourcedefinitions");
@@ -97,12 +100,12 @@ public final class SpooledList {
         }
     }
 
-    /** The resource version of the list. */
+    /** Returns the resource version of the list. */
     public String revision() {
         return revision;
     }
 
-    /** Visits the objects in their order. The spool must still be open. */
+    /** Visits the objects in list order. The spool must still be open. */
     public void forEach(ObjectPage.Visitor visitor) {
         for (Supplier<byte[]> batch : batches) {
             try (DataInputStream in = new DataInputStream(new ByteArrayInputStream(batch.get()))) {

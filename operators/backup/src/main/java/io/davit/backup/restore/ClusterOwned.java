@@ -4,7 +4,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.davit.backup.content.ObjectPath;
 import java.util.Optional;
 
-/** Identifies objects that only reflect the configuration of a kubelet or of the API server. Each cluster creates its own. */
+/**
+ * Identifies objects that only reflect the configuration of a kubelet or the API server. Each cluster creates its own.
+ */
 final class ClusterOwned {
 
     private ClusterOwned() {}

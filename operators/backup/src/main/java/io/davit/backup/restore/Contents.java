@@ -98,7 +98,8 @@ final class Contents {
     }
 
     /**
-     * Objects outside the mapped namespaces are shared with the original and stay as they are, except that a PV follows its PVC.
+     * Applies the namespace mapping. Objects outside the mapped namespaces are shared with the original and stay
+     * unchanged, except that a PV follows its PVC.
      *
      * @return the objects that were removed from a Helm release
      */

@@ -5,8 +5,9 @@ import com.fasterxml.jackson.databind.util.RawValue;
 import io.davit.backup.content.ObjectJson;
 
 /**
- * kube-apiserver stores a ControllerRevision's {@code data} as it was sent, and compares it byte by byte. Unless it is escaped as Go does it, every
- * patch of the object is rejected, and its controller does not recognize the pod template.
+ * Serializes ControllerRevisions as Go does. kube-apiserver stores {@code data} as it was sent and compares it byte by
+ * byte, so with different escaping every patch of the object is rejected, and its controller does not recognize the pod
+ * template.
  */
 final class ControllerRevisions {
 

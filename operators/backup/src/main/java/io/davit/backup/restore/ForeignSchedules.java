@@ -17,7 +17,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Reads a run of another cluster with its Backups and EtcdSnapshotSchedules suspended, since they point to that cluster's locations. */
+/**
+ * Reads a run from another cluster with its Backups and EtcdSnapshotSchedules suspended, because they write to that
+ * cluster's locations.
+ */
 final class ForeignSchedules implements RunReader {
 
     private static final String ANNOTATION = "davit.io/suspend-reason";

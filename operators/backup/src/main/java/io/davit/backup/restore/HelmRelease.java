@@ -35,7 +35,7 @@ final class HelmRelease {
     }
 
     /**
-     * Handles one record at a time, because a record is much larger in memory than in its object.
+     * Rewrites a release record. Handles one at a time, because a decoded record is much larger than its object.
      *
      * @throws BackupException if the record cannot be decoded
      */

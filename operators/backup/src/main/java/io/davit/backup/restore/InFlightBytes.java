@@ -6,8 +6,8 @@ import java.util.concurrent.Semaphore;
 import java.util.function.Supplier;
 
 /**
- * Limits the total size of the objects that all restores and verifications of this process work on at once. While an object is parsed, sent and compared,
- * it takes many times its size in the heap.
+ * Limits the total size of the objects that all restores and verifications in this process handle concurrently.
+ * Parsing, sending and comparing an object takes many times its size in heap.
  */
 final class InFlightBytes {
 
@@ -16,7 +16,7 @@ final class InFlightBytes {
 
     private InFlightBytes() {}
 
-    /** Waits until there is capacity for the object. Calls must not be nested. */
+    /** Runs the work once there is capacity for the object. Calls must not be nested. */
     static <T> T with(Entry object, Supplier<T> work) {
         int size = Math.clamp(object.size(), 1, LIMIT);
         try {

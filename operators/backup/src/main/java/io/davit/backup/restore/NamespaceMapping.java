@@ -14,9 +14,10 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * Rewrites the references to namespaces in an object that is restored into another namespace, so that the copy does not act on the original.
+ * Rewrites the namespace references in an object that is restored into another namespace, so that the restored object
+ * does not act on the original.
  *
- * @param targets by the namespaces in the backup
+ * @param targets the target namespace for each namespace in the backup
  */
 record NamespaceMapping(Map<String, String> targets) {
 

@@ -365,7 +365,7 @@ final class ObjectWriter {
     private void restoreOwners(Result result, ArrayNode references) {
         Optional<ObjectNode> present = cluster.get(result.planned().to());
         if (present.isPresent() && ClusterObjects.uid(present.get()).equals(result.uid())) {
-            // Controllers may have adopted it since.
+            // A controller may have adopted it in the meantime.
             JsonNode has = present.get().path("metadata").path("ownerReferences");
             ObjectNode patch = ObjectJson.object();
             patch.withObject("/metadata")

@@ -92,9 +92,11 @@ final class OwnFields {
     }
 
     /**
-     * The API server turns {@code matchLabelKeys} and {@code mismatchLabelKeys} of a new pod into selector requirements, and rejects a pod that has them already.
+     * Removes the selector requirements that the API server derives from {@code matchLabelKeys} and {@code
+     * mismatchLabelKeys}, because it rejects a new pod that already has them.
      *
-     * @see <a href="https://kubernetes.io/docs/concepts/scheduling-eviction/assign-pod-node/#matchlabelkeys">matchLabelKeys</a>
+     * @see <a
+     *     href="https://kubernetes.io/docs/concepts/scheduling-eviction/assign-pod-node/#matchlabelkeys">matchLabelKeys</a>
      */
     private static void removeMergedLabelKeys(ObjectNode spec) {
         for (String field : List.of("affinity", "topologySpreadConstraints")) {

@@ -99,7 +99,7 @@ final class Plan {
         }
     }
 
-    /** Holds one object of the group in memory at a time. */
+    /** Plans a group, holding one of its objects in memory at a time. */
     private List<Planned> group(List<Wanted> group, Spool spool) {
         Map<String, List<Wanted>> unseen = group.stream()
                 .collect(Collectors.groupingBy(

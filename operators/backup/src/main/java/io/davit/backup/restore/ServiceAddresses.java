@@ -60,7 +60,7 @@ final class ServiceAddresses {
                 .orElse(List.of());
     }
 
-    /** Describes each node port of the backup that the Service does not have. */
+    /** Describes each node port in the backup that the Service no longer has. */
     static List<String> changedPorts(JsonNode backup, JsonNode service) {
         List<String> changes = new ArrayList<>();
         for (JsonNode port : backup.at("/spec/ports")) {

@@ -64,9 +64,9 @@ public final class TrialRestore {
     /**
      * Recreates all objects.
      *
-     * @param skipped resources to leave out
-     * @param failures gets each object that is rejected or differs
-     * @throws KubernetesClientException if the server does not respond, which says nothing about the run
+     * @param skipped the resources to omit
+     * @param failures receives each object that is rejected or differs
+     * @throws KubernetesClientException if the server does not respond, which does not indicate a problem with the run
      */
     public void restore(Set<String> skipped, Consumer<Unrestorable> failures) {
         prepare(failures);
@@ -117,7 +117,7 @@ public final class TrialRestore {
         }
     }
 
-    /** Replaces the CRD of the previous resource with that of the next: each takes memory for its schemas. */
+    /** Replaces the CRD of the previous resource with that of the next, because each CRD's schemas take memory. */
     private void serve(String next) {
         if (next.equals(resource)) {
             return;

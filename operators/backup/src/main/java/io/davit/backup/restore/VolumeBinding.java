@@ -18,10 +18,12 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Chooses the PV of a restored PVC: its own if that is free, else a new one. Kubernetes binds a PVC without {@code volumeName} to any unclaimed PV that
- * fits, whatever data it holds, so a PVC that could get such a PV stays pending instead.
+ * Chooses the PV of a restored PVC: its original one if that is available, otherwise a new one. Kubernetes binds a PVC
+ * without {@code volumeName} to any matching unclaimed PV, whatever data it holds, so a PVC that could get such a PV
+ * stays pending instead.
  *
- * @see <a href="https://kubernetes.io/docs/concepts/storage/persistent-volumes/#reserving-a-persistentvolume">Reserving a PersistentVolume</a>
+ * @see <a href="https://kubernetes.io/docs/concepts/storage/persistent-volumes/#reserving-a-persistentvolume">Reserving
+ *     a PersistentVolume</a>
  */
 final class VolumeBinding {
 
@@ -87,7 +89,9 @@ final class VolumeBinding {
         return "";
     }
 
-    /** @param exposed whether the PV of the original is unclaimed, so that the copy could be bound to it */
+    /**
+     * @param exposed whether the original's PV is unclaimed, so that the restored PVC could be bound to it
+     */
     private String replace(Planned planned, JsonNode backup, ObjectNode claim, String obstacle, boolean exposed) {
         volumes.awaitData(planned, claim);
         String name = backup.at(VOLUME_NAME).asText();
@@ -130,10 +134,10 @@ final class VolumeBinding {
     }
 
     /**
-     * Binds a pending PVC to the retained PV that it had, which still refers to the UID of the deleted PVC.
+     * Binds a pending PVC to its former, retained PV, which still refers to the UID of the deleted PVC.
      *
-     * @param created whether {@link #prepare} has reported what else the PVC waits for
-     * @return what was changed; empty if nothing was
+     * @param created whether {@link #prepare} has reported what else the PVC is waiting for
+     * @return a description of the change; empty if there was none
      */
     String rebind(Planned planned, JsonNode backup, boolean created) {
         for (int attempt = 1; ; attempt++) {

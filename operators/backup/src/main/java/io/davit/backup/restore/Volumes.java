@@ -56,7 +56,7 @@ record Volumes(Set<String> withData, Set<String> withSnapshot, String run, Strin
                 : planned;
     }
 
-    /** Marks a new PVC to receive its data. */
+    /** Marks a new PVC as awaiting its data. */
     void awaitData(Planned planned, ObjectNode claim) {
         if (hasData(planned.from())) {
             claim.withObject("/metadata").withObject("/annotations").put(OwnFields.AWAITS_FILES, run);

@@ -72,10 +72,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
-/** The controllers of a control plane, running against one API server. */
+/** Runs the controllers of a control plane against one API server, like kube-controller-manager. */
 public final class ControlPlane implements AutoCloseable {
 
-    /** What Kubernetes calls it, and the Lease of the one that acts. */
+    /** The Kubernetes component name, which is also the name of the leader election Lease. */
     public static final String NAME = "kube-controller-manager";
 
     /** How long {@link #awaitReady()} waits without any progress. */
@@ -90,7 +90,10 @@ public final class ControlPlane implements AutoCloseable {
         this.cluster = cluster;
     }
 
-    /** Those that keep a cluster tidy. Certificates are signed where {@link CertificateSigning#by} gives an authority. */
+    /**
+     * Returns the controllers that every cluster needs, such as the garbage collector. Certificates are signed only if
+     * {@link CertificateSigning#by} provides a CA.
+     */
     public static List<Controller> controllers() {
         AllObjects objects = new AllObjects();
         return List.of(
@@ -113,7 +116,7 @@ public final class ControlPlane implements AutoCloseable {
                 new FinishedJobs());
     }
 
-    /** Those that keep pods running, with what pods need. */
+    /** Returns the workload controllers, and those that pods depend on. */
     public static List<Controller> workloads() {
         return List.of(
                 new CronJobs(),
@@ -142,14 +145,14 @@ public final class ControlPlane implements AutoCloseable {
     }
 
     /**
-     * The same against the server at an address.
+     * Starts controllers against the API server at a URL.
      *
-     * @param authority the certificates that the server's is trusted by, as PEM
-     * @param token the bearer token for everything that controllers share
-     * @param http makes the HTTP client for that address, such as {@link Connections#http}
+     * @param authority the PEM-encoded CA certificates that verify the server
+     * @param token the bearer token for the requests that controllers share
+     * @param http creates the HTTP client for that URL, such as {@link Connections#http}
      * @param accounts the service account of each controller
-     * @param lease that the acting one of several control planes holds; empty for one alone
-     * @param meters get what controllers count
+     * @param lease the Lease for leader election among several control planes; empty to disable it
+     * @param meters the registry for the controllers' metrics
      */
     public static ControlPlane start(
             URI server,
@@ -175,12 +178,12 @@ public final class ControlPlane implements AutoCloseable {
                 new Telemetry(ObservationRegistry.NOOP, meters));
     }
 
-    /** Starts these controllers with the rights of one user, and returns when they know all objects. */
+    /** Starts the controllers with the credentials of one user, and returns once their caches have synced. */
     public static ControlPlane start(Config config, List<Controller> controllers) {
         return start(config, controllers, new OperatorClock(Clock.systemUTC()));
     }
 
-    /** The same at a time that somebody else may move. */
+    /** Starts the controllers with a clock that the caller may advance. */
     public static ControlPlane start(Config config, List<Controller> controllers, OperatorClock clock) {
         return start(
                 config,
@@ -283,7 +286,7 @@ public final class ControlPlane implements AutoCloseable {
         return cluster.controllers();
     }
 
-    /** Whether nothing will happen without a change from outside. */
+    /** Returns whether all controllers are idle until the next external change. */
     public boolean isQuiet() {
         return cluster.isQuiet();
     }

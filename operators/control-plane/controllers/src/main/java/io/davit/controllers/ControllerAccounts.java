@@ -12,14 +12,14 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 
 /**
- * The service accounts in {@code kube-system} that controllers act as. Kubernetes' default roles {@code system:controller:…} are bound to them. What
- * is no part of kube-controller-manager acts as a user of its own.
+ * The service accounts in {@code kube-system} that controllers run as. Kubernetes' default {@code system:controller:…}
+ * roles are bound to them. Components that are not part of kube-controller-manager run as their own users.
  */
 public final class ControllerAccounts {
 
     public static final String NAMESPACE = "kube-system";
 
-    /** Accounts that are not named like their controller. */
+    /** The accounts whose names differ from their controllers'. */
     private static final Map<String, String> NAMES = Map.ofEntries(
             Map.entry("bootstrap-signer-controller", "bootstrap-signer"),
             Map.entry("certificatesigningrequest-approving-controller", "certificate-controller"),
@@ -65,12 +65,13 @@ public final class ControllerAccounts {
     }
 
     /**
-     * @param name of a service account, or of a user if it has a colon; empty for what no account is meant for: it acts as the server itself
-     * @param token lasts as long as the process
+     * @param name a service account, or a user if it contains a colon; empty for a controller without an account, which
+     *     runs as the server itself
+     * @param token valid for the lifetime of the process
      */
     public record Account(String name, String token) {
 
-        /** Whether it is a service account. */
+        /** Returns whether this is a service account rather than a user. */
         public boolean isServiceAccount() {
             return !name.isEmpty() && !name.contains(":");
         }

@@ -1,4 +1,4 @@
-/** The controllers of a control plane, under the names that kube-controller-manager gives them. */
+/** The controllers of the control plane, named as in kube-controller-manager. */
 @NullMarked
 package io.davit.controllers;
 

@@ -5,7 +5,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** {@code davit backup}: starts runs of Backups, and looks into those that were made, with or without a cluster. */
+/** {@code davit backup}: starts backup runs, and inspects existing ones with or without a cluster. */
 @Command(
         name = "backup",
         description = "Starts, lists, compares, verifies and restores backups.",

@@ -12,7 +12,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
 
-/** {@code davit backup describe}: what a run has. */
+/** {@code davit backup describe}: shows the contents of a backup run. */
 @Command(
         name = "describe",
         description = "Shows the contents and the verification result of a run. No cluster is needed.",

@@ -15,7 +15,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** {@code davit backup diff}: what has changed between two runs. */
+/** {@code davit backup diff}: compares two backup runs. */
 @Command(
         name = "diff",
         description = "Shows which objects were added, removed and changed between two runs. No cluster is needed;"

@@ -15,7 +15,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** {@code davit backup list}: the runs that a location has. */
+/** {@code davit backup list}: lists the runs in a backup location. */
 @Command(
         name = "list",
         description = "Lists the runs in a location, newest first. No cluster is needed.",

@@ -23,7 +23,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.MissingNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** {@code davit backup now}: starts a run without waiting for its schedule. */
+/** {@code davit backup now}: starts a backup run outside its schedule. */
 @Command(
         name = "now",
         description = "Starts a run of a Backup, and waits until it is verified.",
@@ -83,7 +83,7 @@ final class BackupNowCommand implements Callable<Integer> {
         return object;
     }
 
-    /** Prints how far the run is, until it is known whether its copy is good. */
+    /** Prints the run's progress until its verification result is known. */
     private int follow(Api api, String path) throws InterruptedException {
         String told = "";
         while (true) {
@@ -105,7 +105,7 @@ final class BackupNowCommand implements Callable<Integer> {
                 return result.equals("True") ? ExitCode.OK : ExitCode.SOFTWARE;
             }
             if (status.has("completionTime") && !status.has("verification")) {
-                return ExitCode.OK; // files in Git have no test
+                return ExitCode.OK; // Git exports are not verified
             }
             Thread.sleep(PAUSE);
         }

@@ -28,7 +28,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** {@code davit backup restore}: brings back a run, where no operator can. */
+/** {@code davit backup restore}: restores a run without the operator. */
 @Command(
         name = "restore",
         description =

@@ -15,7 +15,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
 
-/** {@code davit backup verify}: restores a run for a test. */
+/** {@code davit backup verify}: verifies a run with a test restore. */
 @Command(
         name = "verify",
         description = "Restores a run into a temporary API server, and compares each object. No cluster is needed.",

@@ -19,7 +19,7 @@ import java.util.Base64;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** Which repository of backups a command reads, and with which key. */
+/** The options that select a backup repository and its encryption key. */
 public final class RepositoryOption {
 
     private static final String S3 = "s3://";
@@ -159,7 +159,7 @@ public final class RepositoryOption {
                 return key;
             }
         } catch (IllegalArgumentException e) {
-            // said below
+            // reported below
         }
         throw new Problem(file + " must contain a key of " + Key.LENGTH + " bytes, raw or base64-encoded");
     }

@@ -12,7 +12,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** Which run of a Backup a command reads. */
+/** The option that selects a run of a Backup. */
 final class RunOption {
 
     @Parameters(
@@ -31,7 +31,7 @@ final class RunOption {
     @Spec(Spec.Target.MIXEE)
     private CommandSpec command;
 
-    /** All of the Backup, newest first. */
+    /** Returns all runs of the Backup, newest first. */
     static List<Run> of(Repository repository, String backup) {
         String series = series(backup);
         List<Run> runs = repository.runsWithUntested(series);

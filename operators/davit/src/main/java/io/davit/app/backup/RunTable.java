@@ -7,7 +7,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Runs of backups as a table for people. */
+/** Formats backup runs as a text table. */
 public final class RunTable {
 
     private static final List<String> HEAD =

@@ -5,7 +5,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** {@code davit etcd}: for the day on which an etcd cluster is lost. No cluster is needed, neither of etcd nor of Kubernetes. */
+/** {@code davit etcd}: disaster recovery for etcd. Needs neither a running etcd nor a Kubernetes cluster. */
 @Command(
         name = "etcd",
         description = "Lists and restores etcd snapshots.",

@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Parameters;
 
-/** Which snapshot of etcd a command takes. */
+/** The options that select an etcd snapshot. */
 final class EtcdCopyOption {
 
     @Parameters(
@@ -37,14 +37,14 @@ final class EtcdCopyOption {
             description = "The name of the EtcdSnapshot (default: the newest verified one).")
     private @Nullable String snapshot;
 
-    /** All that a repository has, newest first. */
+    /** Returns all etcd snapshots in a repository, newest first. */
     static List<Run> all(Repository repository) {
         return repository.runsWithUntested().stream()
                 .filter(SnapshotFacts::isSnapshot)
                 .toList();
     }
 
-    /** As users say it. */
+    /** Returns the schedule's name as given on the command line. */
     static String schedule(Run run) {
         return Series.shown(run.id().series());
     }

@@ -19,7 +19,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
 
-/** {@code davit etcd list}: which states of etcd can be restored. */
+/** {@code davit etcd list}: lists the available recovery points. */
 @Command(
         name = "list",
         description = "Shows the snapshots, newest first, and the revisions and times that can be restored from each.",
@@ -68,7 +68,7 @@ final class EtcdListCommand implements Runnable {
         }
     }
 
-    /** As a value of --to-time, it includes what happened at the time. */
+    /** Rounds a time up, so that passing it to {@code --to-time} includes the changes made at that time. */
     private static String roundedUp(Instant time) {
         return time.plusNanos(999_999_999).truncatedTo(ChronoUnit.SECONDS).toString();
     }

@@ -33,7 +33,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** {@code davit etcd restore}: writes the data directory that a member of a new cluster starts from. */
+/** {@code davit etcd restore}: writes the data directory for a member of a new etcd cluster. */
 @Command(
         name = "restore",
         description = "Writes the data directory of an etcd member from a snapshot and the changes recorded after it.",
@@ -152,7 +152,7 @@ final class EtcdRestoreCommand implements Runnable {
         }
     }
 
-    /** What davit up keeps its objects in goes back there. */
+    /** Restores a snapshot of the embedded store into a {@code davit up} data directory. */
     private void restoreStore(Repository repository, Run run) throws IOException {
         if ((until != null && until != SnapshotFacts.of(run).revision()) || members != null) {
             throw new ParameterException(

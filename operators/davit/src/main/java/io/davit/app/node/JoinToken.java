@@ -26,7 +26,8 @@ import javax.net.ssl.SSLSocket;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * What a machine joins with: a bootstrap token, then the hash of the cluster's authority, by which the machine knows the server before it sends the token.
+ * A node's join token: a bootstrap token followed by the hash of the cluster's CA, which the node uses to verify the
+ * server before sending the token.
  *
  * @see <a href="https://kubernetes.io/docs/reference/access-authn-authz/bootstrap-tokens/">Bootstrap tokens</a>
  */
@@ -35,7 +36,7 @@ public record JoinToken(String bearer, String authorityHash) {
     private static final Pattern FORM = Pattern.compile("([a-z0-9]{6}\\.[a-z0-9]{16})@(sha256:[0-9a-f]{64})");
     private static final String LETTERS = "abcdefghijklmnopqrstuvwxyz0123456789";
 
-    /** As {@link #text} wrote it. */
+    /** Parses the format written by {@link #text}. */
     public static JoinToken parse(String text) {
         Matcher parts = FORM.matcher(text.strip());
         if (!parts.matches()) {
@@ -45,7 +46,7 @@ public record JoinToken(String bearer, String authorityHash) {
         return new JoinToken(parts.group(1), parts.group(2));
     }
 
-    /** Creates one in the cluster, with the rights that it and its nodes need. */
+    /** Creates a token in the cluster, along with the RBAC rules that it and its nodes need. */
     public static JoinToken create(Access administrator, Instant expiry) {
         String id = random(6);
         String secret = random(16);
@@ -78,7 +79,7 @@ public record JoinToken(String bearer, String authorityHash) {
                 PinnedAuthority.hash(administrator.authorities().getFirst()));
     }
 
-    /** Gets the authority's certificate from the server, which must prove that it belongs to it. */
+    /** Fetches the CA certificate from the server, and verifies the server against it. */
     public Access access(URI server) {
         try (SSLSocket socket = (SSLSocket)
                 ClientTls.trustingAuthority(authorityHash).getSocketFactory().createSocket()) {
@@ -109,7 +110,7 @@ public record JoinToken(String bearer, String authorityHash) {
                 .collect(Collectors.joining());
     }
 
-    /** Never shows the secret. */
+    /** Omits the secret. */
     @Override
     public String toString() {
         return "JoinToken[" + authorityHash + "]";

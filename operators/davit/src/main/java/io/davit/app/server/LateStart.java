@@ -5,18 +5,20 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Starts a part beside a server that already serves, in a thread of its own, and stops it. While a machine is busy, the first answers may take too
- * long: then it tries again.
+ * Starts a component on its own thread after the server is already serving, and stops it on close. Retries if startup
+ * fails, because the first requests can time out on a busy machine.
  */
 final class LateStart implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(LateStart.class);
     private static final int TRIES = 10;
 
-    /** One try. Where it fails, it leaves nothing running. */
+    /** One start attempt, which must leave nothing running if it fails. */
     interface Part {
 
-        /** @return what stops the part */
+        /**
+         * @return a callback that stops the component
+         */
         Runnable start() throws InterruptedException;
     }
 
@@ -25,12 +27,16 @@ final class LateStart implements AutoCloseable {
     private @Nullable Runnable stop;
     private boolean closed;
 
-    /** @param name what starts, in the plural, for messages */
+    /**
+     * @param name a plural noun for log messages
+     */
     LateStart(String name) {
         this.name = name;
     }
 
-    /** @param failed is run after the last try */
+    /**
+     * @param failed called after the last failed attempt
+     */
     synchronized void start(Part part, Runnable failed) {
         starting = Thread.ofPlatform().name("start-" + name).start(() -> run(part, failed));
     }

@@ -52,7 +52,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** {@code davit up}: starts the API server and serves until it is told to stop. */
+/** {@code davit up}: starts the API server and runs until it is stopped. */
 @Command(
         name = "up",
         description = "Starts the API server, prints its address and kubeconfig path, and runs until Ctrl-C.",
@@ -175,10 +175,12 @@ public final class UpCommand implements Callable<Integer> {
         return serve(start());
     }
 
-    /** @param directory null where nothing is kept on disk */
+    /**
+     * @param directory null if nothing is stored on disk
+     */
     record Started(Launch launch, @Nullable Path directory, Optional<ClusterDns> dns) {}
 
-    /** Starts what the flags say; the caller closes it. */
+    /** Starts the server as configured by the flags. The caller must close it. */
     Started start() {
         if (port < 0 || port > 65535) {
             throw new ParameterException(spec.commandLine(), "--port must be between 0 and 65535, not " + port);
@@ -275,7 +277,10 @@ public final class UpCommand implements Callable<Integer> {
         return schedulers == null ? chosen : ControllerNames.withSchedulers(chosen, SchedulerFile.read(schedulers));
     }
 
-    /** Nothing is kept on disk when nobody asked for it: then any number of servers may run side by side. */
+    /**
+     * Returns the data directory. An in-memory server uses none unless one is specified, so that any number can run
+     * side by side.
+     */
     private @Nullable Path dataDirectory() {
         boolean needed = !inMemory || data != null || kubeconfig == null;
         return !needed ? null : data != null ? data : DefaultPaths.DATA;

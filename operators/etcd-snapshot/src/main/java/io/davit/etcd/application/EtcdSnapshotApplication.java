@@ -18,7 +18,7 @@ import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.annotation.Bean;
 
-/** Keeps copies of etcd clusters. */
+/** The Spring Boot application of the etcd snapshot operator. */
 @SpringBootApplication(proxyBeanMethods = false)
 @EnableConfigurationProperties({EtcdSnapshotProperties.class, DataMoverProperties.class})
 public class EtcdSnapshotApplication {

@@ -5,11 +5,14 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 
 /**
- * Where snapshots of etcd are kept.
+ * Configuration properties of the etcd snapshot operator.
  *
- * @param directory Where copies go that name no BackupLocation, and those of locations that are directories. Without it every snapshot has to name a location elsewhere.
- * @param keyFile The 32 bytes that copies in the operator's own location are encrypted with. By default a key is made and kept in the Secret davit-backup-key of the operator's namespace.
- * @param scratchDirectory Where snapshots are verified. It needs space for two etcd databases and the changes between two snapshots. By default the JVM's temporary directory.
+ * @param directory Directory for snapshots that specify no BackupLocation, and for locations of type directory. If
+ *     unset, every snapshot must specify a remote location.
+ * @param keyFile File with the 32-byte key that encrypts snapshots in the default location. By default, a key is
+ *     generated and stored in the Secret davit-backup-key in the operator's namespace.
+ * @param scratchDirectory Directory in which snapshots are verified. It needs space for two etcd databases and the
+ *     changes between two snapshots. Defaults to the JVM's temporary directory.
  */
 @ConfigurationProperties("davit.etcd-snapshot")
 public record EtcdSnapshotProperties(

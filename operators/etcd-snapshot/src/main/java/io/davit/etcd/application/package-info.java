@@ -1,4 +1,4 @@
-/** The etcd snapshot operator as an application, for any cluster. */
+/** The etcd snapshot operator as a standalone application for any cluster. */
 @NullMarked
 package io.davit.etcd.application;
 

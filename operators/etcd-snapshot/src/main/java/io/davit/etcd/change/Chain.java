@@ -24,56 +24,63 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The changes of one history of an etcd cluster that are kept, in links.
+ * The log of recorded changes for one history of an etcd cluster, stored in segments.
  *
- * <p>A link has the number of the revision after which it begins, and that is where another one ends, or where a snapshot is. Only one link can have a number. So
- * of two who write at once, one is told. Whoever follows the links finds each change once: the chain ends where one is missing.
+ * <p>A segment is numbered by the revision after which it starts, which is the end of another segment or the revision
+ * of a snapshot. Only one segment can have a given number, so one of two concurrent writers detects the conflict. A
+ * reader that follows the segments sees each change once; the log ends at the first missing segment.
  *
- * <p>There is a link every few seconds, and reading each takes a request. So {@linkplain #merge many are put together} later, in a journal of their own. Whoever
- * writes after a long pause may then take a number again: what both links have is the same, and counts once.
+ * <p>A segment is written every few seconds, and reading each takes a request, so they are later {@linkplain #merge
+ * merged} into a separate journal. A writer that resumes after a long pause may then reuse a number; the overlapping
+ * changes are identical and count once.
  *
- * <p>A missing link shows as a gap before the next one. So that the loss of the last link shows too, each link is followed by an empty marker that has the
- * number of its last revision.
+ * <p>A missing segment is detected as a gap before the next one. To detect the loss of the last segment too, each is
+ * followed by an empty marker that is numbered by its last revision.
  */
 public final class Chain {
 
     private static final Logger LOG = LoggerFactory.getLogger(Chain.class);
 
-    /** No revision is so high. */
+    /** The number of the record that closes the log. It is higher than any revision. */
     private static final long CLOSED = Long.MAX_VALUE;
 
-    /** How large merged links become, in bytes. */
+    /** The target size of merged segments, in bytes. */
     private static final int LARGE = 8 << 20;
 
-    /** How many links are read at once, and so held in memory. Merged ones are larger. */
+    /** The number of segments that are read concurrently, and thus held in memory. Merged segments are larger. */
     private static final int READ_AHEAD = 8;
 
     private static final int MERGED_READ_AHEAD = 2;
 
     private static final int TRIES = 5;
 
-    /** Where two have written at once, the link that leads on from a revision is among so many before it. */
+    /** After concurrent writes, the segment that continues from a revision is among this many that start before it. */
     private static final int BACK = 16;
 
     private final Journal journal;
     private final Journal merged;
     private final Journal markers;
 
-    /** @param name of the history in the repository */
+    /**
+     * @param name the name of the history in the repository
+     */
     public Chain(Repository repository, String name) {
         this.journal = repository.journal(name);
         this.merged = repository.journal(name + "/merged");
         this.markers = repository.journal(name + "/markers");
     }
 
-    /** Where a link is. */
+    /** The location of a segment. */
     private record Place(Journal journal, long number) {}
 
     private NavigableSet<Long> numbers() {
         return journal.numbers().headSet(CLOSED, false);
     }
 
-    /** The last revision that was written; empty if none was. A last link that is damaged goes: etcd may still have its changes. */
+    /**
+     * Returns the last revision written; empty if there is none. A corrupt last segment is deleted, because etcd may
+     * still have its changes.
+     */
     public Optional<Long> end() {
         NavigableSet<Long> numbers = numbers();
         if (numbers.isEmpty()) {
@@ -89,7 +96,7 @@ public final class Chain {
         return Optional.of(link.map(bytes -> Link.read(bytes).last()).orElse(number));
     }
 
-    /** Ends the chain for good: etcd has another history now, which later snapshots begin. */
+    /** Closes the log permanently, because etcd now has a different history, which starts with later snapshots. */
     public void close() {
         journal.add(CLOSED, new byte[0]);
     }
@@ -98,14 +105,16 @@ public final class Chain {
         return journal.numbers().contains(CLOSED);
     }
 
-    /** Deletes all links, and with them the mark that it is closed. */
+    /** Deletes all segments, including the record that closes the log. */
     public void delete() {
         markers.delete(markers.numbers());
         merged.delete(merged.numbers());
         journal.delete(journal.numbers());
     }
 
-    /** @return false if somebody else has written what comes after that revision */
+    /**
+     * @return false if another writer has already written the segment after that revision
+     */
     boolean add(Link link) {
         boolean added = journal.add(link.after(), link.bytes());
         if (added) {
@@ -118,7 +127,7 @@ public final class Chain {
         markers.add(revision, new byte[0]);
     }
 
-    /** There may be thousands, and each takes a while to come from afar: the next ones are on their way already. */
+    /** Reads segments with prefetching, because there may be thousands on high-latency storage. */
     private Iterable<Optional<Link>> read(List<Place> places) {
         return () -> new Iterator<>() {
             private int next;
@@ -146,10 +155,13 @@ public final class Chain {
         };
     }
 
-    /** Links that may have changes after a revision; of two that begin at one revision the merged one first. */
+    /**
+     * Returns the segments that may contain changes after a revision. Of two with the same start, the merged one comes
+     * first.
+     */
     private List<Place> places(long revision) {
         NavigableSet<Long> numbers = numbers();
-        NavigableSet<Long> many = merged.numbers(); // later: what was merged in between is in both, not in none
+        NavigableSet<Long> many = merged.numbers(); // Listed second, so that a concurrently merged segment appears in both listings rather than in neither.
         Long first = numbers.headSet(revision, true).descendingSet().stream()
                 .limit(BACK)
                 .reduce((_, earlier) -> earlier)
@@ -159,20 +171,22 @@ public final class Chain {
                 .toList();
     }
 
-    /** @param first null for all */
+    /**
+     * @param first null for all segments
+     */
     private static Stream<Place> from(Journal journal, NavigableSet<Long> numbers, @Nullable Long first) {
         return (first == null ? numbers : numbers.tailSet(first, true))
                 .stream().map(number -> new Place(journal, number));
     }
 
     /**
-     * What leads on from a snapshot, without a gap.
+     * Returns the contiguous changes that follow a snapshot.
      *
-     * @param revision of the snapshot
-     * @param until the last revision that is wanted
+     * @param revision the snapshot's revision
+     * @param until the last revision to include
      */
     public Changes after(long revision, long until) {
-        // Markers first: the links of all that are listed exist by then.
+        // List the markers first, so that the segment of every listed marker already exists.
         NavigableSet<Long> marked = markers.numbers();
         long recorded = marked.isEmpty() ? 0 : marked.last();
         List<Place> places = places(revision);
@@ -185,7 +199,7 @@ public final class Chain {
             if (upTo(found.last(), now).equals(upTo(found.last(), places))) {
                 return found;
             }
-            places = now; // links were merged while they were read
+            places = now; // Segments were merged while they were being read.
         }
         throw damaged();
     }
@@ -196,7 +210,9 @@ public final class Chain {
         return found;
     }
 
-    /** @param recorded the highest marker; 0 without any */
+    /**
+     * @param recorded the highest marker; 0 if there is none
+     */
     private Found find(List<Place> places, long revision, long until, long recorded) {
         List<Part> parts = new ArrayList<>();
         Map<Long, Long> leases = new TreeMap<>();
@@ -223,7 +239,7 @@ public final class Chain {
                 parts, last, leases, received, last == until ? null : damage(places, last, unreadable, recorded));
     }
 
-    /** Returns null if there is no sign of a revision after the last one that was read. */
+    /** Describes the lost changes; null if there is no evidence of a revision after the last one read. */
     private static @Nullable String damage(List<Place> places, long last, @Nullable Place unreadable, long recorded) {
         long highest =
                 Math.max(recorded, places.isEmpty() ? 0 : places.getLast().number());
@@ -250,10 +266,12 @@ public final class Chain {
         }
     }
 
-    /** @param after the revision until which earlier links have all changes */
+    /**
+     * @param after the revision up to which earlier segments contain all changes
+     */
     private record Part(Place place, long after) {}
 
-    /** Its links are read once more when their changes are asked for: all of them would take much memory. */
+    /** Reads its segments again when the changes are requested, because holding them all would take too much memory. */
     private final class Found implements Changes {
 
         private final List<Part> parts;
@@ -313,7 +331,9 @@ public final class Chain {
         return new EtcdException(Reason.Damaged, "changes were damaged or deleted while they were read: try again");
     }
 
-    /** Puts all links together but the last one, from which the chain goes on. Nobody else may do so at the same time. */
+    /**
+     * Merges all segments except the last, from which the log continues. Must not run concurrently with another merge.
+     */
     public void merge() {
         forgetBefore(Long.MAX_VALUE, markers, markers.numbers());
         NavigableSet<Long> numbers = numbers();
@@ -352,7 +372,10 @@ public final class Chain {
         }
     }
 
-    /** An earlier call may have been cut off before it deleted what it had merged, and somebody may have written it once more. */
+    /**
+     * Returns whether a segment is already merged. An earlier merge may have been interrupted before deleting its
+     * input, or a writer may have written the segment again.
+     */
     private boolean isMerged(Link link) {
         Long before = merged.numbers().floor(link.after());
         return before != null
@@ -361,7 +384,7 @@ public final class Chain {
                         .anyMatch(bytes -> Link.read(bytes).last() >= link.last());
     }
 
-    /** Deletes links that no snapshot from a revision on needs. */
+    /** Deletes the segments that no snapshot at or after the revision needs. */
     public void forgetBefore(long revision) {
         forgetBefore(revision, merged, merged.numbers());
         forgetBefore(revision, journal, numbers());

@@ -7,19 +7,22 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One write or deletion of a key, as an entry of etcd's own database.
+ * A put or delete of one key, as an entry of etcd's database.
  *
- * @param at where the database keeps it
- * @param keyValue what etcd keeps there
- * @param received when the operator received it, which is after it was made; null if an earlier release recorded it
- * @param live whether it was received as it was made, and not when the recording caught up
+ * @param at the entry's key in the database
+ * @param keyValue the entry's value
+ * @param received when the operator received the change, which is after it was made; null if an earlier release
+ *     recorded it
+ * @param live whether it was received in real time, rather than while the recording was catching up
  */
 public record Change(
         RevisionKey at, ByteString keyValue, @Nullable Instant received, boolean live) {
 
     private static final int OVERHEAD = 200;
 
-    /** @param place in the transaction, from 0 */
+    /**
+     * @param place the index within the transaction, from 0
+     */
     static Change written(long revision, long place, ByteString keyValue) {
         return new Change(new RevisionKey(revision, place, false), keyValue, null, false);
     }
@@ -36,7 +39,7 @@ public record Change(
         return new Change(at, keyValue, time, isLive);
     }
 
-    /** About how many bytes of heap it takes. */
+    /** Returns the approximate heap size in bytes. */
     int size() {
         return keyValue.size() + OVERHEAD;
     }

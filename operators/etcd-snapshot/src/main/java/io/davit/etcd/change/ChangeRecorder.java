@@ -15,27 +15,35 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Adds what a member tells of to the chain: each change within a few seconds. */
+/** Watches a member and appends each change to the change log within a few seconds. */
 public final class ChangeRecorder implements AutoCloseable {
 
-    /** With the time that a link takes to be written, nothing is lost that is older than five seconds. */
+    /**
+     * The flush interval. Including the time to write a segment, at most the last five seconds of changes can be lost.
+     */
     private static final Duration PAUSE = Duration.ofSeconds(2);
 
-    /** A member that says nothing for so long, not even when it is asked, may have stopped: another one has to tell. */
+    /**
+     * A member that sends nothing for this long, not even a requested progress notification, may be down, so another
+     * must take over.
+     */
     private static final Duration SILENCE = Duration.ofSeconds(6);
 
-    /** For how long a member may be behind what another one has told. */
+    /** How long a member may lag behind the revision that another has reported. */
     private static final Duration BEHIND = Duration.ofSeconds(5);
 
-    /** A link ends with the revision that makes it this large. */
+    /** A segment ends with the revision that makes it reach this size. */
     private static final int LARGE = 2 << 20;
 
-    /** A revision must be in one link. Only the deletion of a range of very many keys can exceed this. */
+    /**
+     * The maximum size of a segment. A revision cannot span segments, but only a range deletion of very many keys can
+     * exceed this.
+     */
     private static final int MAX_LINK = 48 << 20;
 
     private static final int MAX_KNOWN_LEASES = 10_000;
 
-    /** A lease that is gone when it is asked for had little time left. */
+    /** The TTL to record for a lease that has expired by the time it is queried, and so had little time left. */
     private static final long SHORT_LEASE = 60;
 
     private final Member member;
@@ -53,29 +61,38 @@ public final class ChangeRecorder implements AutoCloseable {
     /** Whether more changes of the revision {@code seen} may follow in the next fragment. */
     private boolean fragmented;
 
-    /** The revision of etcd when the watch started; 0 until its first response. Changes up to it were made at an unknown earlier time. */
+    /**
+     * The revision of etcd when the watch started; 0 until its first response. Changes up to this revision were made at
+     * an unknown earlier time.
+     */
     private long backlog;
 
     private long since;
     private long heard = System.nanoTime();
 
-    /** When the member was last known to have all that was written. */
+    /** When the member was last known to have every recorded revision. */
     private long level = System.nanoTime();
 
     private List<Change> changes = new ArrayList<>();
     private Map<Long, Long> leases = new HashMap<>();
 
-    /** @param after the revision of a snapshot, or the end of the chain */
+    /**
+     * @param after the revision of a snapshot, or the end of the change log
+     */
     public ChangeRecorder(Member member, Chain chain, long after) {
         this(member, chain, after, InstantSource.system());
     }
 
-    /** @param clock for the times of the changes */
+    /**
+     * @param clock timestamps the changes
+     */
     public ChangeRecorder(Member member, Chain chain, long after, InstantSource clock) {
         this(member, chain, after, PAUSE, clock);
     }
 
-    /** @param pause after which changes are written that have come */
+    /**
+     * @param pause the flush interval
+     */
     ChangeRecorder(Member member, Chain chain, long after, Duration pause) {
         this(member, chain, after, pause, InstantSource.system());
     }
@@ -90,22 +107,23 @@ public final class ChangeRecorder implements AutoCloseable {
         this.watch = member.watch(after + 1);
     }
 
-    /** The last revision in the chain. */
+    /** Returns the last revision in the change log. */
     public long written() {
         return written;
     }
 
     /**
-     * Waits for changes for a moment, and writes what has come.
+     * Waits briefly for changes, and writes those received.
      *
-     * @throws EtcdException with the reason {@code Compacted} or {@code Gap} if changes are lost: the chain can only go on from a new snapshot; with
-     *     {@code Overtaken} if somebody else writes it; with {@code WentBack} if etcd does not have what was written, so this is another history
+     * @throws EtcdException with the reason {@code Compacted} or {@code Gap} if changes are lost, so that the log can
+     *     continue only from a new snapshot; with {@code Overtaken} if another process is writing the log; with {@code
+     *     WentBack} if etcd lacks recorded revisions, so that it has a different history
      */
     public void goOn() throws InterruptedException {
         try {
             receive();
         } catch (EtcdException e) {
-            // What etcd sent before it failed may exist nowhere else.
+            // The changes that etcd sent before it failed may exist nowhere else.
             if (e.reason() != Reason.Overtaken) {
                 write();
             }
@@ -133,7 +151,7 @@ public final class ChangeRecorder implements AutoCloseable {
         if (known.size() > MAX_KNOWN_LEASES) {
             known.clear();
         }
-        // First, because it can fail.
+        // This comes first because it can fail.
         for (Event event : events) {
             long lease = event.getKv().getLease();
             if (lease != 0 && !known.containsKey(lease)) {
@@ -146,7 +164,10 @@ public final class ChangeRecorder implements AutoCloseable {
         }
     }
 
-    /** An etcd that was restored from an old copy would be silent until it comes to this revision again, with other changes. */
+    /**
+     * Fails if etcd's revision has gone backward. An etcd that was restored from an old snapshot would send nothing
+     * until it reached this revision again, with different changes.
+     */
     private void refuseThePast(long revision) {
         if (revision >= written) {
             level = System.nanoTime();
@@ -199,7 +220,7 @@ public final class ChangeRecorder implements AutoCloseable {
         return seconds > 0 ? seconds : SHORT_LEASE;
     }
 
-    /** Writes the revisions that are complete. */
+    /** Writes the revisions that have been received completely. */
     private void write() {
         long last = fragmented ? seen - 1 : seen;
         if (last <= written) {

@@ -5,10 +5,10 @@ import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
 
-/** What happened after a snapshot, up to the revision that is wanted. */
+/** The changes after a snapshot, up to a target revision. */
 public interface Changes {
 
-    /** Nothing: the snapshot is all. */
+    /** The empty change set. */
     Changes NONE = new Changes() {
         @Override
         public long last() {
@@ -24,26 +24,26 @@ public interface Changes {
         }
     };
 
-    /** Takes one change after the other. */
+    /** Receives the changes one at a time. */
     interface Reader {
         void read(Change change) throws IOException;
     }
 
-    /** The last revision; 0 without changes. */
+    /** Returns the last revision; 0 if there are no changes. */
     long last();
 
-    /** In the order of revisions; the first ones may be in the snapshot already. */
+    /** Visits the changes in revision order. The snapshot may already contain the first ones. */
     void each(Reader reader) throws IOException;
 
-    /** Leases that keys were written with: for how many seconds each was granted. */
+    /** Returns the granted TTL in seconds of each lease that keys were written with. */
     Map<Long, Long> leases();
 
-    /** When the last change was received, if that was recorded. */
+    /** Returns when the last change was received, if that was recorded. */
     default Optional<Instant> lastReceived() {
         return Optional.empty();
     }
 
-    /** Describes why later changes that were wanted cannot be read; empty if nothing is lost. */
+    /** Describes why later requested changes cannot be read; empty if none are lost. */
     default Optional<String> damage() {
         return Optional.empty();
     }

@@ -18,15 +18,15 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Some changes that follow each other without a gap.
+ * A contiguous range of changes.
  *
- * @param after the revision before the first one
- * @param last the revision of the last one
- * @param leases that keys were written with: for how many seconds each was granted
+ * @param after the revision before the first change
+ * @param last the revision of the last change
+ * @param leases the granted TTL in seconds of each lease that keys were written with
  */
 record Link(long after, long last, List<Change> changes, Map<Long, Long> leases) {
 
-    /** Links that follow each other, in one. */
+    /** Merges consecutive segments into one. */
     static Link of(List<Link> links) {
         List<Change> changes = new ArrayList<>();
         Map<Long, Long> leases = new TreeMap<>();
@@ -37,12 +37,12 @@ record Link(long after, long last, List<Change> changes, Map<Long, Long> leases)
         return new Link(links.getFirst().after(), links.getLast().last(), changes, leases);
     }
 
-    /** About how many bytes of heap it takes. */
+    /** Returns the approximate heap size in bytes. */
     int size() {
         return changes.stream().mapToInt(Change::size).sum();
     }
 
-    /** When a revision was received; null if that was not recorded. */
+    /** Returns when a revision was received; null if that was not recorded. */
     @Nullable
     Instant received(long revision) {
         return changes.reversed().stream()

@@ -1,4 +1,4 @@
-/** Keeps the changes that etcd tells of after a snapshot, so that none is missing and none is there twice. */
+/** Records etcd's changes after a snapshot, each exactly once. */
 @NullMarked
 package io.davit.etcd.change;
 

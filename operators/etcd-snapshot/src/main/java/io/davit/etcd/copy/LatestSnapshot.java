@@ -72,7 +72,7 @@ record LatestSnapshot(String name, Instant started, String history, long revisio
                 });
     }
 
-    /** No history has a colon in its name. */
+    /** The name cannot clash with a history's, which never contains a colon. */
     private static Journal journal(Repository repository, String series) {
         return repository.journal(series + "/:latest");
     }

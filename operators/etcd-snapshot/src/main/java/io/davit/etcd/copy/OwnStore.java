@@ -6,16 +6,16 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.file.Path;
 
-/** What an API server without etcd keeps its objects in. Only who runs in the same process can have it saved. */
+/** The embedded store of an API server that runs without etcd. It can be saved only from within the same process. */
 public interface OwnStore {
 
-    /** Writes everything, with its history, as it is at one revision. */
+    /** Writes a consistent snapshot of the store, including its history. */
     void save(OutputStream out) throws IOException;
 
     /**
-     * Opens what was saved as a server would, and reads all of it.
+     * Opens a snapshot as a server would, and reads all of it.
      *
-     * @param place a directory that does not exist yet, for as long as this takes
+     * @param place a temporary directory that does not exist yet
      */
     Hashed read(InputStream saved, Path place) throws IOException;
 }

@@ -4,7 +4,7 @@ import io.davit.etcd.member.EtcdException;
 import io.davit.etcd.member.EtcdException.Reason;
 import io.davit.repository.run.Run;
 
-/** A state of etcd that can be restored: a snapshot with the changes up to a revision. */
+/** A restorable state of etcd: a snapshot plus the changes up to a revision. */
 public record RecoveryPoint(Run run, long revision) {
 
     static EtcdException damaged(String damage, Run run, long intact) {

@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Finds the state of one series that a user asks for. It never returns an earlier state in its place. */
+/** Resolves a recovery target within one series. It never substitutes an earlier state for the requested one. */
 public final class RecoveryPoints {
 
     private final Repository repository;
@@ -40,10 +40,10 @@ public final class RecoveryPoints {
     }
 
     /**
-     * What can be restored from one snapshot.
+     * The end of the range that can be restored from one snapshot.
      *
-     * @param revision the last one
-     * @param time of the last revision, or of the snapshot if that is later or the only one known
+     * @param revision the last restorable revision
+     * @param time the time of that revision, or of the snapshot if that is later or the only one known
      * @param damage why later revisions cannot be restored
      */
     public record Range(long revision, Instant time, Optional<String> damage) {}
@@ -57,9 +57,9 @@ public final class RecoveryPoints {
     }
 
     /**
-     * Returns the state that the target stands for.
+     * Returns the recovery point for a target.
      *
-     * @throws EtcdException if it cannot be restored; the message names the last revision that can
+     * @throws EtcdException if it cannot be restored; the message states the last revision that can
      */
     public RecoveryPoint find(RecoveryTarget target, Instant now) throws IOException {
         if (target.snapshot() != null) {
@@ -123,7 +123,10 @@ public final class RecoveryPoints {
         return changes.last();
     }
 
-    /** Retention deletes the changes before the second newest verified snapshot. */
+    /**
+     * Returns whether retention has deleted the changes, as it does with those before the second newest verified
+     * snapshot.
+     */
     private boolean haveExpired(Run run, Changes changes) {
         SnapshotFacts facts = SnapshotFacts.of(run);
         return changes.last() == facts.revision()
@@ -167,12 +170,12 @@ public final class RecoveryPoints {
                 .orElse(0);
     }
 
-    /** Including the last one, even if it is gone. */
+    /** Returns the snapshots, including the latest even if it is lost. */
     private Stream<LatestSnapshot> snapshots() {
         return Stream.concat(latest.stream(), runs.stream().map(LatestSnapshot::of));
     }
 
-    /** A later snapshot that cannot be used is no loss if the changes lead past it. */
+    /** Fails if a later snapshot is unusable, unless the changes reach past it. */
     private void rejectLostSnapshot(Run run, long reached, RecoveryTarget target) {
         String history = SnapshotFacts.of(run).history();
         Optional<String> damage = snapshots()
@@ -186,7 +189,9 @@ public final class RecoveryPoints {
         }
     }
 
-    /** Without the record of the last snapshot, any that cannot be read may be the last. */
+    /**
+     * Returns an unreadable manifest. Without the record of the latest snapshot, any such manifest could be the latest.
+     */
     private Optional<String> unreadableManifest() {
         List<RepositoryException> problems = repository.unreadableRuns(series);
         int untested = repository.runsWithUntested(series).size()
@@ -222,17 +227,17 @@ public final class RecoveryPoints {
                 "%s has no %s%s: see davit etcd list".formatted(Series.shown(series), target.describe(), cause));
     }
 
-    /** Finds the last revision that is known to have been made by a time. */
+    /** Finds the last revision that is known to have been written by a given time. */
     private static final class Cutoff implements Changes.Reader {
 
         private final Instant time;
         private long revision;
         private Instant received = Instant.MIN;
 
-        /** Whether a change was received after the time. */
+        /** Whether a change was received after the cutoff time. */
         private boolean passed;
 
-        /** Whether the change that follows the revision is known to have been made after the time. */
+        /** Whether the change that follows the revision is known to have been made after the cutoff time. */
         private boolean exact;
 
         Cutoff(long revision, Instant time) {
@@ -255,7 +260,7 @@ public final class RecoveryPoints {
             }
         }
 
-        /** The last time at which etcd is known to have had the revision. */
+        /** Returns the last time at which etcd is known to have been at the revision. */
         Instant known(Run snapshot) {
             return received.isAfter(snapshot.started()) ? received : snapshot.started();
         }

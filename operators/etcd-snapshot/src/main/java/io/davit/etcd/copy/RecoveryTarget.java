@@ -5,11 +5,11 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a user asks to restore. With nothing set, it is the latest state that was recorded.
+ * The state that a user wants to restore. If nothing is set, it is the latest recorded state.
  *
  * @param snapshot the name of the snapshot to start from
  * @param revision the last revision to restore
- * @param time no change that was made later is restored; ignored if there is a revision
+ * @param time changes made after this time are not restored; ignored if a revision is set
  */
 public record RecoveryTarget(
         @Nullable String snapshot,
@@ -27,7 +27,7 @@ public record RecoveryTarget(
         return time == null || !instant.isAfter(time);
     }
 
-    /** Such as {@code verified snapshot at or before revision 7}. */
+    /** Returns a description such as {@code verified snapshot at or before revision 7}. */
     String describe() {
         return (snapshot == null ? "verified snapshot" : "snapshot " + snapshot)
                 + (revision != null

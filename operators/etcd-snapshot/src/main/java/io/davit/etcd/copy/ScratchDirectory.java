@@ -14,8 +14,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A directory that only we can read, and that is gone afterwards. What a process has left that was killed goes when the next one is made: it has
- * every Secret.
+ * A private temporary directory that is deleted on close. Creating one also deletes those of killed processes, because
+ * they contain every Secret.
  */
 final class ScratchDirectory implements AutoCloseable {
 
@@ -23,12 +23,12 @@ final class ScratchDirectory implements AutoCloseable {
     private static final String PREFIX = "davit-etcd-snapshot-";
     private static final String LOCK = "lock";
 
-    /** Those of this process. Even to look at their locks would give them back. */
+    /** This process's directories. Even probing their lock files would release the locks. */
     private static final Set<Path> OURS = ConcurrentHashMap.newKeySet();
 
     private final Path path;
 
-    /** Held for as long as the directory is in use: the system gives it back when the process ends, however that is. */
+    /** Held while the directory is in use. The operating system releases it when the process exits for any reason. */
     private final FileChannel lock;
 
     private ScratchDirectory(Path path, FileChannel lock) {
@@ -36,7 +36,9 @@ final class ScratchDirectory implements AutoCloseable {
         this.lock = lock;
     }
 
-    /** @param parent needs room for a snapshot and for the database that is made from it */
+    /**
+     * @param parent needs space for a snapshot and for the database that is restored from it
+     */
     static ScratchDirectory in(Path parent) throws IOException {
         Files.createDirectories(parent);
         deleteLeftovers(parent);
@@ -45,7 +47,7 @@ final class ScratchDirectory implements AutoCloseable {
         Path unlocked = path.resolve("new");
         FileChannel lock = FileChannel.open(unlocked, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
         lock.lock();
-        Files.move(unlocked, path.resolve(LOCK)); // others look at it only now
+        Files.move(unlocked, path.resolve(LOCK)); // Other processes consider the directory only from now on.
         return new ScratchDirectory(path, lock);
     }
 
@@ -68,7 +70,7 @@ final class ScratchDirectory implements AutoCloseable {
                 FileLock free = channel.tryLock()) {
             return free != null;
         } catch (IOException e) {
-            return false; // gone meanwhile
+            return false; // deleted concurrently
         }
     }
 

@@ -1,11 +1,11 @@
 package io.davit.etcd.copy;
 
-/** How the copies of one schedule are called in a repository, and those of a snapshot without one. */
+/** Names the repository series of scheduled and unscheduled snapshots. */
 public final class Series {
 
     private static final String ETCD = "/etcd/";
 
-    /** No schedule has a slash in its name. */
+    /** The prefix for unscheduled snapshots. No schedule has a slash in its name. */
     private static final String ALONE = "snapshot/";
 
     private Series() {}
@@ -14,12 +14,12 @@ public final class Series {
         return namespace + ETCD + name;
     }
 
-    /** Of an EtcdSnapshot that was made by hand: no schedule looks after it. */
+    /** Returns the series of a manually created EtcdSnapshot, which no schedule manages. */
     public static String alone(String namespace, String name) {
         return namespace + ETCD + ALONE + name;
     }
 
-    /** As people see it: {@code NAMESPACE/NAME}, and {@code NAMESPACE/snapshot/NAME} without a schedule. */
+    /** Returns the display name: {@code NAMESPACE/NAME}, or {@code NAMESPACE/snapshot/NAME} without a schedule. */
     public static String shown(String series) {
         return series.replaceFirst(ETCD, "/");
     }

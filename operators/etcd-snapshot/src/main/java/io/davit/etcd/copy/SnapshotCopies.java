@@ -29,7 +29,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** The snapshots of etcd in one repository, with the changes after them. */
+/** Stores, verifies and restores the etcd snapshots in one repository, with their subsequent changes. */
 public final class SnapshotCopies {
 
     private static final String SNAPSHOT = "snapshot.db";
@@ -40,14 +40,16 @@ public final class SnapshotCopies {
     private final Path scratch;
     private final InstantSource clock;
 
-    /** @param scratch where there is room for two databases */
+    /**
+     * @param scratch a directory with space for two databases
+     */
     public SnapshotCopies(Repository repository, Path scratch, InstantSource clock) {
         this.repository = repository;
         this.scratch = scratch;
         this.clock = clock;
     }
 
-    /** Takes a snapshot of a member, and keeps it if it has what the member says. */
+    /** Takes a snapshot of a member, and stores it if it matches the hash that the member reports. */
     public Run take(Member member, RunId id, String objectUid, Consumer<String> progress) throws IOException {
         try (ScratchDirectory folder = ScratchDirectory.in(scratch)) {
             Path file = folder.file(SNAPSHOT);
@@ -74,7 +76,10 @@ public final class SnapshotCopies {
         }
     }
 
-    /** That of the snapshot before, unless etcd has begun another one since: as another cluster, or by going back. */
+    /**
+     * Returns the history of the previous snapshot, or a new one if etcd has since changed its cluster ID or gone back
+     * to an earlier revision.
+     */
     private Optional<String> history(RunId id, Member member, long cluster) {
         Optional<Run> before = repository.localRuns(id.series()).stream()
                 .findFirst()
@@ -107,12 +112,15 @@ public final class SnapshotCopies {
         }
     }
 
-    /** Restores the snapshot into a data directory, and compares that with what etcd had. */
+    /** Restores the snapshot into a data directory, and compares it with the hash that etcd reported. */
     public Verification prove(Run run) throws IOException {
         return prove(run, SnapshotFacts.of(run).hashed(), Changes.NONE);
     }
 
-    /** Restores an earlier snapshot with all changes until a later one, and compares that with what etcd had then. */
+    /**
+     * Restores an earlier snapshot with all changes up to a later one, and compares the result with the later one's
+     * hash.
+     */
     public Verification proveChanges(Run earlier, Run later) throws IOException {
         Hashed hashed = SnapshotFacts.of(later).hashed();
         return prove(
@@ -156,7 +164,7 @@ public final class SnapshotCopies {
         return new Verification(clock.instant(), passed, compared, message);
     }
 
-    /** Reads the snapshot into a file, and looks for damage. */
+    /** Downloads the snapshot to a file, and checks it for corruption. */
     private EtcdDatabase open(Run run, Path file) throws IOException {
         try (RunReader reader = repository.read(run.id())) {
             Entry entry = reader.entries()
@@ -176,14 +184,16 @@ public final class SnapshotCopies {
         return snapshot;
     }
 
-    /** @param revision that the copy has */
+    /**
+     * @param revision the last restored revision
+     */
     public record Restored(Run run, long revision, long continued) {}
 
     /**
      * Writes the data directory of one member.
      *
-     * @param until the last revision that is wanted; empty for all that there is
-     * @throws EtcdException with the reason {@code Damaged} if wanted changes are lost
+     * @param until the last revision to restore; empty for all
+     * @throws EtcdException with the reason {@code Damaged} if requested changes are lost
      */
     public Restored restore(
             Run run, Optional<Long> until, InitialCluster cluster, String member, long raise, Path directory)
@@ -208,12 +218,12 @@ public final class SnapshotCopies {
         }
     }
 
-    /** Takes a data directory that is gone afterwards. */
+    /** Consumes a data directory, which is deleted afterward. */
     public interface Receiver {
         void take(Path directory) throws IOException;
     }
 
-    /** The same for somebody who takes the data directory elsewhere. */
+    /** Writes a temporary data directory and passes it to the receiver. */
     public Restored restore(
             Run run, Optional<Long> until, InitialCluster cluster, String member, long raise, Receiver receiver)
             throws IOException {
@@ -225,7 +235,7 @@ public final class SnapshotCopies {
         }
     }
 
-    /** The changes that lead on from a snapshot, and from others of the same history. */
+    /** Returns the change log of a snapshot, which all snapshots of the same history share. */
     public static Chain chain(Repository repository, Run run) {
         return new Chain(
                 repository, run.id().series() + "/" + SnapshotFacts.of(run).history());

@@ -7,29 +7,29 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * What is kept beside a snapshot.
+ * The metadata stored with a snapshot.
  *
- * @param objectUid of the EtcdSnapshot that the copy is of
- * @param endpoint of the member that it is from
- * @param version of etcd
- * @param cluster etcd's number for it
- * @param history the name of the changes that lead on from it. An etcd that was restored has another history than before
- * @param hashed what etcd itself had at the snapshot's revision
+ * @param objectUid the UID of the EtcdSnapshot
+ * @param endpoint the endpoint of the source member
+ * @param version the etcd version
+ * @param cluster the etcd cluster ID
+ * @param history the name of the change log that follows the snapshot; a restored etcd starts a new history
+ * @param hashed the hash that etcd reported at the snapshot's revision
  */
 public record SnapshotFacts(
         String objectUid, String endpoint, String version, long cluster, String history, Hashed hashed) {
 
     private static final String ETCD = "etcd";
 
-    /** In the place of a version of etcd. */
+    /** Replaces the etcd version in snapshots of the embedded store. */
     private static final String DAVIT = "davit";
 
-    /** Of an API server's {@linkplain OwnStore own store}. */
+    /** Returns the metadata for a snapshot of an {@linkplain OwnStore embedded store}. */
     static SnapshotFacts ofStore(String objectUid, String history, Hashed hashed) {
         return new SnapshotFacts(objectUid, "", DAVIT, 0, history, hashed);
     }
 
-    /** Whether it is the {@linkplain OwnStore own store} of an API server, and no etcd. */
+    /** Returns whether the snapshot is of an {@linkplain OwnStore embedded store} rather than of etcd. */
     public boolean isOfStore() {
         return version.equals(DAVIT);
     }
@@ -66,7 +66,7 @@ public record SnapshotFacts(
                         facts.path("hash").asInt(0)));
     }
 
-    /** Other runs in a repository are backups of objects. */
+    /** Returns whether a run is a snapshot. The other runs in a repository are backups of objects. */
     public static boolean isSnapshot(Run run) {
         return run.facts().path(ETCD).isObject();
     }

@@ -19,7 +19,7 @@ import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.function.Consumer;
 
-/** The snapshots of an API server's {@linkplain OwnStore own store} in one repository. */
+/** Stores and verifies the snapshots of an {@linkplain OwnStore embedded store} in one repository. */
 public final class StoreCopies {
 
     private static final String SAVED = "store.zip";
@@ -29,7 +29,9 @@ public final class StoreCopies {
     private final Path scratch;
     private final InstantSource clock;
 
-    /** @param scratch where there is room for two copies of the store */
+    /**
+     * @param scratch a directory with space for two copies of the store
+     */
     public StoreCopies(Repository repository, OwnStore store, Path scratch, InstantSource clock) {
         this.repository = repository;
         this.store = store;
@@ -37,7 +39,7 @@ public final class StoreCopies {
         this.clock = clock;
     }
 
-    /** Saves the store, and keeps it if it can be opened. */
+    /** Takes a snapshot of the store, and stores it if it can be opened. */
     public Run take(RunId id, String objectUid, Consumer<String> progress) throws IOException {
         try (ScratchDirectory folder = ScratchDirectory.in(scratch);
                 RunWriter run = repository.begin(id)) {
@@ -60,7 +62,7 @@ public final class StoreCopies {
         }
     }
 
-    /** Opens the store from the copy, and compares what it has with what was saved. */
+    /** Opens the stored snapshot, and compares its contents with what was saved. */
     public Verification prove(Run run) throws IOException {
         long revision = SnapshotFacts.of(run).revision();
         try (ScratchDirectory folder = ScratchDirectory.in(scratch);
@@ -84,7 +86,7 @@ public final class StoreCopies {
         return new Verification(clock.instant(), passed, 1, message);
     }
 
-    /** What {@link OwnStore#save} has written. */
+    /** Streams what {@link OwnStore#save} wrote. */
     public static InputStream open(RunReader run) {
         Entry entry = run.entries()
                 .filter(each -> each.path().equals(SAVED))

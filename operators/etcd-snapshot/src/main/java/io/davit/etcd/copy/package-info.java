@@ -1,4 +1,4 @@
-/** Keeps snapshots of etcd in a repository, proves them, and finds what to restore. */
+/** Stores etcd snapshots in a repository, verifies them, and finds recovery points. */
 @NullMarked
 package io.davit.etcd.copy;
 

@@ -15,17 +15,21 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * The members that a restored cluster begins with. Each is restored for itself, from the same copy and with the same values here, and then they find each other.
+ * The initial members of a restored cluster. Each is restored separately, from the same snapshot and with the same
+ * values, after which they form the cluster.
  *
- * @param peers by name, each with its peer URLs
- * @param token distinct for each cluster, so that members of the old one are not taken for members of this one
+ * @param peers the peer URLs by member name
+ * @param token unique per cluster, so that members of the old cluster are not mistaken for members of this one
  */
 public record InitialCluster(Map<String, List<String>> peers, String token) {
 
-    /** A member with the number that etcd makes from its URLs and the token. */
+    /** A member, with the ID that etcd derives from its URLs and the token. */
     record Peer(String name, List<String> urls, long id) {}
 
-    /** @param text as etcd's own {@code --initial-cluster}: {@code NAME=URL,NAME=URL}; a name with several URLs occurs several times */
+    /**
+     * @param text in the format of etcd's {@code --initial-cluster}, {@code NAME=URL,NAME=URL}; a name with several
+     *     URLs is repeated
+     */
     public static InitialCluster of(String text, String token) {
         Map<String, List<String>> peers = new TreeMap<>();
         for (String part : text.split(",", -1)) {
@@ -44,7 +48,7 @@ public record InitialCluster(Map<String, List<String>> peers, String token) {
         return new InitialCluster(peers, token);
     }
 
-    /** Sorted by their numbers, as etcd has them. */
+    /** Returns the members sorted by ID, as etcd does. */
     List<Peer> members() {
         return peers.entrySet().stream()
                 .map(peer -> new Peer(

@@ -26,7 +26,8 @@ import java.util.zip.CRC32C;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * What a member of a new cluster has beside its database: a log in which all members join, and a snapshot of the members as they are then.
+ * Writes the Raft state of a new cluster's member: a write-ahead log in which all members join, and a snapshot of the
+ * resulting membership.
  *
  * @see <a href="https://github.com/etcd-io/etcd/blob/main/server/storage/wal/encoder.go">the log's format</a>
  */
@@ -40,7 +41,7 @@ final class RaftFiles {
 
     static final long TERM = 1;
 
-    /** Changes of members are entries of this type. */
+    /** The Raft entry type of membership changes ({@code EntryConfChange}). */
     private static final int MEMBERS_CHANGE = 1;
 
     private static final int ADD_NODE = 0;
@@ -54,7 +55,7 @@ final class RaftFiles {
         this.members = cluster.members();
     }
 
-    /** The place of the last entry in the log. */
+    /** Returns the index of the last log entry. */
     long index() {
         return members.size();
     }
@@ -104,14 +105,14 @@ final class RaftFiles {
                 file.build().toByteArray());
     }
 
-    /** As members are kept in the log and in the database. */
+    /** Returns a member as it is stored in the log and in the database. */
     static ObjectNode describe(Peer member) {
         ObjectNode json = Json.object().put("id", unsigned(member.id()));
         member.urls().forEach(json.putArray("peerURLs")::add);
         return json.put("name", member.name());
     }
 
-    /** As Go writes it. */
+    /** Returns an ID as an unsigned number, as Go writes it. */
     static BigInteger unsigned(long id) {
         return new BigInteger(Long.toUnsignedString(id));
     }
@@ -120,7 +121,7 @@ final class RaftFiles {
         return ByteString.copyFrom(Json.bytes(node));
     }
 
-    /** The tree of etcd's old API, which members are read from at the start. */
+    /** Returns the v2 store, from which etcd reads the membership at startup. */
     private ObjectNode store() {
         ObjectNode root = folder("/", 0);
         ObjectNode cluster = folder("/0", 0);
@@ -174,7 +175,7 @@ final class RaftFiles {
         }
     }
 
-    /** Records in frames: each with the checksum of everything until then, and filled up to eight bytes. */
+    /** Writes WAL records in frames, each with a cumulative checksum and padded to a multiple of eight bytes. */
     private static final class Log {
 
         private static final int FRAME = 8;
@@ -192,7 +193,7 @@ final class RaftFiles {
             byte[] record =
                     (data.isEmpty() ? header : header.setData(data)).build().toByteArray();
             int filling = (FRAME - record.length % FRAME) % FRAME;
-            // Its highest byte tells how many were filled in.
+            // The highest byte holds the padding length.
             long frame = record.length | (filling == 0 ? 0 : (0x80L | filling) << 56);
             bytes.writeBytes(ByteBuffer.allocate(FRAME)
                     .order(ByteOrder.LITTLE_ENDIAN)

@@ -25,14 +25,15 @@ import java.util.TreeMap;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Writes what one member of a new cluster starts from: the keys of a snapshot, with the changes after it.
+ * Writes the data directory for one member of a new cluster: the keys of a snapshot with the subsequent changes
+ * applied.
  *
- * <p>The revision is raised and everything before it marked as compacted. So clients that have seen later revisions of the lost cluster never see them
- * again with other content: their watches end, and they read everything anew.
+ * <p>The revision is bumped and all earlier ones are marked as compacted. Clients that saw later revisions of the lost
+ * cluster thus never see them again with different content: their watches fail and they relist.
  */
 public final class RestoredMember {
 
-    /** More than a cluster writes in days; etcd's documentation recommends it. */
+    /** The default revision bump, as etcd's documentation recommends. It is more than a cluster writes in days. */
     public static final long USUAL_RAISE = 1_000_000_000;
 
     private static final String MEMBER = "member";
@@ -42,7 +43,9 @@ public final class RestoredMember {
     private final InitialCluster cluster;
     private final long raise;
 
-    /** @param raise by how much the revision is raised */
+    /**
+     * @param raise the amount by which to bump the revision
+     */
     public RestoredMember(EtcdDatabase snapshot, Changes changes, InitialCluster cluster, long raise) {
         this.snapshot = snapshot;
         this.changes = changes;
@@ -51,11 +54,11 @@ public final class RestoredMember {
     }
 
     /**
-     * Writes it, whole or not at all.
+     * Writes the data directory atomically.
      *
-     * @param name of the member
-     * @param directory which has no member's data yet
-     * @return the revision that the cluster goes on from
+     * @param name the member's name
+     * @param directory must not contain a member's data
+     * @return the revision at which the cluster continues
      */
     public long write(String name, Path directory) throws IOException {
         Peer self = cluster.members().stream()
@@ -83,7 +86,7 @@ public final class RestoredMember {
         }
     }
 
-    /** Whoever has much to read before asks first. */
+    /** Fails if the directory holds a member's data. Lets callers fail early, before reading a large snapshot. */
     public static void refuseUsed(Path directory) {
         Path member = directory.resolve(MEMBER);
         if (Files.exists(member)) {
@@ -128,12 +131,12 @@ public final class RestoredMember {
             case "meta" -> writeAll(copy, with(bucket, meta(revision, index)));
             case "lease" -> writeAll(copy, with(bucket, leases()));
             case "members" -> writeAll(copy, members());
-            case "members_removed", "alarm" -> {} // of the lost cluster
+            case "members_removed", "alarm" -> {} // These belong to the lost cluster.
             default -> snapshot.each(bucket, copy::put);
         }
     }
 
-    /** Sorted as the database has them. */
+    /** Returns a map in the database's key order. */
     private static Map<byte[], byte[]> sorted() {
         return new TreeMap<>(Arrays::compareUnsigned);
     }
@@ -164,7 +167,9 @@ public final class RestoredMember {
         return meta;
     }
 
-    /** Without them, keys of leases that were granted after the snapshot would stay for ever. */
+    /**
+     * Returns the leases to write. Without them, keys whose leases were granted after the snapshot would never expire.
+     */
     private Map<byte[], byte[]> leases() throws IOException {
         Map<byte[], byte[]> leases = sorted();
         changes.leases()

@@ -9,17 +9,19 @@ import java.util.BitSet;
 import java.util.zip.CRC32C;
 
 /**
- * The hash that etcd's {@code HashKV} has for a revision, from the bytes of a database. It covers every key with its history, but for what compaction removes.
+ * Computes etcd's {@code HashKV} for a revision from a database file. The hash covers every key with its history,
+ * except what compaction removes.
  *
- * @param writes how many went into it
- *
- * @see <a href="https://github.com/etcd-io/etcd/blob/main/server/storage/mvcc/hash.go">etcd's own</a>
+ * @param writes the number of entries hashed
+ * @see <a href="https://github.com/etcd-io/etcd/blob/main/server/storage/mvcc/hash.go">etcd's implementation</a>
  */
 public record RevisionHash(int hash, long writes) {
 
     private static final String KEYS = "key";
 
-    /** @param like what etcd has hashed */
+    /**
+     * @param like etcd's hash, whose revisions determine the range to hash
+     */
     public static RevisionHash of(EtcdDatabase database, Hashed like) throws IOException {
         BitSet kept = like.compactedRevision() > 0 ? database.currentWrites(like.revision()) : new BitSet();
         CRC32C hash = new CRC32C();

@@ -1,4 +1,4 @@
-/** Writes the data directory that a member of etcd starts from. */
+/** Writes the data directory of a restored etcd member. */
 @NullMarked
 package io.davit.etcd.datadir;
 

@@ -10,10 +10,10 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** Looks after all members of a cluster once. */
+/** Performs one maintenance pass over all members of a cluster. */
 public final class Upkeep {
 
-    /** Less than a tenth of a database is not worth another pause of its member, and is soon used again. */
+    /** Reclaiming less than a tenth of a database does not justify pausing its member, and the space is soon reused. */
     private static final int SHARE = 10;
 
     private final List<Member> members;
@@ -23,9 +23,9 @@ public final class Upkeep {
     private final Consumer<String> progress;
 
     /**
-     * @param floor how many bytes a defragmentation has to give back
-     * @param endNoSpace whether the history of keys may be given up to end the alarm
-     * @param wasFull what the last {@link Result} said
+     * @param floor the minimum number of bytes that a defragmentation must reclaim
+     * @param endNoSpace whether the key history may be compacted to clear a {@code NOSPACE} alarm
+     * @param wasFull whether the previous {@link Result} reported a full database
      */
     public Upkeep(List<Member> members, long floor, boolean endNoSpace, boolean wasFull, Consumer<String> progress) {
         this.members = members;
@@ -35,19 +35,21 @@ public final class Upkeep {
         this.progress = progress;
     }
 
-    /** A member with what it told last. */
+    /** A member with its last reported status. */
     public record Seen(Member member, MemberStatus status) {}
 
     /**
-     * @param defragmented how many members were
-     * @param isFull whether {@code NOSPACE} was raised although nearly all of the database is in use: only a larger quota or fewer objects help
+     * @param defragmented the number of defragmented members
+     * @param isFull whether {@code NOSPACE} was raised although nearly all of the database is in use, so that only a
+     *     larger quota or fewer objects help
      */
     public record Result(List<Seen> members, int defragmented, boolean isFull) {}
 
     /**
-     * Defragments where it is worthwhile, and ends {@code NOSPACE}.
+     * Defragments the members for which it is worthwhile, and clears {@code NOSPACE} alarms.
      *
-     * @throws EtcdException with the reason {@code Corrupt} if members have different data: nothing is done then, since only people can say which are right
+     * @throws EtcdException with the reason {@code Corrupt} if the members' data differs; nothing is changed, because
+     *     only an administrator can decide which member is right
      */
     public Result run() {
         List<Alarm> alarms = members.getFirst().alarms();
@@ -70,7 +72,7 @@ public final class Upkeep {
         progress.accept("compacting, because of a NOSPACE alarm");
         compact(seen);
         int defragmented = defragment(seen, wasFull ? before / SHARE : 0);
-        // Even if it stays full: somebody may have raised the quota.
+        // Disarm even if the database is still full, because the quota may have been raised.
         noSpace.forEach(members.getFirst()::disarm);
         List<Seen> now = look();
         return new Result(now, defragmented, before - largest(now) < before / SHARE);
@@ -93,7 +95,10 @@ public final class Upkeep {
         }
     }
 
-    /** While one is away, the cluster may need all others: nobody is defragmented then. */
+    /**
+     * Reads the status of all members. If one is unavailable, none is defragmented, because quorum may depend on all
+     * the others.
+     */
     private List<Seen> look() {
         return members.stream().map(Upkeep::look).toList();
     }
@@ -107,7 +112,7 @@ public final class Upkeep {
         return new Seen(member, status);
     }
 
-    /** Somebody may have compacted the same revision just now. */
+    /** Compacts the history, tolerating a concurrent compaction of the same revision. */
     private void compact(List<Seen> seen) {
         long revision =
                 seen.stream().mapToLong(each -> each.status().revision()).max().orElseThrow();
@@ -128,7 +133,7 @@ public final class Upkeep {
             if (each.member().status().reclaimable() >= Math.max(1, least)) {
                 progress.accept("defragmenting " + each.member().endpoint());
                 each.member().defragment();
-                each.member().status(); // it has to answer again before the next one stops to
+                each.member().status(); // The member must respond again before the next one is paused.
                 count++;
             }
         }

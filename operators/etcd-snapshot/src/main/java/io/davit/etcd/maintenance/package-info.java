@@ -1,4 +1,4 @@
-/** Keeps the databases of etcd small, and ends alarms that can be ended. */
+/** Defragments etcd databases and clears the alarms that can be cleared automatically. */
 @NullMarked
 package io.davit.etcd.maintenance;
 

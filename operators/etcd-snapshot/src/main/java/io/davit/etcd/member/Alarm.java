@@ -1,14 +1,14 @@
 package io.davit.etcd.member;
 
-/** What stops a cluster. */
+/** An etcd alarm, which puts the cluster into maintenance mode. */
 public record Alarm(long memberId, Type type) {
 
-    /** In etcd's words, and by its numbers. */
+    /** The alarm types, with etcd's names and numbers. */
     public enum Type {
         NONE,
-        /** No writes are taken, since a database has reached its quota. */
+        /** A database has reached its quota, so writes are rejected. */
         NOSPACE,
-        /** Members have different data. */
+        /** The members' data differs. */
         CORRUPT
     }
 }

@@ -2,48 +2,48 @@ package io.davit.etcd.member;
 
 import org.jspecify.annotations.Nullable;
 
-/** Why something with an etcd cluster or a copy of it failed. The message names the cause, and what helps. */
+/** Thrown when an operation on an etcd cluster or snapshot fails. The message states the cause and the remedy. */
 public final class EtcdException extends RuntimeException {
 
     private static final long serialVersionUID = 1;
 
-    /** In one word, as the reason of a condition. */
+    /** The category of the failure, used as a condition reason. */
     public enum Reason {
-        /** No member answers that belongs to the others; one may do so later. */
+        /** No member that is connected to the cluster responds; a retry may succeed. */
         Unavailable(true),
-        /** The call was given up. */
+        /** The call was canceled. */
         Interrupted(true),
-        /** Etcd has no history any more from before a revision. */
+        /** The requested revision has been compacted. */
         Compacted(true),
-        /** A snapshot has not arrived as it was sent. */
+        /** A snapshot was corrupted in transit. */
         DamagedSnapshot(true),
-        /** Somebody else has kept the same changes. */
+        /** Another process has recorded the same changes. */
         Overtaken(true),
-        /** Members have different data. */
+        /** The members' data differs. */
         Corrupt(true),
         /** A database has reached its quota. */
         NoSpace(true),
-        /** The certificate or the user does not allow it. */
+        /** The client certificate or user lacks permission. */
         Denied(false),
-        /** Etcd does not do what it was asked for. */
+        /** etcd rejected the request. */
         Refused(false),
-        /** What came is no message of etcd. */
+        /** The response is not a valid etcd message. */
         InvalidAnswer(false),
-        /** Etcd has not told of some changes. */
+        /** The watch skipped some changes. */
         Gap(false),
-        /** Etcd is at an earlier revision than before. */
+        /** etcd's revision has gone backward. */
         WentBack(false),
-        /** A snapshot has other keys than etcd itself. */
+        /** A snapshot's keys differ from etcd's. */
         Different(false),
-        /** What was kept is not what was written. */
+        /** Stored data is corrupt. */
         Damaged(false),
-        /** The copy is none of etcd. */
+        /** The run is not an etcd snapshot. */
         NoSnapshot(false),
-        /** A copy does not have the revision that is wanted. */
+        /** The requested revision is not available in the snapshot or its changes. */
         NoRevision(false),
-        /** The directory has a member's data already. */
+        /** The directory already holds a member's data. */
         NotEmpty(false),
-        /** An EtcdRestore would run for the second time. */
+        /** An EtcdRestore would run a second time. */
         AlreadyRestored(false),
         NoCertificates(false),
         InvalidCertificate(false),
@@ -56,7 +56,7 @@ public final class EtcdException extends RuntimeException {
             this.passes = passes;
         }
 
-        /** Whether another try may help. Other reasons stay until somebody changes something. */
+        /** Returns whether a retry may succeed. Other failures persist until a user intervenes. */
         public boolean passes() {
             return passes;
         }

@@ -4,12 +4,12 @@ import java.net.URI;
 import java.net.URISyntaxException;
 import java.util.Optional;
 
-/** Where a member listens, for clients or for other members: {@code https://10.0.0.1:2379}. */
+/** Parses the client and peer URLs of members, such as {@code https://10.0.0.1:2379}. */
 public final class EtcdUrl {
 
     private EtcdUrl() {}
 
-    /** Empty if it is none: etcd wants a port. */
+    /** Parses a URL; empty if it is invalid. etcd requires a port. */
     public static Optional<URI> read(String text) {
         try {
             URI uri = new URI(text);

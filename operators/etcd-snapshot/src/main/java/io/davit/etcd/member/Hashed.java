@@ -1,9 +1,9 @@
 package io.davit.etcd.member;
 
 /**
- * What a member says its keys hash to.
+ * A member's {@code HashKV} response.
  *
- * @param revision up to which they were hashed
- * @param compactedRevision the last one that was compacted; the hash depends on it
+ * @param revision the revision up to which the keys were hashed
+ * @param compactedRevision the last compacted revision, on which the hash depends
  */
 public record Hashed(long revision, long compactedRevision, int hash) {}

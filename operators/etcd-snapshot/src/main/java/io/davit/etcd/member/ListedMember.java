@@ -3,11 +3,11 @@ package io.davit.etcd.member;
 import java.util.List;
 
 /**
- * A member as its cluster lists it.
+ * An entry in a cluster's member list.
  *
- * @param name empty before its first start
- * @param clientUrls none before its first start
- * @param learner whether it only follows, and has no vote
+ * @param name empty before the member's first start
+ * @param clientUrls empty before the member's first start
+ * @param learner whether it is a non-voting member
  */
 public record ListedMember(long id, String name, List<String> peerUrls, List<String> clientUrls, boolean learner) {
 

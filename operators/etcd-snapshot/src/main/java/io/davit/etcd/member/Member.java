@@ -58,7 +58,7 @@ public final class Member implements AutoCloseable {
 
     private static final Duration SOON = Duration.ofSeconds(10);
 
-    /** For what reads or writes the whole database. */
+    /** The timeout of calls that read or write the entire database. */
     private static final Duration LONG = Duration.ofMinutes(15);
 
     private static final Duration KEEP_ALIVE = Duration.ofSeconds(20);
@@ -81,12 +81,16 @@ public final class Member implements AutoCloseable {
         this.user = user;
     }
 
-    /** @param tls needed for {@code https} */
+    /**
+     * @param tls required for {@code https}
+     */
     public static Member at(String endpoint, @Nullable Tls tls) {
         return at(endpoint, tls, null);
     }
 
-    /** @param user needed if etcd has authentication enabled, unless the certificate names one */
+    /**
+     * @param user required if etcd has authentication enabled, unless the client certificate identifies one
+     */
     public static Member at(String endpoint, @Nullable Tls tls, @Nullable User user) {
         URI uri = EtcdUrl.read(endpoint)
                 .orElseThrow(() -> new EtcdException(
@@ -108,17 +112,17 @@ public final class Member implements AutoCloseable {
     }
 
     /**
-     * Waits until the member has all that the cluster has agreed on until now.
+     * Waits until the member has applied everything that the cluster has committed so far.
      *
-     * @throws EtcdException with the reason {@code Unavailable} if it is cut off from the others
+     * @throws EtcdException with the reason {@code Unavailable} if it is partitioned from the other members
      */
     public void catchUp() {
-        // Reading any key does that, even one that does not exist.
+        // A linearizable read of any key does that, even if the key does not exist.
         RangeRequest request = RangeRequest.newBuilder().setKey(ANY_KEY).build();
         call(connection.requiringLeader(), KVGrpc.getRangeMethod(), request, SOON);
     }
 
-    /** What the member itself knows, even if it is cut off from the others. */
+    /** Returns the member's local status, even if it is partitioned from the others. */
     public MemberStatus status() {
         StatusResponse status = call(MaintenanceGrpc.getStatusMethod(), StatusRequest.getDefaultInstance(), SOON);
         return new MemberStatus(
@@ -133,15 +137,15 @@ public final class Member implements AutoCloseable {
     }
 
     /**
-     * The hash of all keys with their history up to a revision.
+     * Returns the hash of all keys and their history up to a revision.
      *
-     * @throws EtcdException with the reason {@code Compacted} if etcd does not know any more
+     * @throws EtcdException with the reason {@code Compacted} if the revision has been compacted
      */
     public Hashed hash(long revision) {
         try {
             return askForHash(revision);
         } catch (EtcdException e) {
-            // The present revision has a hash even if it is compacted, but only without its number.
+            // The current revision can be hashed even if it is compacted, but only by requesting revision 0.
             Hashed present = e.reason() == Reason.Compacted ? askForHash(0) : null;
             if (present == null || present.revision() != revision) {
                 throw e;
@@ -186,7 +190,7 @@ public final class Member implements AutoCloseable {
                 e -> failure(e.getStatus()));
     }
 
-    /** Gives back the room that deleted keys have left. The member answers nobody else meanwhile. */
+    /** Reclaims the space left by deleted keys. The member serves no other request in the meantime. */
     public void defragment() {
         call(MaintenanceGrpc.getDefragmentMethod(), DefragmentRequest.getDefaultInstance(), LONG);
     }
@@ -210,13 +214,13 @@ public final class Member implements AutoCloseable {
         call(MaintenanceGrpc.getAlarmMethod(), request, SOON);
     }
 
-    /** Forgets what was before a revision, and returns when the room is free. */
+    /** Compacts the history before a revision, and returns once the space has been freed. */
     public void compact(long revision) {
         var request = CompactionRequest.newBuilder().setRevision(revision).setPhysical(true);
         call(KVGrpc.getCompactMethod(), request.build(), LONG);
     }
 
-    /** All members of its cluster, those that are lost among them. */
+    /** Lists all members of the cluster, including lost ones. */
     public List<ListedMember> members() {
         var request = MemberListRequest.newBuilder().setUnknownFields(flag(LINEARIZABLE));
         return call(ClusterGrpc.getMemberListMethod(), request.build(), SOON).getMembersList().stream()
@@ -229,16 +233,16 @@ public final class Member implements AutoCloseable {
                 .toList();
     }
 
-    /** Has the cluster forget a member for good. */
+    /** Removes a member from the cluster permanently. */
     public void remove(ListedMember member) {
         var request = MemberRemoveRequest.newBuilder().setID(member.id());
         call(ClusterGrpc.getMemberRemoveMethod(), request.build(), SOON);
     }
 
     /**
-     * Lets a new member in that has no vote yet.
+     * Adds a learner, which is a non-voting member.
      *
-     * @return false while another one has none: etcd takes one at a time
+     * @return false if the cluster already has a learner, because etcd allows only one
      */
     public boolean addLearner(List<String> peerUrls) {
         var request = MemberAddRequest.newBuilder().addAllPeerURLs(peerUrls).setIsLearner(true);
@@ -254,9 +258,9 @@ public final class Member implements AutoCloseable {
     }
 
     /**
-     * Gives a learner a vote.
+     * Promotes a learner to a voting member.
      *
-     * @return false as long as it does not have what the others have
+     * @return false if it has not caught up yet
      */
     public boolean promote(ListedMember learner) {
         try {
@@ -272,15 +276,15 @@ public final class Member implements AutoCloseable {
         }
     }
 
-    /** For how long a lease was granted, in seconds; 0 if it is gone. */
+    /** Returns a lease's granted TTL in seconds; 0 if the lease no longer exists. */
     public long grantedTtl(long lease) {
         var request = LeaseTimeToLiveRequest.newBuilder().setID(lease);
         return call(LeaseGrpc.getLeaseTimeToLiveMethod(), request.build(), SOON).getGrantedTTL();
     }
 
-    /** Begins to tell of each change from a revision on. It ends when the member is cut off from the others. */
+    /** Starts a watch of all keys from a revision. It ends if the member is partitioned from the others. */
     public Watch watch(long revision) {
-        // Etcd checks the token only when a watch starts.
+        // etcd checks the token only when a watch starts.
         authenticate();
         return new Watch(this, connection.requiringLeader(), revision);
     }
@@ -296,7 +300,7 @@ public final class Member implements AutoCloseable {
         return CallOptions.DEFAULT.withCallCredentials(token);
     }
 
-    /** Gets a new token, if there is a user. */
+    /** Requests a new token, if a user is configured. */
     private void authenticate() {
         if (user == null) {
             return;
@@ -325,7 +329,7 @@ public final class Member implements AutoCloseable {
             if (user == null || e.reason() != Reason.Denied) {
                 throw e;
             }
-            // There is no token yet, or it has expired. Etcd has not applied the request.
+            // The token is missing or has expired, so etcd has not applied the request.
             authenticate();
             return send(through, method, request, options(), patience);
         }

@@ -3,11 +3,11 @@ package io.davit.etcd.member;
 import java.util.List;
 
 /**
- * What a member tells of itself.
+ * A member's {@code Status} response.
  *
- * @param size of its database, in bytes
- * @param used how much of that is in use; the rest comes back by defragmentation
- * @param problems such as alarms, in etcd's words
+ * @param size the database size in bytes
+ * @param used the bytes in use; defragmentation reclaims the rest
+ * @param problems etcd's error messages, such as alarms
  */
 public record MemberStatus(
         long clusterId,

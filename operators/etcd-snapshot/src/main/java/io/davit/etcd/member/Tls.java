@@ -12,17 +12,17 @@ import java.security.GeneralSecurityException;
 import java.util.Optional;
 
 /**
- * Whom to trust, and who we are.
+ * The TLS settings of an etcd client.
  *
- * @param authority that the members' certificates are from
- * @param user whose certificate etcd is shown, if it asks for one
+ * @param authority the CA that issued the members' certificates
+ * @param user the client certificate, if etcd requests one
  */
 public record Tls(byte[] authority, Optional<Credential> user) {
 
     /**
-     * Reads what etcd's own tools take as files: all in PEM.
+     * Parses the PEM files that etcd's tools accept.
      *
-     * @param certificate empty for nobody's
+     * @param certificate empty for no client certificate
      */
     public static Tls of(byte[] authority, byte[] certificate, byte[] key) {
         try {

@@ -6,7 +6,7 @@ import io.grpc.Status;
 import java.util.concurrent.Executor;
 import java.util.stream.Stream;
 
-/** The token that etcd has issued last for a user, sent with each request. */
+/** Attaches a user's latest authentication token to each request. */
 final class Token extends CallCredentials {
 
     private static final Metadata.Key<String> HEADER = Metadata.Key.of("token", Metadata.ASCII_STRING_MARSHALLER);
@@ -28,7 +28,10 @@ final class Token extends CallCredentials {
         applier.apply(headers);
     }
 
-    /** Whether etcd has rejected the credentials of a request. Its status codes for that differ by release and method; its messages do not. */
+    /**
+     * Returns whether etcd rejected a request's credentials. This matches on the message, because the status codes
+     * differ by release and method.
+     */
     static boolean isRejected(Status status) {
         return Stream.of(
                         "invalid auth token",

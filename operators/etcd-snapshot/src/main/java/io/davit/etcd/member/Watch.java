@@ -17,12 +17,15 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 
-/** Tells of every change in an etcd cluster from a revision on, as one member sees them. One thread may read it. */
+/** A watch on all keys of one etcd member, from a given revision. Only one thread may read it. */
 public final class Watch implements AutoCloseable {
 
     private static final ByteString EVERYTHING = ByteString.copyFrom(new byte[1]);
 
-    /** Asks for responses no larger than etcd's {@code --max-request-bytes}. Otherwise one has up to 1,000 revisions, which may be gigabytes. */
+    /**
+     * Requests responses no larger than etcd's {@code --max-request-bytes}. Otherwise a response holds up to 1,000
+     * revisions, which may be gigabytes.
+     */
     private static final int REQUEST_FRAGMENT = 8;
 
     /** {@code WatchResponse.fragment}. jetcd's messages declare neither field. */
@@ -33,7 +36,7 @@ public final class Watch implements AutoCloseable {
     private final Member member;
     private final ClientCall<WatchRequest, WatchResponse> call;
 
-    /** No more than one answer is under way: whoever reads slowly is sent nothing more. */
+    /** At most one response is in flight, which applies backpressure when the reader is slow. */
     private final BlockingQueue<Heard> heard = new LinkedBlockingQueue<>();
 
     private sealed interface Heard {
@@ -76,7 +79,10 @@ public final class Watch implements AutoCloseable {
                 .contains(1L);
     }
 
-    /** Asks up to which revision everything was told. The answer has no events. */
+    /**
+     * Requests a progress notification: a response without events that reports the revision up to which all events were
+     * sent.
+     */
     public void askForProgress() {
         call.sendMessage(WatchRequest.newBuilder()
                 .setProgressRequest(WatchProgressRequest.getDefaultInstance())
@@ -84,9 +90,10 @@ public final class Watch implements AutoCloseable {
     }
 
     /**
-     * The next answer; empty if none comes in time.
+     * Returns the next response; empty on timeout.
      *
-     * @throws EtcdException if there will be no more: with the reason {@code Compacted}, some changes are gone for good
+     * @throws EtcdException if the watch has ended; the reason {@code Compacted} means that changes are permanently
+     *     lost
      */
     public Optional<WatchResponse> next(Duration patience) throws InterruptedException {
         return switch (heard.poll(patience.toMillis(), TimeUnit.MILLISECONDS)) {

@@ -1,4 +1,4 @@
-/** Talks to one member of an etcd cluster. */
+/** A gRPC client for individual etcd members. */
 @NullMarked
 package io.davit.etcd.member;
 

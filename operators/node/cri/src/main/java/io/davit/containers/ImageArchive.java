@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.zip.GZIPInputStream;
 
-/** Loads images from files. CRI has no call for that, so containerd's own {@code ctr} imports them. */
+/** Imports images from archive files with containerd's {@code ctr}, because CRI has no such call. */
 public final class ImageArchive {
 
     /** The repository name that ctr gives an image whose archive has only a tag. */

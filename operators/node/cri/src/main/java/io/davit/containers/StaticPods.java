@@ -24,7 +24,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps a mirror pod for each manifest in a directory. The agent runs the mirror pods like all others.
+ * Maintains a mirror pod for each manifest in a directory. The agent runs mirror pods like any other pod.
  *
  * @see <a href="https://kubernetes.io/docs/tasks/configure-pod-container/static-pod/">Static pods</a>
  */

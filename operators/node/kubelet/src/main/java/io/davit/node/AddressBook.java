@@ -27,7 +27,7 @@ final class AddressBook {
         }
         AddressRange range = range(pod);
         if (range == null) {
-            throw new IllegalArgumentException(pod.getMetadata().getName() + " is on no node here");
+            throw new IllegalArgumentException(pod.getMetadata().getName() + " is not on a node of this process");
         }
         return new PodLife.Addresses(
                 range.node(),

@@ -60,7 +60,7 @@ final class AddressRange {
             start = (start + size - 1) / size * size;
             if (start + size > ALL || size - OTHERS < room) {
                 throw new IllegalArgumentException(
-                        "there are %,d addresses, too few for nodes and pods: take fewer nodes, or less room for pods"
+                        "%,d addresses are not enough for all nodes and pods: reduce the number of nodes or their pod capacity"
                                 .formatted(ALL));
             }
             ranges.add(new AddressRange(BLOCK + start, size, byAddress));
@@ -90,7 +90,7 @@ final class AddressRange {
                     return address;
                 }
             }
-            throw new IllegalStateException("no address is left in " + block());
+            throw new IllegalStateException("no free address in " + block());
         });
     }
 

@@ -40,7 +40,9 @@ record Front(int port, String fingerprint, PodAccess access) {
     private static final String CERTIFICATE = "davit.io/kubelet-certificate";
     private static final String NAMED = "InternalDNS";
 
-    /** @param isHere whether a pod is on a node of this process */
+    /**
+     * @param isHere tests whether a pod is on a node of this process
+     */
     static Front open(
             Cluster cluster, NodeClients clients, ContainerRuntime runtime, Watched<Pod> pods, Predicate<Pod> isHere) {
         Surroundings around = new Around(cluster, clients, LiveNetwork.of(cluster), pods, isHere);
@@ -91,7 +93,7 @@ record Front(int port, String fingerprint, PodAccess access) {
         try (InputStream in = CertUtils.getInputStreamFromDataOrFile(config.getCaCertData(), config.getCaCertFile())) {
             return in == null ? List.of() : Pem.certificates(in.readAllBytes());
         } catch (IOException | GeneralSecurityException e) {
-            throw new IllegalStateException("the API server's authority cannot be read: " + e.getMessage(), e);
+            throw new IllegalStateException("cannot read the API server's CA certificate: " + e.getMessage(), e);
         }
     }
 

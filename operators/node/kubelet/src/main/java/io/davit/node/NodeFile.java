@@ -59,7 +59,7 @@ final class NodeFile {
             throw new IllegalArgumentException(file.errors.inOneLine());
         }
         if (file.nodes.isEmpty()) {
-            throw new IllegalArgumentException("it describes no node");
+            throw new IllegalArgumentException("it contains no Node");
         }
         return file.nodes;
     }
@@ -78,9 +78,9 @@ final class NodeFile {
             return documents;
         } catch (MarkedYamlEngineException e) {
             int line = e.getProblemMark().map(Mark::getLine).orElse(0) + 1;
-            throw new IllegalArgumentException("it is no YAML: line " + line + ": " + e.getProblem(), e);
+            throw new IllegalArgumentException("it is not valid YAML: line " + line + ": " + e.getProblem(), e);
         } catch (YamlEngineException e) {
-            throw new IllegalArgumentException("it is no YAML: " + e.getMessage(), e);
+            throw new IllegalArgumentException("it is not valid YAML: " + e.getMessage(), e);
         }
     }
 
@@ -168,7 +168,7 @@ final class NodeFile {
             }
         }
         errors.invalid(
-                metadata.at("annotations").key(COUNT), text, "must be a number from 1 on, or a range such as 1-5");
+                metadata.at("annotations").key(COUNT), text, "must be a positive integer or a range such as 1-5");
         return Count.ALONE;
     }
 

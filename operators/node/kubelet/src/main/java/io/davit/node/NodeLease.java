@@ -23,7 +23,7 @@ public final class NodeLease {
 
     private NodeLease() {}
 
-    /** Renews the Lease for four intervals, or creates it. */
+    /** Creates or renews the Lease, with a duration of four intervals. */
     public static void renew(ApiClient api, String node, Duration interval, Instant now) {
         Kind<Lease> kind = Kind.of(Lease.class);
         Lease lease = new LeaseBuilder()

@@ -114,16 +114,16 @@ class NodeFileTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
-            `# nothing`                                     | it describes no node
+            `# nothing`                                     | it contains no Node
             {apiVersion: v1, kind: Pod}                     | kind: Unsupported value: "Pod": supported values: "Node"
             {metadata: {name: A}}                           | metadata.name: Invalid value: "A"
             {metadata: {name: a, lables: {}}}               | metadata.lables: Forbidden: unknown field
             {metadata: {name: a, labels: {size: 8}}}        | metadata.labels.size: Invalid value: must be a string, not a number
-            {metadata: {name: a, annotations: {simulated.davit.io/count: "0"}}} | must be a number from 1 on, or a range such as 1-5
+            {metadata: {name: a, annotations: {simulated.davit.io/count: "0"}}} | must be a positive integer or a range such as 1-5
             {metadata: {name: a}, spec: {taints: [{key: k, effect: No}]}}       | spec.taints[0].effect: Unsupported value: "No"
             {metadata: {name: a}, status: {capacity: {cpu: eight}}}             | status.capacity.cpu: Invalid value: "eight"
             {metadata: {name: a}, status: {capacity: {pods: 200000}}}           | there are 131,072 addresses
-            {metadata: {name: [}}                           | it is no YAML
+            {metadata: {name: [}}                           | it is not valid YAML
             """)
     void saysWhatIsWrong(String text, String message) {
         String whole = text.startsWith("{metadata") ? text.replaceFirst("\\{", "{apiVersion: v1, kind: Node, ") : text;

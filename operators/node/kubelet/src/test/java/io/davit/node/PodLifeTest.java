@@ -296,7 +296,7 @@ class PodLifeTest {
         Pod pod = at(seconds(0), pod("simulated.davit.io/run-for: long", ""));
 
         assertThat(container(pod).getState().getWaiting().getMessage())
-                .isEqualTo("annotation simulated.davit.io/run-for must be a time such as 500ms, 5s or 2m, not long");
+                .isEqualTo("annotation simulated.davit.io/run-for must be a duration such as 500ms, 5s or 2m, not long");
     }
 
     @Test

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Checks updates of a Job's status. */
+/** Validates updates of a Job's status. */
 final class JobStatusRules {
 
     private JobStatusRules() {}

@@ -32,16 +32,18 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The engine that any number of processes share: an etcd cluster, with the keys and values as an administrator expects to find them.
+ * The etcd engine, which any number of processes can share. Keys and values use the layout that administrators know
+ * from Kubernetes.
  *
- * <p>Reads are linearizable. A write is told to the watches of this process before it returns, unless etcd takes longer than {@link #MOST_WAIT} to tell of it.
+ * <p>Reads are linearizable. A write is delivered to this process's watches before it returns, unless etcd's event
+ * takes longer than {@link #MOST_WAIT}.
  */
 public final class EtcdStore implements Store {
 
-    /** The file in a {@linkplain #checkpoint(Path) checkpoint}: etcd's own snapshot. */
+    /** The name of the etcd snapshot file in a {@linkplain #checkpoint(Path) checkpoint}. */
     public static final String SNAPSHOT = "snapshot.db";
 
-    /** What all keys of objects start with, whatever their prefix in etcd. */
+    /** The prefix of all object keys in this API, regardless of their prefix in etcd. */
     private static final String ROOT = "/registry/";
 
     private static final Duration MOST_WAIT = Duration.ofSeconds(2);
@@ -50,7 +52,7 @@ public final class EtcdStore implements Store {
     private static final long MOST_RECENT =
             Math.max(4L << 20, Runtime.getRuntime().maxMemory() / 64);
 
-    /** After how many empty writes they are compacted: they would fill etcd. */
+    /** The number of empty writes after which they are compacted, so that they do not fill etcd. */
     private static final long MOST_EMPTY = 100_000;
 
     private final Members members;
@@ -80,20 +82,20 @@ public final class EtcdStore implements Store {
     }
 
     /**
-     * Opens the store that an etcd cluster has under the prefix.
+     * Opens the store under the configured prefix of an etcd cluster.
      *
-     * @throws StoreException when etcd does not answer, or refuses; the message says why
+     * @throws StoreException if etcd does not respond or rejects the request
      */
     public static EtcdStore open(EtcdOptions options) {
         return open(options.connect(), new KeySpace(ROOT, options.prefix() + "/"));
     }
 
     /**
-     * Opens the store as soon as etcd answers.
+     * Opens the store, waiting for etcd to become available.
      *
-     * @param patience how long that may take
-     * @param waiting is told why, once, when it takes long
-     * @throws StoreException when etcd refuses, or does not answer in time; the message says why
+     * @param patience the maximum time to wait
+     * @param waiting receives the cause, once, if the wait is long
+     * @throws StoreException if etcd rejects the request or does not respond in time
      */
     public static EtcdStore open(EtcdOptions options, Duration patience, Consumer<String> waiting) {
         long start = System.nanoTime();
@@ -133,23 +135,27 @@ public final class EtcdStore implements Store {
     }
 
     /**
-     * Compacts regularly until the result is closed: by one of all servers that share etcd, kube-apiservers included.
+     * Compacts periodically until the result is closed. All servers that share etcd coordinate this, including
+     * kube-apiservers.
      *
-     * @param keep how long the past can be read, at least
+     * @param keep the minimum time for which history stays readable
      */
     public AutoCloseable compactKeeping(Duration keep) {
         return CompactionTurns.start(members, compaction, keep);
     }
 
     /**
-     * Is told, once, when this store can't go on: it was cut off for so long that etcd has compacted what it missed. It then refuses everything, and what was
-     * built on it has to be built anew.
+     * Registers a callback that runs once if this store was disconnected for so long that etcd compacted changes it had
+     * missed. The store then rejects all calls, and state derived from it must be rebuilt.
      */
     public void whenLost(Consumer<StoreException> then) {
         var _ = lost.thenAccept(then);
     }
 
-    /** Lets revisions go on after this one, as when clients know it from another store. It takes a write for each that is missing. */
+    /**
+     * Advances etcd's revision past this one, such as when clients have seen it in another store. This takes one write
+     * per missing revision.
+     */
     public void raise(long revision) {
         requireOpen();
         for (long newest = newest(); newest < revision; newest = newest()) {
@@ -159,7 +165,7 @@ public final class EtcdStore implements Store {
         }
     }
 
-    /** Deletes every key under the prefix in one step. No server may be using them. */
+    /** Deletes every key under the prefix atomically. No server may be using them. */
     public void deleteAll() {
         requireOpen();
         KeySpace.Range all = keys.all();
@@ -231,7 +237,7 @@ public final class EtcdStore implements Store {
         }
         long revision = answer.getHeader().getRevision();
         if (expected == 0 && value != null) {
-            // Of a new key everything is known.
+            // A new key has no previous value, so the change can be published without etcd's event.
             feed.wrote(new Change(key, revision, new Entry(key, value.clone(), revision, revision), null));
         }
         if (!reached.await(revision, MOST_WAIT)) {
@@ -262,7 +268,7 @@ public final class EtcdStore implements Store {
             throw new StoreException("this etcd also keeps keys that are not under the prefix of this server, and a"
                     + " snapshot has them all: take it with etcdctl snapshot save");
         }
-        // The member that writes it must have all that was acknowledged.
+        // The member that serves the snapshot must have applied all acknowledged writes.
         newest();
         try {
             Path file = Files.createDirectory(directory).resolve(SNAPSHOT);
@@ -304,7 +310,7 @@ public final class EtcdStore implements Store {
         }
     }
 
-    /** What etcd tells goes to the watches of this process. */
+    /** Publishes etcd's events to the watches of this process. */
     private final class Telling implements Feed.Sink {
 
         @Override

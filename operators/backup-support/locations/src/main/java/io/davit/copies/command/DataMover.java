@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * The settings of the pods that read and write the files of volumes.
  *
  * @param image null if Davit's data mover image is not known to be available
- * @param imagePullSecrets names of Secrets in the namespace of each pod
+ * @param imagePullSecrets the names of Secrets in each pod's namespace
  */
 public record DataMover(@Nullable String image, List<String> imagePullSecrets, ResourceRequirements resources) {
 

@@ -5,7 +5,7 @@ import io.fabric8.kubernetes.api.model.SecurityContext;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.util.Optional;
 
-/** A pod that lives as long as this is open. */
+/** A temporary pod, which is deleted on close. */
 public final class OwnPod implements AutoCloseable {
 
     private final KubernetesClient client;
@@ -20,7 +20,7 @@ public final class OwnPod implements AutoCloseable {
         return Pods.place(pod, null);
     }
 
-    /** Empty unless the pod was made to run as a user other than root. */
+    /** Returns the user ID that the pod runs as; empty unless it was created to run as a user other than root. */
     Optional<Long> nonRootUser() {
         return Optional.ofNullable(pod.getSpec().getContainers().getFirst().getSecurityContext())
                 .map(SecurityContext::getRunAsUser)
@@ -29,7 +29,7 @@ public final class OwnPod implements AutoCloseable {
 
     @Override
     public void close() {
-        // Canceled work gets here interrupted, and the client would not wait for the request to be sent.
+        // Canceled work arrives here interrupted, and the client would then not wait for the request to be sent.
         boolean interrupted = Thread.interrupted();
         try {
             client.resource(pod).withGracePeriod(0).delete();

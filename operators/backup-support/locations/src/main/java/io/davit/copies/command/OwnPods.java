@@ -15,18 +15,21 @@ import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** The pods that commands get when they need one of their own. */
+/** Builds the helper pods for commands that need a dedicated pod. */
 public final class OwnPods {
 
-    /** Where a volume's files are in its pod. */
+    /** The path at which a helper pod mounts the volume. */
     public static final String FILES = "/data";
 
     private static final String VOLUME = "data";
 
-    /** If whoever started it is gone, it ends by itself. */
+    /** The maximum lifetime of a helper pod, so that it terminates even if the operator that started it is gone. */
     private static final Duration LONGEST = Duration.ofDays(1);
 
-    /** What root needs to restore owners, modes, devices and capabilities. The baseline Pod Security Standard allows all of them. */
+    /**
+     * The capabilities that root needs to restore owners, modes, devices and file capabilities. The baseline Pod
+     * Security Standard allows all of them.
+     */
     private static final List<String> TO_WRITE =
             List.of("CHOWN", "DAC_OVERRIDE", "FOWNER", "FSETID", "MKNOD", "SETFCAP");
 
@@ -34,7 +37,7 @@ public final class OwnPods {
 
     private OwnPods() {}
 
-    /** One with this image and environment, which waits for commands. */
+    /** Returns a pod with this image and environment that idles until commands are run in it. */
     public static Pod withImage(String namespace, String image, List<EnvVar> environment) {
         return new PodBuilder()
                 .withNewMetadata()
@@ -97,7 +100,10 @@ public final class OwnPods {
         return pod;
     }
 
-    /** Many volumes attach to one node only, and another SELinux label would lock the workload out of its files. */
+    /**
+     * Uses the workload's node and SELinux label. Many volumes attach to only one node, and a different label would
+     * lock the workload out of its files.
+     */
     private static void follow(Pod pod, Pod workload) {
         pod.getSpec().setNodeName(workload.getSpec().getNodeName());
         pod.getSpec().setImagePullSecrets(workload.getSpec().getImagePullSecrets());
@@ -128,7 +134,7 @@ public final class OwnPods {
         List<Long> groups = new ArrayList<>(Objects.requireNonNullElse(user.supplementalGroups(), List.of()));
         if (user.fsGroup() != null) {
             groups.add(user.fsGroup());
-            // The kubelet changes the files for an fsGroup, which a backup must not cause.
+            // The kubelet changes file ownership for an fsGroup, which a backup must not cause.
             if (container.getVolumeMounts().stream().anyMatch(mount -> !Boolean.TRUE.equals(mount.getReadOnly()))) {
                 shared.setFsGroup(user.fsGroup());
             }

@@ -28,7 +28,7 @@ final class PodAdmission {
         this.user = user;
     }
 
-    /** Whether the rejection is one that a new namespace causes until its controllers have caught up. */
+    /** Returns whether the rejection is one that occurs in a new namespace until its controllers have caught up. */
     static boolean isTemporary(String message) {
         return message.contains("error looking up service account") || message.contains("status unknown for quota");
     }

@@ -33,7 +33,7 @@ public record PodUser(
     private static Optional<PodUser> of(Pod pod, Container container) {
         Optional<SecurityContext> own = Optional.ofNullable(container.getSecurityContext());
         Optional<PodSecurityContext> shared = Optional.ofNullable(pod.getSpec().getSecurityContext());
-        // The status also shows a user that only the image sets.
+        // The status also reports a user that is set only by the image.
         Optional<LinuxContainerUser> reported = Optional.ofNullable(pod.getStatus()).stream()
                 .flatMap(status -> status.getContainerStatuses().stream())
                 .filter(status -> status.getName().equals(container.getName()))

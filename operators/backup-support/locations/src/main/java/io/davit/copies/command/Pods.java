@@ -29,19 +29,19 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Finds pods that commands can run in, and starts own ones. */
+/** Finds pods to run commands in, and starts helper pods. */
 public final class Pods {
 
-    /** Marks pods that live no longer than a command. */
+    /** Marks helper pods, which exist only for the duration of a command. */
     public static final String OWN = "davit.io/backup-pod";
 
-    /** Identifies the run or restore that such a pod belongs to. */
+    /** Identifies the run or restore that a helper pod belongs to. */
     private static final String OWNER = "davit.io/backup-pod-owner";
 
-    /** Names the resource that such a pod was started for, as {@code KIND/NAMESPACE/NAME}. */
+    /** Identifies the resource that a helper pod was started for, as {@code KIND/NAMESPACE/NAME}. */
     private static final String REQUESTER = "davit.io/backup-pod-requester";
 
-    /** The codes with which admission plugins, policies and webhooks reject a request. */
+    /** The status codes with which admission plugins, policies and webhooks reject a request. */
     private static final Set<Integer> REJECTED = Set.of(400, 403, 422);
 
     private static final Set<String> STUCK = Set.of(
@@ -85,7 +85,7 @@ public final class Pods {
     }
 
     /**
-     * The first pod that is ready, by name.
+     * Returns the first ready pod in name order.
      *
      * @param patience how long to wait for one
      */
@@ -110,13 +110,13 @@ public final class Pods {
         }
     }
 
-    /** Whether it was started for commands alone: one may be left of an operator that was killed. */
+    /** Returns whether the pod is a helper pod. A killed operator may have left one behind. */
     public static boolean isOwn(Pod pod) {
         Map<String, String> labels = pod.getMetadata().getLabels();
         return labels != null && labels.containsKey(OWN);
     }
 
-    /** Returns the {@linkplain #isOwn own} pods of all owners, in all namespaces. */
+    /** Returns the {@linkplain #isOwn helper pods} of all owners, in all namespaces. */
     public List<Pod> allOwn() {
         return client.pods().inAnyNamespace().withLabel(OWN).list().getItems();
     }
@@ -129,7 +129,7 @@ public final class Pods {
                 .map(parts -> new Requester(parts[0], parts[1], parts[2]));
     }
 
-    /** Returns a pod on a node that mounts the PVC: one of {@linkplain #isOwn our own} only if no other does. */
+    /** Returns a scheduled pod that mounts the PVC; a {@linkplain #isOwn helper pod} only if there is no other. */
     public Optional<Pod> using(String namespace, String claim) {
         return mounting(namespace, claim)
                 .filter(pod -> pod.getSpec().getNodeName() != null)
@@ -137,9 +137,10 @@ public final class Pods {
     }
 
     /**
-     * Returns a pod that mounts the PVC, or will as soon as it can start. Pods of this owner do not count.
+     * Returns a pod that mounts the PVC, or will as soon as it can start. Pods of this owner are ignored.
      *
-     * @param patience how long to wait for pods that are about to go: terminating ones, and those of other backups and restores
+     * @param patience how long to wait for pods that are about to be deleted: terminating ones, and those of other
+     *     backups and restores
      */
     public Optional<Pod> blocking(String namespace, String claim, Duration patience) {
         long end = System.nanoTime() + patience.toNanos();
@@ -164,7 +165,7 @@ public final class Pods {
                 .filter(pod -> !hasEnded(pod) && !volumesOf(pod, claim).isEmpty());
     }
 
-    /** Returns the names under which the pod has the PVC among its volumes. */
+    /** Returns the names of the pod's volumes that refer to the PVC. */
     static List<String> volumesOf(Pod pod, String claim) {
         return pod.getSpec().getVolumes().stream()
                 .filter(volume -> volume.getPersistentVolumeClaim() != null
@@ -184,7 +185,9 @@ public final class Pods {
         }
     }
 
-    /** @param container null for the first one */
+    /**
+     * @param container null for the pod's first container
+     */
     public static PodContainer place(Pod pod, @Nullable String container) {
         return new PodContainer(
                 pod.getMetadata().getNamespace(),
@@ -200,15 +203,15 @@ public final class Pods {
                                 && condition.getStatus().equals("True"));
     }
 
-    /** Starts a pod that cannot do without root. */
+    /** Starts a pod that must run as root. */
     public OwnPod start(Pod wanted, Duration patience) {
         return start(wanted, null, patience);
     }
 
     /**
-     * Starts the pod and waits until commands can run in it. It is deleted when the result is closed.
+     * Starts the pod and waits until commands can run in it. Closing the result deletes the pod.
      *
-     * @param user who it runs as if the namespace rejects it as it is
+     * @param user the user to run as if the namespace rejects the pod as specified
      */
     public OwnPod start(Pod wanted, @Nullable PodUser user, Duration patience) {
         permission.requireCommands(wanted.getMetadata().getNamespace());
@@ -250,7 +253,7 @@ public final class Pods {
                 .endMetadata()
                 .build();
         if (pod.getSpec().getVolumes().isEmpty()) {
-            // The image is the user's. How much memory it needs is unknown, and pull secrets would replace those of the
+            // The image is the user's: its memory needs are unknown, and pull secrets would replace those of the
             // ServiceAccount.
             pod.getSpec()
                     .getContainers()
@@ -294,12 +297,12 @@ public final class Pods {
         }
     }
 
-    /** Deletes the pods that a killed operator started for the same owner: they would keep their volumes attached. */
+    /** Deletes the pods that a killed operator started for the same owner, because they keep their volumes attached. */
     public void deleteLeftovers() {
         delete(client.pods().inAnyNamespace().withLabel(OWNER, owner).list().getItems());
     }
 
-    /** The same in one namespace. */
+    /** Like {@link #deleteLeftovers()}, for one namespace. */
     public void deleteLeftovers(String namespace) {
         delete(client.pods()
                 .inNamespace(namespace)
@@ -312,7 +315,10 @@ public final class Pods {
         pods.forEach(pod -> new OwnPod(client, pod).close());
     }
 
-    /** The pod as it is when commands can run in it, when they never will, or when there was no more patience. */
+    /**
+     * Waits until commands can run in the pod, it has failed to start, or the timeout expires, and returns its latest
+     * state.
+     */
     private Pod started(Pod made, Duration patience) {
         long end = System.nanoTime() + patience.toNanos();
         while (true) {

@@ -8,7 +8,10 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import org.jspecify.annotations.Nullable;
 
-/** What a command writes, kept until it is read. No more is asked for while much is waiting. */
+/**
+ * Buffers a command's output until it is read. Applies backpressure: no further message is requested while the buffer
+ * is full.
+ */
 final class Received extends InputStream {
 
     private static final int MUCH = 1 << 20;
@@ -21,7 +24,9 @@ final class Received extends InputStream {
     private boolean discarding;
     private @Nullable String failure;
 
-    /** @param more asks for the next message */
+    /**
+     * @param more requests the next message
+     */
     Received(Runnable more) {
         this.more = more;
     }
@@ -39,7 +44,7 @@ final class Received extends InputStream {
         }
     }
 
-    /** Drops all output, past and future, so that the command never blocks on writing it. */
+    /** Discards all buffered and future output, so that the command never blocks on writing. */
     synchronized void discard() {
         discarding = true;
         waiting.clear();
@@ -50,7 +55,9 @@ final class Received extends InputStream {
         }
     }
 
-    /** @param because why what was read is not all of it; null if it is */
+    /**
+     * @param because why the output is incomplete; null if it is complete
+     */
     synchronized void end(@Nullable String because) {
         if (!ended) {
             ended = true;

@@ -21,10 +21,11 @@ import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A command that runs in a container until it ends, or until this is closed.
+ * An exec session: a command that runs in a container until it exits or the session is closed.
  *
- * <p>The first byte of each message is the number of its stream: 0 to 2 as in a shell, 3 for the outcome, 255 for the end of the one that is
- * named next. The fabric8 client speaks an older protocol, which cannot end the standard input.
+ * <p>The first byte of each message is its channel: 0 to 2 for the standard streams, 3 for the exit status, and 255 to
+ * close the channel given in the next byte. The fabric8 client uses an older protocol version, which cannot close
+ * stdin.
  *
  * @see <a href="https://kubernetes.io/docs/reference/using-api/api-concepts/">WebSockets of the API server</a>
  */
@@ -36,17 +37,17 @@ public final class RunningCommand implements AutoCloseable {
     private static final int QUEUE = 1 << 20;
     private static final int SECONDS_TO_START = 60;
 
-    /** Interprets the standard error of a command that may succeed with an exit code other than 0. */
+    /** Interprets the standard error of a command that may succeed with a nonzero exit code. */
     interface Diagnostics {
 
         Diagnostics NONE = new Diagnostics() {};
 
-        /** Is called for each line. Warnings are left out of the failure message. */
+        /** Returns whether a line is a warning. Warnings are omitted from the failure message. */
         default boolean isWarning(String line) {
             return false;
         }
 
-        /** Is called after the last line, if the exit code is not 0. */
+        /** Returns whether a nonzero exit code counts as success. Called after the last line. */
         default boolean accepts(int exitCode) {
             return false;
         }
@@ -68,8 +69,8 @@ public final class RunningCommand implements AutoCloseable {
     }
 
     /**
-     * @param place where it runs
-     * @param input whether it reads its standard input
+     * @param place the container to run the command in
+     * @param input whether the command reads its standard input
      */
     public static RunningCommand start(KubernetesClient client, PodContainer place, List<String> command, boolean input)
             throws IOException {
@@ -101,7 +102,7 @@ public final class RunningCommand implements AutoCloseable {
             Thread.currentThread().interrupt();
             throw new InterruptedIOException(running.name + " was interrupted");
         } catch (ExecutionException | TimeoutException e) {
-            // A connection that opens later is closed at once.
+            // A connection that opens later is closed immediately.
             opening.cancel(true);
             Throwable cause = e.getCause() == null ? e : e.getCause();
             throw new IOException(running.name + " could not be started: " + why(cause), cause);
@@ -122,12 +123,15 @@ public final class RunningCommand implements AutoCloseable {
         return URLEncoder.encode(text, StandardCharsets.UTF_8);
     }
 
-    /** Its standard output. The end is an {@link IOException} unless the command ended with 0. */
+    /**
+     * Returns the standard output. At its end, the stream throws an {@link IOException} unless the command exited with
+     * 0.
+     */
     public InputStream output() {
         return output;
     }
 
-    /** Sends the data to its standard input, and waits for it to end with 0. Its standard output is discarded. */
+    /** Sends the data to standard input, and waits for the command to exit with 0. Standard output is discarded. */
     public void feed(InputStream data) throws IOException {
         output.discard();
         try (OutputStream input = new Input()) {
@@ -136,7 +140,7 @@ public final class RunningCommand implements AutoCloseable {
         await();
     }
 
-    /** Waits for the command to end with 0. What it still writes is thrown away. */
+    /** Waits for the command to exit with 0. Remaining output is discarded. */
     public void await() throws IOException {
         output.transferTo(OutputStream.nullOutputStream());
     }
@@ -163,7 +167,7 @@ public final class RunningCommand implements AutoCloseable {
         public void onMessage(WebSocket from, ByteBuffer bytes) {
             int stream = bytes.hasRemaining() ? bytes.get() & 0xff : -1;
             if (stream == 1 && bytes.hasRemaining()) {
-                // The buffer may be used again when this returns.
+                // The buffer may be reused after this method returns.
                 output.add(ByteBuffer.allocate(bytes.remaining()).put(bytes).flip());
                 return;
             }
@@ -186,7 +190,9 @@ public final class RunningCommand implements AutoCloseable {
         }
     }
 
-    /** @param status as the API server sends it when the command has ended */
+    /**
+     * @param status the Status that the API server sends when the command exits
+     */
     private @Nullable String failure(String status) {
         try {
             JsonNode read = JSON.readTree(status);
@@ -203,7 +209,10 @@ public final class RunningCommand implements AutoCloseable {
         }
     }
 
-    /** The exit code, or why there is none. Messages that have the command's words, which may be passwords, are left out. */
+    /**
+     * Describes the exit code, or why there is none. Messages that contain the command's arguments are omitted, because
+     * those may be passwords.
+     */
     static String outcome(JsonNode status, List<String> command) {
         JsonNode code = status.at("/details/causes/0/message");
         String message = status.path("message").asText();

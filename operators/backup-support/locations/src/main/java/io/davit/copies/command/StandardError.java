@@ -29,7 +29,7 @@ final class StandardError {
         }
     }
 
-    /** Returns the errors of a command that has ended. */
+    /** Returns the error lines, once the command has exited. */
     String end() {
         endLine();
         return errors.toString().strip();

@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
-/** The implementations of tar, and their command lines. */
+/** The supported tar implementations and their command lines. */
 public enum Tar {
     GNU,
     BUSYBOX,

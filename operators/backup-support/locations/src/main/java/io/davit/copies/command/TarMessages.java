@@ -10,7 +10,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sorts the messages of GNU tar and BusyBox tar into warnings and errors. Both exit with an error code after either, so an unknown message is an error.
+ * Classifies the messages of GNU tar and BusyBox tar as warnings or errors. Both exit with a nonzero code in either
+ * case, so an unknown message counts as an error.
  */
 final class TarMessages implements RunningCommand.Diagnostics {
 
@@ -22,7 +23,7 @@ final class TarMessages implements RunningCommand.Diagnostics {
             "tar: Exiting with failure status due to previous errors",
             "tar: error exit delayed from previous errors");
 
-    /** These belong to the storage, and only root has access to them. */
+    /** Messages about files that belong to the file system and that only root can access. */
     private static final List<String> OF_STORAGE = List.of(
             "tar: ./lost+found: Cannot open: Permission denied",
             "tar: can't open './lost+found': Permission denied",
@@ -52,7 +53,7 @@ final class TarMessages implements RunningCommand.Diagnostics {
             this.markers = List.of(markers);
         }
 
-        /** File names come before the message, and may contain anything. */
+        /** Finds the message within a line. File names precede it and may contain any text. */
         int position(String line) {
             return markers.stream().mapToInt(line::lastIndexOf).max().orElse(-1);
         }
@@ -78,7 +79,7 @@ final class TarMessages implements RunningCommand.Diagnostics {
                 .filter(each -> each.ofBackup == backup && each.position(line) >= 0)
                 .max(Comparator.comparingInt(each -> each.position(line)))
                 .filter(each -> !backup || line.indexOf(": ", each.position(line) + 1) < 0);
-        // The mount point belongs to the storage, too. Without it there is no archive.
+        // The mount point also belongs to the file system, but without it there is no archive.
         boolean mountPoint = line.startsWith("tar: .: ");
         if (OF_STORAGE.contains(line) || (!backup && mountPoint && warning.isPresent())) {
             explained = true;
@@ -111,7 +112,7 @@ final class TarMessages implements RunningCommand.Diagnostics {
 
     @Override
     public synchronized boolean accepts(int exitCode) {
-        // Higher codes are signals.
+        // Higher exit codes indicate signals.
         return exitCode <= 2 && explained && error == null;
     }
 
@@ -119,7 +120,7 @@ final class TarMessages implements RunningCommand.Diagnostics {
         return error != null && (error.endsWith("Permission denied") || error.endsWith("Operation not permitted"));
     }
 
-    /** One sentence for each kind of warning. */
+    /** Returns one sentence for each kind of warning. */
     synchronized List<String> warnings() {
         return counts.entrySet().stream()
                 .map(each -> "files %s (%d): %s%s"

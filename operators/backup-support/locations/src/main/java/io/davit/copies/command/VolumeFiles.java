@@ -14,7 +14,9 @@ public final class VolumeFiles implements AutoCloseable {
 
     private static final int LONGEST_OUTPUT = 1 << 16;
 
-    /** A pattern cannot expand to any number of names, but not every image has find. */
+    /**
+     * Prefers {@code find}, because the expansion of a shell pattern is limited in size, but not every image has it.
+     */
     private static final String DELETE = """
             if command -v find > /dev/null; then
               find . -type d ! -path . ! -path './lost+found*' ! -perm -700 -exec chmod u+rwx {} ';' 2> /dev/null
@@ -61,7 +63,7 @@ public final class VolumeFiles implements AutoCloseable {
         return run("ls -d " + patterns + " 2>/dev/null; true").lines().findFirst();
     }
 
-    /** Streams an archive of all files, and returns warnings about those that it does not have as they were. */
+    /** Streams an archive of all files, and returns warnings about files that could not be archived exactly. */
     public List<String> archive(Tar tar, ArchiveConsumer consumer) throws IOException {
         TarMessages messages = new TarMessages(true);
         try (RunningCommand running =

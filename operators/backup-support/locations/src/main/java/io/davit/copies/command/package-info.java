@@ -1,4 +1,4 @@
-/** Commands in containers, whose output and input are streams of any length. */
+/** Runs commands in containers, streaming input and output of any size. */
 @NullMarked
 package io.davit.copies.command;
 

@@ -6,14 +6,14 @@ import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The operator's own place for copies.
+ * The operator's local backup storage.
  *
  * @param root null if there is none
- * @param keyFile of 32 bytes, made where it is missing; null for a Secret in the operator's namespace
+ * @param keyFile a file with a 32-byte key, created if missing; null to use a Secret in the operator's namespace
  */
 public record Home(@Nullable Path root, @Nullable Path keyFile) {
 
-    /** Where copies go that name no location. */
+    /** Returns the directory for backups that specify no location. */
     public Path own() {
         return directory().resolve("own");
     }
@@ -28,7 +28,9 @@ public record Home(@Nullable Path root, @Nullable Path keyFile) {
         return root;
     }
 
-    /** The directory of a location. Each namespace has its own: anybody may write a BackupLocation. */
+    /**
+     * Returns the directory of a location. Each namespace has its own, because any user might create a BackupLocation.
+     */
     Path of(String namespace, String path) {
         Path folder = directory().resolve("namespaces").resolve(namespace);
         try {
@@ -41,7 +43,7 @@ public record Home(@Nullable Path root, @Nullable Path keyFile) {
                 return folder.resolve(relative);
             }
         } catch (InvalidPathException e) {
-            // said below
+            // reported below
         }
         throw new BackupException(
                 "InvalidPath", "spec.directory.path must be a relative path without '..', such as team-a");

@@ -26,10 +26,10 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The keys that copies are encrypted with. */
+/** Loads and generates the encryption keys of backups. */
 final class Keys {
 
-    /** Has the key of a namespace whose locations name none. */
+    /** The Secret with the key for a namespace's locations that specify none. */
     static final String SECRET = "davit-backup-key";
 
     private static final Logger LOG = LoggerFactory.getLogger(Keys.class);
@@ -52,7 +52,7 @@ final class Keys {
         String namespace = location.getMetadata().getNamespace();
         BackupLocation.Encryption encryption = location.getSpec().encryption();
         if (encryption == null) {
-            // A new key could not open what a read-only location has.
+            // A new key could not decrypt the contents of a read-only location.
             return Locations.isReadOnly(location)
                     ? of(secret(namespace, new LocalObjectReference(SECRET)))
                     : own(namespace, location);
@@ -70,14 +70,17 @@ final class Keys {
         return Path.of(endpoint.substring(UNIX.length()));
     }
 
-    /** The Secret, which somebody may still have to make. */
+    /** Returns the Secret. A missing one is a retryable failure, because it may not have been created yet. */
     Secret secret(String namespace, @Nullable LocalObjectReference reference) {
         String name = reference == null ? "" : reference.getName();
         return api.get(SECRETS, namespace, name)
                 .orElseThrow(() -> new Waiting("Missing", "Secret %s/%s does not exist".formatted(namespace, name)));
     }
 
-    /** Passwords from files often end with a new line, which is not part of them: the command line leaves it out, too. */
+    /**
+     * Reads the key from a Secret. A password's trailing newline is removed, as the CLI does, because passwords from
+     * files often have one.
+     */
     private static Key of(Secret secret) {
         Optional<byte[]> key = data(secret, KEY);
         Optional<byte[]> password = data(secret, PASSWORD);
@@ -97,7 +100,9 @@ final class Keys {
         return Optional.ofNullable(secret.getData()).map(data -> data.get(key)).map(Base64.getDecoder()::decode);
     }
 
-    /** @param about is told when a key was made; null if there is nobody */
+    /**
+     * @param about the object that gets an Event if a key is generated; null for none
+     */
     Key own(String namespace, @Nullable HasMetadata about) {
         Optional<Secret> found = api.get(SECRETS, namespace, SECRET);
         return of(found.orElseGet(() -> make(namespace, about)));
@@ -122,13 +127,13 @@ final class Keys {
             return made;
         } catch (KubernetesClientException e) {
             if (e.getCode() == 409) {
-                return secret(namespace, new LocalObjectReference(SECRET)); // somebody else was faster
+                return secret(namespace, new LocalObjectReference(SECRET)); // created concurrently
             }
             throw e;
         }
     }
 
-    /** The key in a file, which is made where it is missing. */
+    /** Reads the key from a file, which is created if missing. */
     static Key of(Path file) {
         try {
             if (!Files.exists(file)) {

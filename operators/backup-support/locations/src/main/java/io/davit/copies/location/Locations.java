@@ -28,7 +28,7 @@ import java.util.UUID;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Opens where copies are. */
+/** Opens the repositories of backup locations. */
 public final class Locations {
 
     private static final Kind<BackupLocation> LOCATIONS = Kind.of(BackupLocation.class);
@@ -42,8 +42,8 @@ public final class Locations {
     private final InstantSource clock;
 
     /**
-     * @param namespace the operator's own
-     * @param directories opens a directory
+     * @param namespace the operator's namespace
+     * @param directories opens a directory as a blob store
      */
     public Locations(
             ApiClient api,
@@ -69,7 +69,7 @@ public final class Locations {
         return open(restore.getMetadata().getNamespace(), restore.getSpec().locationRef());
     }
 
-    /** Checks that the location can be opened and, unless it is read-only, written, and looks for damage. */
+    /** Checks that the location can be opened and, unless it is read-only, written, and checks it for corruption. */
     public BackupLocation.Status check(BackupLocation location) {
         Place place = place(location);
         try (Repository repository = open(location, place)) {
@@ -87,7 +87,7 @@ public final class Locations {
         }
     }
 
-    /** The location of this name, which somebody may still have to make. */
+    /** Returns the named location. A missing one is a retryable failure, because it may not have been created yet. */
     public BackupLocation find(String where, LocalObjectReference reference) {
         return api.get(LOCATIONS, where, reference.getName())
                 .orElseThrow(() -> new Waiting(
@@ -95,9 +95,9 @@ public final class Locations {
     }
 
     /**
-     * Opens a location that is named in a namespace.
+     * Opens a location that is referenced from a namespace.
      *
-     * @param reference null for the operator's own
+     * @param reference null for the operator's default location
      */
     public Repository open(String where, @Nullable LocalObjectReference reference) {
         if (reference != null) {
@@ -110,7 +110,10 @@ public final class Locations {
         return Repository.open(directories.apply(own), key, clock).usedBy(identity::identify);
     }
 
-    /** A Secret that a location names, which somebody may still have to make. */
+    /**
+     * Returns a Secret that a location references. A missing one is a retryable failure, because it may not have been
+     * created yet.
+     */
     public Secret secret(BackupLocation location, LocalObjectReference reference) {
         return keys.secret(location.getMetadata().getNamespace(), reference);
     }
@@ -183,7 +186,7 @@ public final class Locations {
                 return uri;
             }
         } catch (URISyntaxException e) {
-            // said below
+            // reported below
         }
         throw new BackupException("InvalidUrl", "spec.s3.endpoint must be a URL such as https://s3.example.com");
     }

@@ -1,4 +1,4 @@
-/** Where copies are: opens the place that a BackupLocation names, with its key and credentials. */
+/** Resolves a BackupLocation to a repository, with its encryption key and credentials. */
 @NullMarked
 package io.davit.copies.location;
 

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record Ownership(String cluster, List<Run> own, List<Run> foreign) {
 
-    /** Stands for the cluster of runs that record none. */
+    /** The placeholder for runs that record no cluster. */
     private static final String UNKNOWN = "unknown";
 
     /** @param hasObject whether the object that wrote a run is in this cluster: the only proof for a run that records no cluster, and none in a cluster that was restored from a snapshot */
@@ -37,7 +37,7 @@ public record Ownership(String cluster, List<Run> own, List<Run> foreign) {
         return run.cluster().orElse(UNKNOWN);
     }
 
-    /** What the owner of the schedule is told. */
+    /** Returns the notice for the schedule's owner. */
     public Notice notice() {
         return new Notice(
                 cluster,
@@ -45,10 +45,10 @@ public record Ownership(String cluster, List<Run> own, List<Run> foreign) {
                 foreign.stream().map(Ownership::writer).distinct().sorted().toList());
     }
 
-    /** How many runs retention leaves alone, and which clusters wrote them. */
+    /** The number of runs that retention ignores, and the clusters that wrote them. */
     public record Notice(String cluster, int runs, List<String> writers) {
 
-        /** For a location without runs of other clusters. */
+        /** The notice for a location without runs of other clusters. */
         public static final Notice NONE = new Notice("", 0, List.of());
 
         public Optional<Condition> condition() {

@@ -17,25 +17,26 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How long the copies of a Backup are kept. Only verified ones count. The newest of them always stays, and so does the newest complete one.
+ * The retention policy of a Backup. Only verified backups count. The newest of them is always kept, and so is the
+ * newest complete one.
  *
- * @param newest how many of the newest are kept; null if there is no such rule
- * @param periods for how many days, weeks, months and years one is kept; null if there is no such rule
- * @param zone whose days they are
+ * @param newest how many of the newest backups to keep; null if there is no such rule
+ * @param periods how many daily, weekly, monthly and yearly backups to keep; null if there is no such rule
+ * @param zone the time zone of the periods
  */
 public record Retention(@Nullable Integer newest, Backup.@Nullable Gfs periods, ZoneId zone) {
 
-    /** For how long a copy that is not verified is there for whoever looks for the cause. */
+    /** How long an unverified backup is kept for troubleshooting. */
     private static final Duration DOUBT = Duration.ofDays(7);
 
-    /** By how much clocks may differ. Runs from further ahead have a wrong time, and count as the oldest. */
+    /** The tolerated clock skew. Runs further in the future have a wrong timestamp, and count as the oldest. */
     private static final Duration AHEAD = Duration.ofDays(1);
 
     public static Retention of(Backup.Spec spec, ZoneId zone) {
         return new Retention(spec.retention(), spec.gfs(), zone);
     }
 
-    /** The copies that may go. */
+    /** Returns the backups that may be deleted. */
     public List<Run> expired(List<Run> runs, Instant now) {
         Instant latest = now.plus(AHEAD);
         List<Run> verified = runs.stream()
@@ -48,7 +49,7 @@ public record Retention(@Nullable Integer newest, Backup.@Nullable Gfs periods, 
             return List.of();
         }
         Set<RunId> kept = kept(verified);
-        // A partial run never takes the place of a complete one.
+        // A partial run never displaces a complete one.
         kept.addAll(kept(verified.stream().filter(run -> !run.isPartial()).toList()));
         Run last = verified.getFirst();
         return runs.stream()
@@ -77,7 +78,7 @@ public record Retention(@Nullable Integer newest, Backup.@Nullable Gfs periods, 
         return day.with(TemporalAdjusters.previousOrSame(DayOfWeek.MONDAY));
     }
 
-    /** Keeps the newest copy of each of the last periods that have one. */
+    /** Keeps the newest backup from each of the most recent periods that have one. */
     private void keep(List<Run> verified, int count, UnaryOperator<LocalDate> period, Set<RunId> kept) {
         Set<LocalDate> seen = new HashSet<>();
         for (Run run : verified) {

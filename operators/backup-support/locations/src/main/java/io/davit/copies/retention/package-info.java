@@ -1,4 +1,4 @@
-/** Which copies are kept, and which may go. */
+/** Retention policies: which backups are kept and which expire. */
 @NullMarked
 package io.davit.copies.retention;
 

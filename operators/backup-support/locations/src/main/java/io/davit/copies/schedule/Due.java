@@ -12,21 +12,21 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a schedule asks for now.
+ * The result of evaluating a schedule at the current time.
  *
- * @param start the time whose run is to start, if one is
- * @param last the latest time that is settled: its run has started, or never will
- * @param missed how many times since it was asked last went by without a run
+ * @param start the scheduled time whose run should start now, if any
+ * @param last the latest scheduled time that has been handled: its run has started or never will
+ * @param missed how many scheduled times have passed without a run since the last evaluation
  */
 public record Due(Optional<Instant> start, Instant last, long missed) {
 
     private static final int MOST = 10_000;
 
     /**
-     * What is asked for beside the times.
+     * The settings of a schedule other than its cron expression.
      *
-     * @param suspend whether nothing is to start
-     * @param startingDeadlineSeconds how late a run may start; null for any time
+     * @param suspend whether the schedule is suspended
+     * @param startingDeadlineSeconds how late a run may start; null for no limit
      */
     public record Rules(
             boolean suspend,
@@ -34,12 +34,13 @@ public record Due(Optional<Instant> start, Instant last, long missed) {
             @Nullable Long startingDeadlineSeconds) {}
 
     /**
-     * As CronJobs have it: of several times that were missed, the last one is made up for if its deadline allows. What went by while the schedule was
-     * suspended is neither made up for nor missed. Times in the future are from a wrong clock, and ignored.
+     * Evaluates a schedule as the CronJob controller does: of several missed times, only the last is run, if its
+     * deadline allows. Times that passed while the schedule was suspended are neither run nor counted as missed. Times
+     * in the future come from a wrong clock and are ignored.
      *
-     * @param before the latest time that was settled when the schedule was asked last
-     * @param runs the times whose runs are there
-     * @param busy whether a run goes on
+     * @param before the latest scheduled time that the previous evaluation handled
+     * @param runs the scheduled times of the existing runs
+     * @param busy whether a run is in progress
      */
     public static Due of(
             Rules rules, CronSchedule schedule, Instant before, Collection<Instant> runs, boolean busy, Now now) {

@@ -4,7 +4,10 @@ import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 
-/** The end of the name of what starts at a time, such as {@code 20261220-030000}. It comes from the time alone, so that nothing starts twice. */
+/**
+ * The name suffix of a scheduled object, such as {@code 20261220-030000}. It depends only on the scheduled time, so
+ * that no run starts twice.
+ */
 public final class TimeSuffix {
 
     private static final DateTimeFormatter FORMAT =

@@ -1,4 +1,4 @@
-/** When copies are made on a schedule. */
+/** Evaluates backup schedules. */
 @NullMarked
 package io.davit.copies.schedule;
 

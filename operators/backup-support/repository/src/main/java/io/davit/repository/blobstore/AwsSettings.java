@@ -9,10 +9,11 @@ import software.amazon.awssdk.profiles.ProfileFile;
 import software.amazon.awssdk.profiles.ProfileFileSystemSetting;
 
 /**
- * The region and the CA bundle as the AWS CLI finds them: in the environment, then in the profile. Unlike the SDK's region provider, it never waits for the
- * instance metadata service.
+ * Resolves the region and the CA bundle as the AWS CLI does: from the environment, then from the profile. Unlike the
+ * SDK's region provider, it never waits for the instance metadata service.
  *
- * @see <a href="https://docs.aws.amazon.com/cli/latest/userguide/cli-configure-envvars.html">Environment variables of the AWS CLI</a>
+ * @see <a href="https://docs.aws.amazon.com/cli/latest/userguide/cli-configure-envvars.html">Environment variables of
+ *     the AWS CLI</a>
  */
 public final class AwsSettings {
 
@@ -28,9 +29,9 @@ public final class AwsSettings {
     }
 
     /**
-     * The settings of this process.
+     * Reads the settings of this process.
      *
-     * @param profile null for {@code AWS_PROFILE} or the default one
+     * @param profile null for {@code AWS_PROFILE} or the default profile
      * @throws IllegalArgumentException if there is no such profile, or the files are malformed
      */
     public static AwsSettings of(@Nullable String profile) {

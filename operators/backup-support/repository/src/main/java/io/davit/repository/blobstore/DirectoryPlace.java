@@ -33,16 +33,16 @@ import java.util.UUID;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
-/** A directory, such as a mounted volume. Nobody but its owner may read what is in it. */
+/** A blob store in a directory, such as a mounted volume. Only the owner can read its files. */
 public final class DirectoryPlace implements Place {
 
     private static final boolean POSIX =
             FileSystems.getDefault().supportedFileAttributeViews().contains("posix");
 
-    /** Files are here until they are complete. */
+    /** The directory for files that are still being written. */
     private static final String UNFINISHED = ".unfinished";
 
-    /** Folders that are not the repository's. */
+    /** Directories that are not part of the repository. */
     private static final Set<String> OTHERS = Set.of(UNFINISHED, "lost+found");
 
     private static final int SLICE = 256 << 10;
@@ -52,7 +52,9 @@ public final class DirectoryPlace implements Place {
     private final Path root;
     private final AtomicBoolean cleaned = new AtomicBoolean();
 
-    /** @param root is made with the first file, if it is not there */
+    /**
+     * @param root created on the first write if it does not exist
+     */
     public DirectoryPlace(Path root) {
         this.root = root;
     }
@@ -111,7 +113,7 @@ public final class DirectoryPlace implements Place {
                 @Override
                 public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) {
                     String name = nameOf(file);
-                    // NFS hides what was deleted while somebody reads it
+                    // NFS renames a deleted file that is still open to a hidden name.
                     if (name.startsWith(prefix) && !name.contains("/.")) {
                         files.add(new Stored(name, attributes.size()));
                     }
@@ -145,7 +147,7 @@ public final class DirectoryPlace implements Place {
         }
     }
 
-    /** While one file goes to the disk the next one is made. */
+    /** Allows the next file to be prepared while one is being written to disk. */
     @Override
     public int requests() {
         return 2;
@@ -156,7 +158,10 @@ public final class DirectoryPlace implements Place {
         return root.toString();
     }
 
-    /** Once, what processes that were killed long ago have left: as the file system counts time, whose clock may be another. */
+    /**
+     * Deletes, once, the old temporary files of killed processes. Age is measured by the file system's clock, which may
+     * differ from the local one.
+     */
     private void removeLeftovers(Path own) throws IOException {
         if (cleaned.getAndSet(true)) {
             return;
@@ -176,7 +181,7 @@ public final class DirectoryPlace implements Place {
     private static void write(Path file, byte[] content) throws IOException {
         try (FileChannel channel = FileChannel.open(
                 file, Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE), permissions("rw-------"))) {
-            // In slices: the JDK copies each write into a direct buffer of its size.
+            // Write in slices, because the JDK copies each write into a direct buffer of the same size.
             for (int at = 0; at < content.length; ) {
                 at += channel.write(ByteBuffer.wrap(content, at, Math.min(SLICE, content.length - at)));
             }
@@ -185,8 +190,8 @@ public final class DirectoryPlace implements Place {
     }
 
     /**
-     * A link is made only where there is no file yet, which a rename would replace. If the answer to a request gets lost, NFS asks again, and
-     * finds the link that it has made.
+     * Publishes a file with a hard link, which unlike a rename never replaces an existing file. If a response is lost,
+     * NFS retries the request and finds the link that it has already created.
      */
     static boolean publish(Path unfinished, Path target) throws IOException {
         try {
@@ -222,7 +227,7 @@ public final class DirectoryPlace implements Place {
         }
     }
 
-    /** Makes names in the directory last through a power failure, where the file system can. */
+    /** Syncs a directory so that its entries survive a power failure, if the file system supports that. */
     private static void sync(@Nullable Path directory) {
         if (directory == null || !POSIX) {
             return;
@@ -230,7 +235,7 @@ public final class DirectoryPlace implements Place {
         try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
             channel.force(true);
         } catch (IOException notSupported) {
-            // Such file systems keep names in their own time.
+            // Such file systems persist directory entries on their own schedule.
             return;
         }
     }

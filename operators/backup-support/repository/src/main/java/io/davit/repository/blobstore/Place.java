@@ -13,26 +13,26 @@ public interface Place extends AutoCloseable {
     record Stored(String name, long size) {}
 
     /**
-     * Makes a file, whole or not at all; it is safe on disk afterwards.
+     * Creates a file atomically and durably.
      *
-     * @param name of letters, digits, dots and hyphens, in folders divided by slashes
-     * @return false if there is one of that name, which stays as it is
+     * @param name letters, digits, dots and hyphens, with slashes between folders
+     * @return false if the file exists; it is left unchanged
      */
     boolean create(String name, byte[] content);
 
-    /** A whole file. */
+    /** Reads an entire file. */
     byte[] read(String name);
 
-    /** Part of a file: fewer bytes if it ends before. */
+    /** Reads a range of a file. Returns fewer bytes if the file ends within the range. */
     byte[] read(String name, long from, int length);
 
-    /** The files whose names begin like this, sorted by name. */
+    /** Lists the files whose names start with the prefix, sorted by name. */
     List<Stored> list(String prefix);
 
-    /** Removes a file if it is there. */
+    /** Deletes a file if it exists. */
     void delete(String name);
 
-    /** How many requests at a time make it faster. */
+    /** Returns the number of concurrent requests that gives the best throughput. */
     default int requests() {
         return 1;
     }
@@ -40,7 +40,7 @@ public interface Place extends AutoCloseable {
     @Override
     default void close() {}
 
-    /** What messages call it. */
+    /** Returns the name of the store for messages. */
     @Override
     String toString();
 }

@@ -5,9 +5,9 @@ import io.davit.repository.error.RepositoryException.Reason;
 import java.util.List;
 
 /**
- * Rejects every change to a place.
+ * A blob store decorator that rejects all writes.
  *
- * @param message of the rejection
+ * @param message the message of the rejection
  */
 public record ReadOnlyPlace(Place place, String message) implements Place {
 

@@ -4,14 +4,15 @@ import java.net.URI;
 import java.util.Optional;
 
 /**
- * A bucket, or a part of one, of Amazon S3 or another server with its API.
+ * A bucket, or a prefix within one, in Amazon S3 or an S3-compatible server.
  *
- * @param prefix the beginning of all names in it, such as {@code clusters/west}; may be empty
- * @param endpoint the server's address; without it, Amazon's for the region
- * @param credentials without them, those of the environment
- * @param caBundle the certificates that the server's is trusted by, as PEM; without it, those of the JVM
- * @param profile of the AWS configuration files that has the credentials, if there are no others
- * @param pathStyle whether the bucket is named in the path instead of the host name; by default it is if there is an endpoint
+ * @param prefix the prefix of all object names, such as {@code clusters/west}; may be empty
+ * @param endpoint the server's URL; defaults to Amazon's endpoint for the region
+ * @param credentials default to those of the environment
+ * @param caBundle the PEM-encoded CA certificates that verify the server; defaults to the JVM's trust store
+ * @param profile the profile in the AWS configuration files that provides credentials if no others are given
+ * @param pathStyle whether to use path-style instead of virtual-hosted-style requests; defaults to true if there is an
+ *     endpoint
  */
 public record S3Bucket(
         String name,
@@ -77,12 +78,12 @@ public record S3Bucket(
         return new S3Bucket(name, prefix, endpoint, region, credentials, Optional.of(certificates), profile, pathStyle);
     }
 
-    /** The prefix as a folder, without leading and repeated slashes, which servers treat differently. */
+    /** Returns the prefix as a folder, without leading and repeated slashes, which servers handle inconsistently. */
     String folder() {
         return literalFolder().replaceAll("/+", "/").replaceFirst("^/", "");
     }
 
-    /** The prefix as a folder, with all its slashes. */
+    /** Returns the prefix as a folder, with its slashes unchanged. */
     String literalFolder() {
         return prefix.isEmpty() || prefix.endsWith("/") ? prefix : prefix + "/";
     }

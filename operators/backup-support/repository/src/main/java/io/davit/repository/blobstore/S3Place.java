@@ -35,8 +35,9 @@ import software.amazon.awssdk.services.s3.S3ClientBuilder;
 import software.amazon.awssdk.services.s3.model.S3Exception;
 
 /**
- * A bucket. Its server should know conditional writes, as Amazon's does. Where it does not, two who make the same file in the same moment may both believe
- * that they did; that can only harm a run that was given up just when it was completed, or a repository that two make at once.
+ * A blob store in an S3 bucket. The server should support conditional writes, as Amazon S3 does. Otherwise, two writers
+ * that create the same object simultaneously may both succeed; that can only affect a run that is abandoned just as it
+ * commits, or a repository that two processes initialize at once.
  */
 public final class S3Place implements Place {
 
@@ -58,7 +59,7 @@ public final class S3Place implements Place {
     private volatile @Nullable String folder;
     private volatile Conditions conditions = Conditions.UNKNOWN;
 
-    /** What the server makes of writes on the condition that there is no such file. */
+    /** How the server handles conditional writes ({@code If-None-Match}). */
     private enum Conditions {
         UNKNOWN,
         HEEDED,
@@ -69,7 +70,9 @@ public final class S3Place implements Place {
         this(bucket, ATTEMPTS);
     }
 
-    /** @param attempts for each request, with growing pauses between them */
+    /**
+     * @param attempts the maximum number of attempts per request, with backoff between them
+     */
     S3Place(S3Bucket bucket, int attempts) {
         this.bucket = bucket;
         this.attempts = attempts;
@@ -161,7 +164,7 @@ public final class S3Place implements Place {
         return folder() + name;
     }
 
-    /** A repository that already exists under a prefix such as {@code /west} stays there. */
+    /** Returns the folder to use. A repository that already exists under a prefix such as {@code /west} stays there. */
     private String folder() {
         String known = folder;
         if (known == null) {
@@ -188,7 +191,9 @@ public final class S3Place implements Place {
         }
     }
 
-    /** @return false if there is such a file */
+    /**
+     * @return false if the object exists
+     */
     private boolean put(String name, byte[] content) {
         return put(name, content, attempts);
     }
@@ -197,7 +202,7 @@ public final class S3Place implements Place {
         try {
             client.putObject(
                     put -> {
-                        // buckets that keep their files for a time insist on a checksum
+                        // Buckets with Object Lock require a checksum.
                         put.bucket(bucket.name()).key(key(name)).contentMD5(md5(content));
                         if (conditions != Conditions.IGNORED) {
                             put.ifNoneMatch("*");
@@ -215,7 +220,7 @@ public final class S3Place implements Place {
             if (e.statusCode() == PRECONDITION_FAILED) {
                 return false;
             }
-            // Somebody else is making or deleting it just now.
+            // A concurrent request is creating or deleting the object.
             if (e.statusCode() == CONFLICT && left > 1) {
                 return put(name, content, left - 1);
             }
@@ -227,7 +232,10 @@ public final class S3Place implements Place {
         return list(name).stream().anyMatch(file -> file.name().equals(name));
     }
 
-    /** An attempt whose answer was lost has made the file. No two writers make the same content. */
+    /**
+     * Returns whether the object has this content, which means that an attempt whose response was lost created it. No
+     * two writers produce the same content.
+     */
     private boolean holds(String name, byte[] content) {
         return Arrays.equals(read(name), content);
     }
@@ -287,7 +295,7 @@ public final class S3Place implements Place {
         S3ClientBuilder builder = S3Client.builder()
                 .region(Region.of(bucket.region()))
                 .credentialsProvider(credentials(bucket))
-                // As little as other servers know, too. All content is authenticated anyway.
+                // Use only features that S3-compatible servers support. All content is authenticated anyway.
                 .serviceConfiguration(own -> own.chunkedEncodingEnabled(false))
                 .requestChecksumCalculation(RequestChecksumCalculation.WHEN_REQUIRED)
                 .responseChecksumValidation(ResponseChecksumValidation.WHEN_REQUIRED)

@@ -7,12 +7,13 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 
 /**
- * Cuts contents where the bytes themselves say so: what is inserted or removed changes only the chunks around it.
+ * Splits a stream by content-defined chunking, so that an insertion or deletion changes only the neighboring chunks.
  *
- * <p>This is FastCDC: a hash of the last 64 bytes rolls over the content, and a chunk ends where its highest bits are zero. More bits count before the
- * average size and fewer after it, which keeps sizes close to each other.
+ * <p>The algorithm is FastCDC: a chunk ends where the highest bits of a rolling hash over the last 64 bytes are zero.
+ * More bits are tested before the average size and fewer after it, which narrows the size distribution.
  *
- * @see <a href="https://www.usenix.org/conference/atc16/technical-sessions/presentation/xia">Xia et al., FastCDC (2016)</a>
+ * @see <a href="https://www.usenix.org/conference/atc16/technical-sessions/presentation/xia">Xia et al., FastCDC
+ *     (2016)</a>
  */
 public final class Cutter {
 
@@ -23,7 +24,10 @@ public final class Cutter {
     private static final long BEFORE_AVERAGE = -1L << (64 - 22);
     private static final long AFTER_AVERAGE = -1L << (64 - 18);
 
-    /** A random number for each byte. They are the repository's own: sizes of chunks would tell known contents otherwise. */
+    /**
+     * The gear table: a random number per byte value. It is secret to the repository, because chunk sizes would
+     * otherwise reveal known content.
+     */
     private final long[] numbers = new long[256];
 
     public Cutter(Secrets secrets) {
@@ -33,13 +37,15 @@ public final class Cutter {
     }
 
     public interface Chunks {
-        /** @param only whether the content is this one chunk */
+        /**
+         * @param only whether this chunk is the entire content
+         */
         void next(byte[] chunk, boolean only);
     }
 
-    /** Gives the content in chunks: at least one, which may be empty. */
+    /** Splits the content into chunks. There is at least one, which may be empty. */
     public void cut(InputStream content, Chunks chunks) throws IOException {
-        // No larger than the content: most are single objects.
+        // Allocate no more than the content needs: most entries are single objects.
         byte[] buffer = content.readNBytes(2 * LARGEST);
         int from = 0;
         int to = buffer.length;
@@ -58,7 +64,7 @@ public final class Cutter {
         } while (from < to);
     }
 
-    /** Where the chunk ends that begins at {@code from}. */
+    /** Returns the end of the chunk that starts at {@code from}. */
     int end(byte[] bytes, int from, int to) {
         if (to - from <= SMALLEST) {
             return to;

@@ -8,7 +8,7 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 
-/** The SHA-256 of a content. */
+/** A SHA-256 digest. */
 public record Hash(long first, long second, long third, long fourth) {
 
     private static final int LENGTH = 32;
@@ -58,7 +58,7 @@ public record Hash(long first, long second, long third, long fourth) {
                 .array();
     }
 
-    /** In hexadecimal. */
+    /** Returns the digest in hexadecimal. */
     @Override
     public String toString() {
         return HexFormat.of().formatHex(bytes());

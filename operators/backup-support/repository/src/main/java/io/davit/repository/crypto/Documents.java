@@ -7,12 +7,12 @@ import io.davit.repository.error.RepositoryException;
 import io.davit.repository.error.RepositoryException.Reason;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Small encrypted JSON files. */
+/** Reads and writes small encrypted JSON files. */
 public final class Documents {
 
     private static final String FORMAT = "format";
 
-    /** Counts changes that older versions cannot read. */
+    /** The format version, incremented for changes that older releases cannot read. */
     private static final int PRESENT_FORMAT = 1;
 
     private static final int COMPRESSION = 9;
@@ -25,7 +25,9 @@ public final class Documents {
         this.secrets = secrets;
     }
 
-    /** @return false if there is a file of that name */
+    /**
+     * @return false if the file exists
+     */
     public boolean create(String name, ObjectNode document) {
         return place.create(name, seal(name, document));
     }

@@ -8,10 +8,10 @@ import java.util.Arrays;
 import javax.crypto.SecretKey;
 
 /**
- * Encrypts blocks in small frames, each bound to its place in the pack.
+ * Encrypts blocks in small frames, each bound to its offset in the pack.
  *
- * <p>The JVM uses the processor's instructions for AES only after some thousand calls. With a call for each megabyte, the first gigabytes would take fifty
- * times as long.
+ * <p>The JVM uses AES hardware instructions only after several thousand calls. With one call per megabyte, the first
+ * gigabytes would take fifty times as long.
  */
 public final class Frames {
 
@@ -21,7 +21,9 @@ public final class Frames {
 
     private Frames() {}
 
-    /** @param offset of the block in the pack */
+    /**
+     * @param offset the block's offset in the pack
+     */
     public static byte[] seal(SecretKey packKey, int offset, byte[] content) {
         ByteArrayOutputStream sealed = new ByteArrayOutputStream(content.length + (content.length / PLAIN + 1) * 28);
         try {

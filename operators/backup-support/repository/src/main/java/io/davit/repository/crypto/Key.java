@@ -19,15 +19,15 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * What a user opens a repository with. Contents are encrypted with a random key of the repository's own, which this one only wraps: so another key can take
- * its place without anything being written again.
+ * A user's key to a repository. Data is encrypted with a random repository key that this key only wraps (envelope
+ * encryption), so it can be rotated without rewriting data.
  */
 public final class Key {
 
-    /** Bytes of a key that is no password. */
+    /** The length of a raw key, in bytes. */
     public static final int LENGTH = 32;
 
-    /** Characters of a password, at least. */
+    /** The minimum length of a password, in characters. */
     public static final int SHORTEST_PASSWORD = 12;
 
     private static final String KMS = "kms";
@@ -69,7 +69,10 @@ public final class Key {
         });
     }
 
-    /** Any text of 12 characters or more. It is made slow to guess, so opening takes a moment. */
+    /**
+     * Derives a key from a password of at least 12 characters. Key derivation is deliberately slow, so opening a
+     * repository takes a moment.
+     */
     public static Key ofPassword(String password) {
         if (password.length() < SHORTEST_PASSWORD) {
             throw new IllegalArgumentException("the password has " + password.length() + " characters, but must have "
@@ -95,7 +98,9 @@ public final class Key {
         });
     }
 
-    /** @param socket where a plugin for Kubernetes' KMS v2 API listens */
+    /**
+     * @param socket the socket of a Kubernetes KMS v2 plugin
+     */
     public static Key ofKms(Path socket) {
         return new Key(KMS, new Wrapper() {
             @Override
@@ -118,14 +123,14 @@ public final class Key {
         });
     }
 
-    /** A new random key, to be kept in a safe place: without it there is no way to what is encrypted with it. */
+    /** Generates a random key. Store it safely: data that is encrypted with it cannot be recovered without it. */
     public static byte[] random() {
         byte[] key = new byte[LENGTH];
         RANDOM.nextBytes(key);
         return key;
     }
 
-    /** The file that keeps a repository's key for holders of this one. */
+    /** Returns the key file that holds the repository key, wrapped with this key. */
     byte[] wrap(byte[] repositoryKey) {
         ObjectNode file = Json.object().put("kind", kind);
         try {
@@ -137,12 +142,12 @@ public final class Key {
         return Json.bytes(file);
     }
 
-    /** Whether such a key made the file; it may have been another of its kind. */
+    /** Returns whether the file was written by a key of this type, though not necessarily by this key. */
     boolean made(ObjectNode file) {
         return file.path("kind").asString("").equals(kind);
     }
 
-    /** Whether somebody else has it, who may be away. */
+    /** Returns whether the key is held by an external service, which may be unavailable. */
     boolean isRemote() {
         return kind.equals(KMS);
     }
@@ -156,14 +161,14 @@ public final class Key {
         return "a " + kind;
     }
 
-    /** Argon2id with the second choice of parameters in RFC 9106: 64 MiB, three passes. */
+    /** Argon2id with the second recommended parameter set of RFC 9106: 64 MiB and three passes. */
     private static final class Stretched {
 
         private static final int KIBIBYTES = 1 << 16;
         private static final int PASSES = 3;
         private static final int LANES = 4;
 
-        /** Synchronized, because a small heap has capacity for only one at a time. */
+        /** Derives the key. Synchronized, because a small heap has capacity for only one derivation at a time. */
         private static synchronized byte[] of(String password, byte[] salt) {
             Argon2BytesGenerator generator = new Argon2BytesGenerator();
             generator.init(new Argon2Parameters.Builder(Argon2Parameters.ARGON2_id)

@@ -13,7 +13,10 @@ import java.util.Optional;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.node.ObjectNode;
 
-/** The repository's own key, for each key of a user that opens it: in two files, since everything is lost with it. */
+/**
+ * Stores the repository key, wrapped with each user key. Each is stored in two files, because losing it means losing
+ * all data.
+ */
 public final class KeyFiles {
 
     static final String FOLDER = Prefixes.KEYS;
@@ -33,7 +36,9 @@ public final class KeyFiles {
         return !place.list(FOLDER).isEmpty();
     }
 
-    /** Makes the first one; if somebody else was quicker, the repository is theirs. */
+    /**
+     * Generates and stores the repository key. If another process initialized the repository first, its key prevails.
+     */
     public void first(Key key) {
         if (!place.list(Prefixes.PACKS).isEmpty() && !exist()) {
             throw new RepositoryException(
@@ -45,7 +50,7 @@ public final class KeyFiles {
         place.create(SECOND, place.read(FIRST));
     }
 
-    /** The repository's own key. */
+    /** Unwraps and returns the repository key. */
     public byte[] open(Key key) {
         return read(key).repositoryKey;
     }

@@ -12,7 +12,10 @@ import javax.crypto.SecretKey;
 import javax.crypto.spec.HKDFParameterSpec;
 import javax.crypto.spec.SecretKeySpec;
 
-/** The keys of a repository, all derived from its own random one: each file has a key by its name, so no file can take the place of another. */
+/**
+ * The keys derived from the random repository key. Each file's key is derived from its name, so no file can be
+ * substituted for another.
+ */
 public final class Secrets {
 
     private static final byte[] NOTHING = {};
@@ -23,12 +26,12 @@ public final class Secrets {
         this.root = new SecretKeySpec(repositoryKey, "Generic");
     }
 
-    /** The file that lets a key open the repository. */
+    /** Returns the key file with which a user key can open the repository. */
     byte[] wrap(Key key) {
         return key.wrap(root.getEncoded());
     }
 
-    /** Encrypts a whole file. */
+    /** Encrypts an entire file. */
     public byte[] seal(String name, byte[] content) {
         try {
             return AesGcm.encrypt(keyOf(name), NOTHING, NOTHING, content);
@@ -49,7 +52,7 @@ public final class Secrets {
         }
     }
 
-    /** What stands for a text in the names of files, and tells nothing of it. */
+    /** Returns an opaque pseudonym for a string, for use in file names. */
     public String pseudonym(String text, int bytes) {
         return HexFormat.of().formatHex(derive("name\0" + text, bytes));
     }

@@ -21,8 +21,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Temporary storage for data that may not fit into the heap. Thread-safe.
  *
- * <p>The first few megabytes stay in memory. The rest goes to a temporary file, encrypted with a key that only this object has. On POSIX systems the file
- * is unlinked as soon as it is open, so a killed process leaves nothing behind.
+ * <p>The first few megabytes stay in memory. The rest is written to a temporary file, encrypted with an ephemeral key.
+ * On POSIX systems the file is unlinked as soon as it is open, so a killed process leaves nothing behind.
  */
 public final class Spool implements AutoCloseable {
 
@@ -53,7 +53,7 @@ public final class Spool implements AutoCloseable {
     /**
      * Stores the content.
      *
-     * @return reads it back, any number of times, until the spool is closed
+     * @return a supplier that reads it back, any number of times, until the spool is closed
      * @throws RepositoryException if the temporary file cannot be written
      */
     public Supplier<byte[]> add(byte[] content) {

@@ -2,30 +2,30 @@ package io.davit.repository.error;
 
 import org.jspecify.annotations.Nullable;
 
-/** Why a repository cannot do what it was asked for. The message names the cause, and what helps. */
+/** Thrown when a repository operation fails. The message states the cause and the remedy. */
 public final class RepositoryException extends RuntimeException {
 
     private static final long serialVersionUID = 1;
 
-    /** In one word, as the reason of a condition. */
+    /** The category of the failure, used as a condition reason. */
     public enum Reason {
-        /** The key is not the one that the repository is encrypted with. */
+        /** The key cannot decrypt the repository. */
         WrongKey,
-        /** What was read is not what was written. */
+        /** Stored data is corrupt. */
         Damaged,
-        /** Something that is needed is not there. */
+        /** A required file is missing. */
         Missing,
-        /** There is a run of this name already. */
+        /** A run with this name already exists. */
         Exists,
         /** Several clusters have runs, and none was specified. */
         Ambiguous,
-        /** There is no room left. */
+        /** The storage is full. */
         NoSpace,
-        /** The credentials do not allow it. */
+        /** The credentials do not permit the operation. */
         Denied,
-        /** The place does not answer, or asks for fewer requests; it may do so later. */
+        /** The storage is not responding or is throttling requests; a retry may succeed. */
         Unavailable,
-        /** The run was given up by others since it did not go on; what it wrote does not count. */
+        /** Another process abandoned the run because it made no progress; its data is discarded. */
         Abandoned
     }
 

@@ -1,10 +1,10 @@
 package io.davit.repository.gc;
 
 /**
- * What a collection of garbage did.
+ * The result of a garbage collection.
  *
- * @param condemned files that no run needs; a later collection deletes them if that is still so
- * @param deleted files that an earlier collection condemned
- * @param freedBytes their size
+ * @param condemned the number of files marked as unreferenced; a later collection deletes them if they still are
+ * @param deleted the number of deleted files, which an earlier collection marked
+ * @param freedBytes the size of the deleted files
  */
 public record Collected(int condemned, int deleted, long freedBytes) {}

@@ -25,25 +25,26 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Deletes packs that no run needs, while others write and collect.
+ * Deletes unreferenced packs in two phases, concurrently with writers and other collections.
  *
  * <pre>
  * A writer                                     A collection
- *   leaves its mark                              reads what earlier ones condemned
- *   reads what is condemned                      lists the marks
- *   looks for known chunks in manifests          lists the manifests: a writer without one is undecided
- *   writes packs                                 deletes packs that are condemned and not needed
- *   creates its manifest                         condemns packs that are not needed
- *   removes its mark
+ *   creates its marker                           reads the packs that earlier collections condemned
+ *   reads the condemned packs                    lists the markers
+ *   finds reusable chunks in manifests           lists the manifests: a writer without one is in progress
+ *   writes packs                                 deletes packs that are condemned and unreferenced
+ *   creates its manifest                         condemns packs that are unreferenced
+ *   removes its marker
  * </pre>
  *
- * <p>A pack may go only if all who may use it know that it is condemned, or are decided: then their manifests are in the list and tell what they need. Who
- * does not know left a mark before the condemnation was there, so it is in every list of marks that was made later, and one such list is enough. Who came
- * after that does not use the pack.
+ * <p>A pack may be deleted only if every writer that could use it either knows that it is condemned or has finished, in
+ * which case its manifest is listed and references its packs. A writer that does not know created its marker before the
+ * pack was condemned, so the marker appears in every later listing, and one such listing is enough. A writer that
+ * starts later does not use the pack.
  *
- * <p>A writer that is silent for too long is given up: its manifest's name is taken, so it can't complete its run any more. Only the next collection
- * counts on that: where files are not made atomically, the manifest may still win. Clocks only tell when giving up is worthwhile; a wrong one costs at
- * worst a run that is not complete.
+ * <p>A writer that is inactive for too long is abandoned: the collection takes its manifest's name, so it can no longer
+ * commit. Only the next collection relies on that, because the manifest may still win where files are not created
+ * atomically. Clocks determine only when to abandon a writer, so a wrong clock costs at worst one uncommitted run.
  */
 public final class Collection {
 
@@ -56,16 +57,18 @@ public final class Collection {
     private final List<Stored> packs;
     private final List<Stored> verifications;
 
-    /** By their files. */
+    /** The results of earlier collections, by file name. */
     private final Map<String, Condemned> earlier;
 
-    /** Those that are undecided, each with its latest sign of life. */
+    /** The writers in progress, each with its latest heartbeat. */
     private final Map<Slot, String> writers;
 
     private final Set<Slot> decided;
     private final Set<String> needed;
 
-    /** @param grace for how long what is condemned stays, and writers may be silent */
+    /**
+     * @param grace how long condemned packs are kept, and how long writers may be inactive
+     */
     public Collection(Place place, Documents documents, Catalog catalog, Instant now, Duration grace) {
         this.place = place;
         this.documents = documents;
@@ -103,7 +106,7 @@ public final class Collection {
 
     private Map<String, Condemned> earlier() {
         Map<String, Condemned> read = Condemned.all(place, documents);
-        // A clock was wrong then or is now: they are worth nothing, and are written anew.
+        // The clock was wrong then or is wrong now, so these records are discarded and rewritten.
         read.entrySet().removeIf(each -> {
             boolean ofTheFuture = each.getValue().time().isAfter(now);
             if (ofTheFuture) {
@@ -142,7 +145,10 @@ public final class Collection {
         return all;
     }
 
-    /** What is damaged is not skipped: it may be brought back, and would need its packs then. */
+    /**
+     * Returns the packs that a run references. A corrupt manifest is not skipped, because it may be repaired and would
+     * then need its packs.
+     */
     private Set<String> neededBy(Slot slot) {
         try {
             return catalog.manifest(slot).packs().keySet().stream()
@@ -158,7 +164,7 @@ public final class Collection {
 
     private Set<String> deleteCondemned() {
         Set<String> deleted = new HashSet<>();
-        // Another collection may be ahead: what it removed from the list may be in use again.
+        // A concurrent collection may be ahead, and packs that it removed from the list may be in use again.
         Set<String> present =
                 place.list(Condemned.FOLDER).stream().map(Stored::name).collect(Collectors.toSet());
         Map<String, Condemned> known = ripe().filter(each -> present.contains(each.getKey()))

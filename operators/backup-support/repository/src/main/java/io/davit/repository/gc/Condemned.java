@@ -13,18 +13,21 @@ import java.util.Set;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * What a collection found.
+ * The packs that a garbage collection found unreferenced.
  *
- * @param time by its clock
- * @param after the earlier ones that were there before it looked for writers
- * @param writers those that were at work, each with its latest sign of life
- * @param packs that nothing needed. Who begins to write now does not use them any more.
+ * @param time when the collection ran, by its own clock
+ * @param after the earlier collections whose results existed before this one listed the writers
+ * @param writers the writers that were in progress, each with its latest heartbeat
+ * @param packs the unreferenced packs, which writers that start later do not reuse
  */
 public record Condemned(Instant time, Set<String> after, Map<String, String> writers, Set<String> packs) {
 
     public static final String FOLDER = "condemned/";
 
-    /** Stands for a damaged file, which may have named any pack. The next collection deletes it as one of the future. */
+    /**
+     * The placeholder for a corrupt file, which could have listed any pack. Its time is in the future, so the next
+     * collection deletes it.
+     */
     private static final Condemned UNKNOWN = new Condemned(Instant.MAX, Set.of(), Map.of(), Set.of());
 
     ObjectNode toJson() {
@@ -36,7 +39,7 @@ public record Condemned(Instant time, Set<String> after, Map<String, String> wri
         return json;
     }
 
-    /** All that there are, by their files. */
+    /** Reads the results of all collections, by file name. */
     public static Map<String, Condemned> all(Place place, Documents documents) {
         Map<String, Condemned> all = new HashMap<>();
         for (Stored file : place.list(FOLDER)) {

@@ -8,7 +8,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.security.MessageDigest;
 
-/** The content of an entry. It does not end well unless it was what the entry says. */
+/** Streams the content of an entry, and fails at the end unless it matches the entry's size and hash. */
 public final class CheckedStream extends FilterInputStream {
 
     private final Item item;

@@ -9,7 +9,7 @@ import java.util.Deque;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 
-/** The chunks of a list, one after the other. Some are read ahead where that makes it faster. */
+/** Concatenates the chunks of a list, with read-ahead where that improves throughput. */
 final class ChunkStream extends InputStream {
 
     private final ListReader list;

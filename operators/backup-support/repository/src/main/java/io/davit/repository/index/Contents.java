@@ -12,7 +12,7 @@ import java.util.NoSuchElementException;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 
-/** Reads the entries of a run and what is in them. */
+/** Reads the entries of a run and their content. */
 public final class Contents {
 
     private final Blocks blocks;
@@ -23,7 +23,7 @@ public final class Contents {
         this.list = list;
     }
 
-    /** All of them, sorted by path. */
+    /** Returns all entries, sorted by path. */
     public Iterator<Item> items() {
         return new Items((_, _) -> {});
     }
@@ -43,7 +43,7 @@ public final class Contents {
         return Optional.empty();
     }
 
-    /** The page that has the path, if any has it: the last one that does not begin after it. */
+    /** Returns the only page that can contain the path: the last one that does not start after it. */
     private static Location below(ListReader pages, String path) {
         pages.path();
         Location page = pages.location();
@@ -57,7 +57,7 @@ public final class Contents {
         return below(blocks.read(item.content().location()), item.depth());
     }
 
-    /** What the chunks of a list have, so many levels below it. */
+    /** Streams the content that is the given number of levels below a chunk list. */
     private InputStream below(byte[] list, int levels) {
         InputStream content = new ByteArrayInputStream(list);
         for (int level = 0; level < levels; level++) {
@@ -66,7 +66,7 @@ public final class Contents {
         return content;
     }
 
-    /** Shows every chunk that the run has, also those of its lists. */
+    /** Visits every chunk of the run, including those that hold its lists. */
     public void visit(BiConsumer<Hash, Location> chunks) {
         Items items = new Items(chunks);
         while (items.hasNext()) {
@@ -80,7 +80,10 @@ public final class Contents {
         }
     }
 
-    /** Level by level: a list is cut into chunks anywhere, so that one of them alone says nothing. */
+    /**
+     * Visits lists level by level, because a list is split at arbitrary offsets and a single chunk of it cannot be
+     * parsed.
+     */
     private void visitLists(Location content, int depth, BiConsumer<Hash, Location> chunks) {
         byte[] top = blocks.read(content);
         chunks.accept(Hash.of(top, top.length), content);
@@ -93,7 +96,7 @@ public final class Contents {
         }
     }
 
-    /** Walks through the tree of pages. */
+    /** Traverses the tree of pages. */
     private final class Items implements Iterator<Item> {
 
         private final BiConsumer<Hash, Location> pages;

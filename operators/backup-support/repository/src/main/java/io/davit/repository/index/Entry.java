@@ -1,10 +1,10 @@
 package io.davit.repository.index;
 
 /**
- * One content of a run.
+ * A named item in a run, like a file in an archive.
  *
  * @param path its name in the run, such as {@code objects/apps/v1/deployments/shop/web}
  * @param size in bytes
- * @param sha256 of the content, in hexadecimal
+ * @param sha256 the digest of the content, in hexadecimal
  */
 public record Entry(String path, long size, String sha256) {}

@@ -11,10 +11,11 @@ import java.util.function.BiConsumer;
 import java.util.function.Function;
 
 /**
- * Writes the sorted list of a run's entries: a tree of pages, which are chunks like all others.
+ * Writes the sorted index of a run's entries as a tree of pages, which are stored as ordinary chunks.
  *
- * <p>Pages are short, since all of a page is stored again when one of its entries changes, and hashes do not compress. A page ends where the hash of a path says so, not after some number of entries. So a run that changes little has the same pages as the one before it,
- * and stores only the few that differ.
+ * <p>Pages are small, because a page is stored again whenever one of its entries changes, and hashes do not compress.
+ * Page boundaries depend on the hashes of paths rather than on an entry count, so a run with few changes shares most
+ * pages with the previous one.
  */
 public final class EntryList {
 
@@ -24,10 +25,14 @@ public final class EntryList {
 
     private final Packer packer;
 
-    /** @param height the levels below the page; 0 if it has entries */
+    /**
+     * @param height the number of levels below the page; 0 for a leaf
+     */
     public record Root(Location page, int height) {}
 
-    /** @param path the first one on the page */
+    /**
+     * @param path the first path on the page
+     */
     private record Page(String path, Placed chunk) {
 
         void write(ListWriter list) {

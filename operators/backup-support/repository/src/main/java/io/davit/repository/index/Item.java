@@ -4,9 +4,9 @@ import io.davit.repository.chunk.Hash;
 import io.davit.repository.pack.Placed;
 
 /**
- * An entry with the place of its content.
+ * An entry with the location of its content.
  *
- * @param depth 0 if the content is one chunk; else it is a list of chunks, which has this many levels of lists
+ * @param depth 0 if the content is a single chunk; otherwise the number of levels of chunk lists
  */
 public record Item(String path, long size, Hash hash, int depth, Placed content) {
 

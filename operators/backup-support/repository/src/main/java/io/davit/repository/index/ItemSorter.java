@@ -8,7 +8,10 @@ import java.util.NoSuchElementException;
 import java.util.PriorityQueue;
 import org.jspecify.annotations.Nullable;
 
-/** Sorts items by path. Of a million it holds some 50 bytes each: sorted parts, which are merged when they are read. */
+/**
+ * Sorts entries by path, using about 50 bytes each for a million entries: they are kept in sorted batches that are
+ * merged when read.
+ */
 public final class ItemSorter {
 
     private static final int PART = 1 << 14;
@@ -17,7 +20,9 @@ public final class ItemSorter {
     private final List<Item> unsorted = new ArrayList<>();
     private final List<byte[]> parts = new ArrayList<>();
 
-    /** @param placeAll gives every content its location */
+    /**
+     * @param placeAll assigns a location to every pending chunk
+     */
     public ItemSorter(Runnable placeAll) {
         this.placeAll = placeAll;
     }
@@ -29,7 +34,7 @@ public final class ItemSorter {
         }
     }
 
-    /** All of them, once for each path: the one that was added last. */
+    /** Returns the entries in path order. For a duplicate path, the last one added wins. */
     public Iterator<Item> sorted() {
         finishPart();
         return new Merged(parts);

@@ -26,7 +26,7 @@ public final class ListReader {
 
     ListReader(InputStream in) {
         this.in = CodedInputStream.newInstance(in, BUFFER);
-        // it counts to 2 GiB otherwise
+        // Use the largest possible size limit, 2 GiB.
         this.in.setSizeLimit(Integer.MAX_VALUE);
     }
 

@@ -8,7 +8,10 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import org.jspecify.annotations.Nullable;
 
-/** Writes lists in few bytes: what a value shares with the one before it is left out. {@link ListReader} reads them. */
+/**
+ * Writes lists compactly with delta encoding: the part that a value shares with its predecessor is omitted. {@link
+ * ListReader} reads them.
+ */
 public final class ListWriter {
 
     static final int NEW_PACK = 0;
@@ -30,7 +33,7 @@ public final class ListWriter {
         while (shared < most && path.charAt(shared) == next.charAt(shared)) {
             shared++;
         }
-        // half of a pair is no text of its own
+        // Do not split a surrogate pair.
         int kept = shared > 0 && Character.isHighSurrogate(next.charAt(shared - 1)) ? shared - 1 : shared;
         path = next;
         return write(() -> {
@@ -75,7 +78,7 @@ public final class ListWriter {
         }
     }
 
-    /** What was written; the writer begins anew. */
+    /** Returns the bytes written so far, and resets the writer. */
     public byte[] take() {
         write(out::flush);
         byte[] taken = bytes.toByteArray();

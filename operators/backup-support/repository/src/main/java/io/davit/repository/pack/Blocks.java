@@ -19,13 +19,13 @@ import java.util.concurrent.CompletableFuture;
 import javax.crypto.SecretKey;
 import org.jspecify.annotations.Nullable;
 
-/** Reads chunks. The blocks that many small ones share are kept for a while. */
+/** Reads chunks, and caches the blocks that hold many small ones. */
 public final class Blocks {
 
-    /** Names packs that were found to be damaged, so that new runs don't use them. */
+    /** The folder that lists corrupt packs, so that new runs do not reuse them. */
     public static final String DAMAGED = "damaged/";
 
-    /** Larger ones are read once: they are parts of large contents. */
+    /** Larger blocks are not cached: they belong to large entries and are read once. */
     private static final int LARGEST_KEPT = 1 << 20;
 
     private static final long MOST_KEPT = HeapShare.items(24, 1, 32 << 20);
@@ -70,12 +70,12 @@ public final class Blocks {
                 : Arrays.copyOfRange(content, chunk.position(), chunk.position() + chunk.size());
     }
 
-    /** How many chunks of a large content are worth reading at once. */
+    /** Returns how many chunks of a large entry to read ahead. */
     public int ahead() {
         return Math.min(place.requests(), MOST_AHEAD);
     }
 
-    /** Begins to read a chunk. */
+    /** Starts reading a chunk asynchronously. */
     public CompletableFuture<byte[]> start(Location chunk) {
         return ahead() == 1
                 ? CompletableFuture.completedFuture(read(chunk))
@@ -104,7 +104,7 @@ public final class Blocks {
         try {
             place.create(DAMAGED + file.substring(PackId.FOLDER.length()), how.getBytes(StandardCharsets.UTF_8));
         } catch (RepositoryException onlyForReading) {
-            // The next one who may write finds it, too.
+            // The next reader with write access will detect the corruption too.
         }
         return new RepositoryException(
                 Reason.Damaged,

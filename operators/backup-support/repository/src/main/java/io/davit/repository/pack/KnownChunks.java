@@ -7,7 +7,10 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Where chunks are by their hashes. A million take 60 MB: they are kept as plain numbers, in a table with open addressing. */
+/**
+ * The deduplication index, which maps hashes to chunk locations. It is an open-addressing table of primitives, so a
+ * million chunks take 60 MB.
+ */
 public final class KnownChunks {
 
     private static final int HASH = 3;
@@ -16,10 +19,10 @@ public final class KnownChunks {
     private final List<PackId> packs = new ArrayList<>();
     private final Map<PackId, Integer> numbers = new HashMap<>();
 
-    /** Three quarters of each hash, which are as good as the whole. */
+    /** The first 192 bits of each hash, which are enough to rule out collisions. */
     private long[] hashes = new long[1024 * HASH];
 
-    /** The pack's number from 1 on, offset, length, position, size; all 0 where there is none. */
+    /** Per slot: the pack number (from 1), offset, length, position and size; all 0 for an empty slot. */
     private int[] places = new int[1024 * PLACE];
 
     private int size;
@@ -64,7 +67,7 @@ public final class KnownChunks {
         hashes[slot * HASH + 2] = third;
     }
 
-    /** Where the hash is, or would be. */
+    /** Returns the slot that holds the hash, or in which it would be inserted. */
     private int slot(long first, long second, long third) {
         int slots = places.length / PLACE;
         int slot = (int) Math.unsignedMultiplyHigh(first, slots);

@@ -1,12 +1,12 @@
 package io.davit.repository.pack;
 
 /**
- * Where a chunk is. Small ones share a block, which is compressed and encrypted as a whole.
+ * The location of a chunk. Small chunks share a block, which is compressed and encrypted as a unit.
  *
- * @param offset of the block in the pack
- * @param length of the block in the pack
- * @param position of the chunk in the block's plain content
- * @param size of the chunk
+ * @param offset the block's offset in the pack
+ * @param length the block's length in the pack
+ * @param position the chunk's offset in the block's plaintext
+ * @param size the chunk's size
  */
 public record Location(PackId pack, int offset, int length, int position, int size) {
 

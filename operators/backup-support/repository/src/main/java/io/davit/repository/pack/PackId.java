@@ -5,10 +5,10 @@ import java.util.HexFormat;
 import java.util.regex.Pattern;
 
 /**
- * A file with many chunks.
+ * Identifies a pack, a file that holds many chunks.
  *
- * @param writer a random number of the writer that made it
- * @param number counts its packs
+ * @param writer the random ID of the writer that created it
+ * @param number its sequence number among that writer's packs
  */
 public record PackId(long writer, int number) {
 
@@ -16,7 +16,7 @@ public record PackId(long writer, int number) {
 
     private static final Pattern FILE = Pattern.compile(FOLDER + "[0-9a-f]{16}-[0-9]{1,9}");
 
-    /** Others may leave files in the folder, too. */
+    /** Returns whether a file is a pack. The folder may also contain foreign files. */
     public static boolean isPack(String file) {
         return FILE.matcher(file).matches();
     }

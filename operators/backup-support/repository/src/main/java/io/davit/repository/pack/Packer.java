@@ -18,7 +18,8 @@ import java.util.Objects;
 import javax.crypto.SecretKey;
 
 /**
- * Writes chunks into packs, each once. Small ones are compressed together: one by one, objects of a cluster would take several times the room.
+ * Deduplicates chunks and writes them into packs. Small chunks are compressed together, because API objects compressed
+ * individually would take several times the space.
  */
 public final class Packer implements AutoCloseable {
 
@@ -33,7 +34,7 @@ public final class Packer implements AutoCloseable {
     private final KnownChunks known;
     private final Uploads uploads;
 
-    /** How much of each pack the run uses. */
+    /** The number of bytes that the run uses in each pack. */
     private final Map<PackId, Long> used = new HashMap<>();
 
     private final Map<PackId, PackUsage> facts;
@@ -50,7 +51,9 @@ public final class Packer implements AutoCloseable {
 
     private record Waiting(Hash hash, Placed placed, int position, int size) {}
 
-    /** @param others the packs of the known chunks */
+    /**
+     * @param others the packs that hold the known chunks
+     */
     public Packer(Place place, Secrets secrets, long writer, KnownChunks known, Map<PackId, PackUsage> others) {
         this.place = place;
         this.secrets = secrets;
@@ -62,7 +65,9 @@ public final class Packer implements AutoCloseable {
         this.key = secrets.keyOf(id.file());
     }
 
-    /** @param alone whether it needs its location at once, rather than together with others */
+    /**
+     * @param alone whether the chunk needs its location immediately, instead of sharing a block with others
+     */
     public synchronized Placed store(Hash hash, byte[] chunk, boolean alone) {
         Location there = known.find(hash);
         if (there != null) {
@@ -82,7 +87,7 @@ public final class Packer implements AutoCloseable {
         return placed;
     }
 
-    /** Gives each chunk its location. */
+    /** Assigns a location to every pending chunk. */
     public synchronized void placeAll() {
         if (!waiting.isEmpty()) {
             byte[] content = block.toByteArray();
@@ -93,19 +98,19 @@ public final class Packer implements AutoCloseable {
         }
     }
 
-    /** By how much the repository has grown. */
+    /** Returns the number of bytes added to the repository. */
     public synchronized long stored() {
         return stored + packSize;
     }
 
-    /** Brings everything to its place. */
+    /** Writes all remaining data and waits for the uploads. */
     public synchronized void finish() {
         placeAll();
         endPack();
         uploads.finish();
     }
 
-    /** The packs that the run needs, once it is finished. */
+    /** Returns the packs that the finished run references. */
     public synchronized Map<PackId, PackUsage> packs() {
         Map<PackId, PackUsage> packs = new HashMap<>();
         used.forEach((pack, bytes) -> {
@@ -115,7 +120,7 @@ public final class Packer implements AutoCloseable {
         return packs;
     }
 
-    /** Removes everything that was written. Nobody else can have used it as long as no manifest names it. */
+    /** Deletes all packs written. No other run can use them until a manifest references them. */
     public synchronized void undo() {
         uploads.close();
         for (int number = 0; number <= id.number(); number++) {

@@ -3,7 +3,7 @@ package io.davit.repository.pack;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** A chunk that gets its location when its block is full. */
+/** A chunk whose location is assigned when its block is full. */
 public final class Placed {
 
     private volatile @Nullable Location location;

@@ -23,10 +23,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import tools.jackson.databind.node.ObjectNode;
 
-/** The complete runs. Each file is read once; what is remembered of a manifest is the run, without its packs. */
+/** Lists the committed runs. Each file is read once; a manifest is cached without its pack list. */
 public final class Catalog {
 
-    /** Of two at the same time, the one that failed counts. */
+    /** Orders verifications by time. On a tie, the failed one wins. */
     private static final Comparator<Verification> LATEST =
             Comparator.comparing(Verification::time).thenComparing(Verification::passed, Comparator.reverseOrder());
 
@@ -34,7 +34,7 @@ public final class Catalog {
             .thenComparing(run -> run.id().toString())
             .reversed();
 
-    /** In a verification: when its run started. */
+    /** The field of a verification record that holds its run's start time. */
     private static final String STARTED = "started";
 
     private final Place place;
@@ -43,12 +43,12 @@ public final class Catalog {
     private final Map<String, Verification> verifications = new ConcurrentHashMap<>();
 
     /**
-     * @param doubtful runs whose verification is damaged, without it
-     * @param problems what is damaged and so not among the runs
+     * @param doubtful runs whose verification record is corrupt, reported as unverified
+     * @param problems the errors of corrupt runs, which are not listed
      */
     public record Listing(List<Run> runs, List<Run> doubtful, List<RepositoryException> problems) {
 
-        /** Both kinds, newest first. */
+        /** Returns both the intact and the doubtful runs, newest first. */
         public List<Run> readable() {
             return Stream.concat(runs.stream(), doubtful.stream())
                     .sorted(NEWEST_FIRST)
@@ -61,12 +61,14 @@ public final class Catalog {
         this.documents = documents;
     }
 
-    /** @param beginning of the slots' names */
+    /**
+     * @param beginning the prefix of the slot names
+     */
     public List<Slot> slots(String beginning) {
         return complete(place.list(Slot.MANIFESTS + beginning));
     }
 
-    /** The slots that have a run. */
+    /** Returns the slots that hold a committed run. */
     public static List<Slot> complete(List<Stored> manifests) {
         return manifests.stream()
                 .filter(file -> file.size() != Slot.GIVEN_UP.length)
@@ -78,7 +80,7 @@ public final class Catalog {
         return Manifest.of(documents.read(slot.manifest()));
     }
 
-    /** Newest first. */
+    /** Lists the runs, newest first. */
     public Listing list(String beginning) {
         Map<Slot, List<String>> verified = verified(beginning);
         List<Slot> slots = slots(beginning);
@@ -96,7 +98,7 @@ public final class Catalog {
         return new Listing(found, List.copyOf(doubtful), List.copyOf(problems));
     }
 
-    /** Empty if the run was deleted meanwhile, or is damaged, which is a problem. */
+    /** Returns the run; empty if it was deleted concurrently, or is corrupt, which adds a problem. */
     private Optional<Run> run(
             Slot slot, List<String> verified, List<Run> doubtful, List<RepositoryException> problems) {
         Optional<Run> readable = Optional.empty();
@@ -123,7 +125,7 @@ public final class Catalog {
         return remembered(runs, slot.manifest(), _ -> manifest(slot).run());
     }
 
-    /** The first damaged or lost file that hides a run which may have started after this time. */
+    /** Returns the first corrupt or lost file that hides a run that may have started after this time. */
     public Optional<RepositoryException> damageAfter(String beginning, Instant time) {
         Map<Slot, List<String>> verified = verified(beginning);
         Set<Slot> slots = new HashSet<>(slots(beginning));
@@ -146,7 +148,7 @@ public final class Catalog {
             if (e.reason() != Reason.Damaged && e.reason() != Reason.Missing) {
                 throw e;
             }
-            // A lost manifest shows only in the verifications that it leaves behind.
+            // A lost manifest is detectable only by the verification records that it leaves behind.
             boolean matters = readable
                     ? e.reason() == Reason.Damaged
                     : started(verified).map(time::isBefore).orElse(e.reason() == Reason.Damaged);
@@ -154,7 +156,7 @@ public final class Catalog {
         }
     }
 
-    /** Whether the verification without a manifest is all that shows that the newest run of a series is lost. */
+    /** Returns whether an orphaned verification record is the only evidence that the newest run of a series is lost. */
     public boolean isOfLostRun(String verification) {
         return started(List.of(verification))
                 .flatMap(lost -> list(Slot.of(verification).series()).readable().stream()
@@ -163,7 +165,7 @@ public final class Catalog {
                 .isPresent();
     }
 
-    /** When a run started at the latest, according to its verifications. */
+    /** Returns the latest time at which a run can have started, according to its verification records. */
     private Optional<Instant> started(List<String> verified) {
         for (String file : verified) {
             try {
@@ -203,7 +205,10 @@ public final class Catalog {
         return place.list(slot.verifications()).stream().map(Stored::name).toList();
     }
 
-    /** Adds what became of verifying the run. Earlier results go, also those of a clock that was ahead. */
+    /**
+     * Records a verification result, and deletes the previous ones, even those with a later timestamp from a wrong
+     * clock.
+     */
     public void add(Slot slot, Verification verification) {
         List<String> before = verifications(slot);
         ObjectNode json = Json.object()
@@ -215,7 +220,8 @@ public final class Catalog {
                 .put("unrestorable", verification.unrestorable());
         ObjectNode causes = json.putObject("unrestorableObjects");
         verification.unrestorableObjects().forEach(each -> causes.put(each.object(), each.cause()));
-        // Twice: a run whose only result was lost would look untested, and a restore would use an older one.
+        // Store two copies: if its only result were lost, the run would appear unverified and a restore would use an
+        // older one.
         for (int copy = 0; copy < 2; copy++) {
             documents.create(
                     slot.verifications()

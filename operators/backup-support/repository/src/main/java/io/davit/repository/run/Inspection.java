@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** Looks for damage that lists and manifests show. */
+/** Detects corruption that is visible in listings and manifests. */
 public final class Inspection {
 
     private final Place place;
@@ -25,7 +25,7 @@ public final class Inspection {
 
     public List<RepositoryException> problems() {
         List<RepositoryException> problems = new ArrayList<>(catalog.list("").problems());
-        // in this order, since runs may be completed meanwhile
+        // The order matters, because runs may be committed concurrently.
         List<Slot> slots = catalog.slots("");
         Map<String, Long> packs = sizes(place);
         Parallel.map(place.requests(), slots, slot -> problems(slot, packs)).forEach(problems::addAll);

@@ -18,11 +18,11 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * What makes a run: it is there when its manifest is.
+ * The commit record of a run. A run exists if and only if its manifest does.
  *
- * @param run without verification, which comes later
- * @param list where the list of entries begins
- * @param packs all that the run needs
+ * @param run the run without its verification, which is recorded later
+ * @param list the root of the entry index
+ * @param packs all packs that the run references
  */
 public record Manifest(Run run, EntryList.Root list, Map<PackId, PackUsage> packs) {
 

@@ -8,7 +8,9 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 
-/** A writer's mark: as long as it is there, nothing is deleted that the writer may have found. */
+/**
+ * The marker of a writer in progress. While it exists, garbage collection deletes no pack that the writer may reuse.
+ */
 public final class Mark {
 
     private static final Duration SIGN_OF_LIFE = Duration.ofHours(1);
@@ -46,7 +48,7 @@ public final class Mark {
         }
     }
 
-    /** Says once an hour that the writer goes on. */
+    /** Writes a heartbeat, at most once an hour. */
     synchronized void goOn() {
         Instant now = clock.instant();
         if (now.isBefore(last) || !now.isBefore(last.plus(SIGN_OF_LIFE))) {
@@ -56,7 +58,7 @@ public final class Mark {
         }
     }
 
-    /** When the run is decided. */
+    /** Removes the marker once the run is committed or abandoned. */
     public static void remove(Place place, Slot slot) {
         for (Stored file : place.list(slot.mark()).reversed()) {
             place.delete(file.name());

@@ -14,7 +14,7 @@ import java.util.Spliterators;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 
-/** Reads a run. Any number of threads may do so at once. */
+/** Reads a run. Thread-safe. */
 public final class Reader implements RunReader {
 
     private final Run run;

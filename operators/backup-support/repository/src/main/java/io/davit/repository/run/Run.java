@@ -5,13 +5,13 @@ import java.util.Optional;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * A complete run.
+ * A committed backup run.
  *
- * @param entries how many it has
- * @param bytes the size of their content
- * @param storedBytes by how much the repository has grown
- * @param facts what else the writer wanted to be known
- * @param verification the latest
+ * @param entries the number of entries
+ * @param bytes the total size of their content
+ * @param storedBytes the number of bytes that the run added to the repository
+ * @param facts additional metadata from the writer
+ * @param verification the latest verification result
  */
 public record Run(
         RunId id,
@@ -23,20 +23,20 @@ public record Run(
         ObjectNode facts,
         Optional<Verification> verification) {
 
-    /** The fact that names what the writer could not read. */
+    /** The metadata key that lists what the writer could not read. */
     public static final String MISSING = "missing";
 
-    /** The fact that identifies the cluster. */
+    /** The metadata key that identifies the cluster. */
     static final String CLUSTER = "clusterUid";
 
     static final String CLUSTER_REVISION = "clusterRevision";
 
-    /** Whether the run lacks part of what it was meant to contain. */
+    /** Returns whether the run lacks part of its intended content. */
     public boolean isPartial() {
         return !facts.path(MISSING).isEmpty();
     }
 
-    /** The cluster that wrote the run; empty if the writer did not record it. */
+    /** Returns the cluster that wrote the run; empty if the writer did not record it. */
     public Optional<String> cluster() {
         return facts.path(CLUSTER).stringValueOpt();
     }

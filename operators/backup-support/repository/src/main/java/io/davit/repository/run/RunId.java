@@ -1,10 +1,10 @@
 package io.davit.repository.run;
 
 /**
- * Names a run in a repository.
+ * Identifies a run in a repository.
  *
- * @param series what the run belongs to, such as {@code shop/nightly}: the namespace and name of a Backup
- * @param name of the run in its series
+ * @param series the series that the run belongs to, such as {@code shop/nightly}, the namespace and name of a Backup
+ * @param name the run's name within its series
  */
 public record RunId(String series, String name) {
 

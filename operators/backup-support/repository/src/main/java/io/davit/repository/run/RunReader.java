@@ -7,15 +7,15 @@ import java.util.stream.Stream;
 /** Reads a run. Content that is not what was written is never returned: it is a {@code RepositoryException}. */
 public interface RunReader extends AutoCloseable {
 
-    /** Without its verification. */
+    /** Returns the run, without its verification. */
     Run run();
 
-    /** All entries, sorted by path. */
+    /** Returns all entries, sorted by path. */
     Stream<Entry> entries();
 
     byte[] read(Entry entry);
 
-    /** The content of an entry of any size, checked while it is read. */
+    /** Streams the content of an entry, and verifies it as it is read. */
     InputStream open(Entry entry);
 
     @Override

@@ -4,24 +4,24 @@ import java.io.IOException;
 import java.io.InputStream;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Writes a run. Nobody sees it before it is {@linkplain #commit committed}; without that it leaves nothing that counts. */
+/** Writes a run. The run is invisible until it is {@linkplain #commit committed}, and is discarded otherwise. */
 public interface RunWriter extends AutoCloseable {
 
     RunId id();
 
-    /** Adds a content that is at hand. Any number of them may be small. */
+    /** Adds an entry from memory. Efficient for many small entries. */
     void add(String path, byte[] content);
 
-    /** Adds a content of any size, of which little is in memory at a time. */
+    /** Adds an entry of any size from a stream, with bounded memory. */
     void add(String path, InputStream content) throws IOException;
 
-    /** The size of what was added. */
+    /** Returns the total size of the added content. */
     long bytes();
 
-    /** By how much the repository has grown. */
+    /** Returns the number of bytes added to the repository. */
     long storedBytes();
 
-    /** Makes the run complete, whole or not at all. */
+    /** Commits the run atomically. */
     Run commit(ObjectNode facts);
 
     @Override

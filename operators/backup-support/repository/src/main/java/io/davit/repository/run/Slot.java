@@ -4,8 +4,9 @@ import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 
 /**
- * What one writer's run is called in the names of files. Its manifest can be created by two only: by that writer, who completes the run with it, or by
- * whoever gives the writer up, with {@link #GIVEN_UP} as content. The first one decides.
+ * The name under which one writer's run appears in file names. Only two parties can create its manifest: the writer,
+ * which thereby commits the run, or a process that abandons the writer, with {@link #GIVEN_UP} as the content. The
+ * first one wins.
  */
 public record Slot(String name) {
 
@@ -13,12 +14,14 @@ public record Slot(String name) {
     public static final String MARKS = "writers/";
     public static final String VERIFICATIONS = "verifications/";
 
-    /** No manifest is so short. */
+    /** The manifest content of an abandoned run. It is shorter than any real manifest. */
     public static final byte[] GIVEN_UP = "given up\n".getBytes(StandardCharsets.US_ASCII);
 
     private static final char MORE = '.';
 
-    /** @param file any of the slot's */
+    /**
+     * @param file any file of the slot
+     */
     public static Slot of(String file) {
         String name = file.substring(file.indexOf('/') + 1);
         int more = name.indexOf(MORE);
@@ -29,7 +32,10 @@ public record Slot(String name) {
         return MANIFESTS + name;
     }
 
-    /** Says that the writer is at work: there from before it looks around until its run is decided. */
+    /**
+     * Returns the name of the writer's marker, which exists from before the writer reads the repository until its run
+     * is committed or abandoned.
+     */
     String mark() {
         return MARKS + name;
     }
@@ -42,12 +48,12 @@ public record Slot(String name) {
         return VERIFICATIONS + name + MORE;
     }
 
-    /** How the names of all slots of its series begin. */
+    /** Returns the name prefix that all slots of its series share. */
     String series() {
         return name.substring(0, name.indexOf('-', name.indexOf('-') + 1) + 1);
     }
 
-    /** The number of the writer, which begins the names of its packs. */
+    /** Returns the writer's ID, which prefixes the names of its packs. */
     public long writer() {
         return HexFormat.fromHexDigitsToLong(name, name.lastIndexOf('-') + 1, name.length());
     }

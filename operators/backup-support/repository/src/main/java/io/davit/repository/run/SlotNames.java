@@ -3,7 +3,7 @@ package io.davit.repository.run;
 import io.davit.repository.crypto.Secrets;
 import java.util.HexFormat;
 
-/** Names slots so that those of a series can be listed, and that nobody without the key learns more. */
+/** Names slots so that they can be listed by series, without revealing anything else to readers who lack the key. */
 public final class SlotNames {
 
     private static final int SHORT = 8;
@@ -15,7 +15,7 @@ public final class SlotNames {
         this.secrets = secrets;
     }
 
-    /** How the slots begin of all series that have the same owner: what is before the slash, a namespace. */
+    /** Returns the slot prefix of all series with the same owner, which is the namespace before the slash. */
     public String ofOwner(String series) {
         int slash = series.indexOf('/');
         return secrets.pseudonym("owner " + (slash < 0 ? series : series.substring(0, slash)), SHORT) + "-";

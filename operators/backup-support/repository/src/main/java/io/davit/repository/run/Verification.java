@@ -4,13 +4,13 @@ import java.time.Instant;
 import java.util.List;
 
 /**
- * The result of restoring a run for a test.
+ * The result of a test restore of a run.
  *
  * @param passed whether the run is intact and can be restored, except for the unrestorable objects
- * @param compared how many objects and streams were compared
- * @param message what differed, or what was compared
- * @param unrestorable how many objects could not be recreated
- * @param unrestorableObjects the first of them
+ * @param compared the number of objects and streams that were compared
+ * @param message the differences, or a summary of what was compared
+ * @param unrestorable the number of objects that could not be recreated
+ * @param unrestorableObjects the first few of them
  */
 public record Verification(
         Instant time,
@@ -20,7 +20,7 @@ public record Verification(
         long unrestorable,
         List<Unrestorable> unrestorableObjects) {
 
-    /** One without unrestorable objects. */
+    /** Creates a result without unrestorable objects. */
     public Verification(Instant time, boolean passed, long compared, String message) {
         this(time, passed, compared, message, 0, List.of());
     }

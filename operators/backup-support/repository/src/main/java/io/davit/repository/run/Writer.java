@@ -26,7 +26,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Writes a run for a mark that is there already. Any number of threads may add to it. */
+/** Writes a run whose marker already exists. Thread-safe. */
 public final class Writer implements RunWriter {
 
     private final Place place;
@@ -104,7 +104,7 @@ public final class Writer implements RunWriter {
         return chunked;
     }
 
-    /** Stores a content chunk by chunk. While one is stored, another thread adds it to the hash of the whole. */
+    /** Stores an entry chunk by chunk. While a chunk is stored, another thread adds it to the entry's hash. */
     private final class Chunked implements Cutter.Chunks {
 
         private final ListWriter list = new ListWriter();
@@ -171,7 +171,7 @@ public final class Writer implements RunWriter {
                 packer.stored(),
                 recorded,
                 Optional.empty());
-        // If the answer gets lost it may be there all the same.
+        // The manifest may be created even if the response is lost.
         decided = true;
         if (!documents.create(slot.manifest(), new Manifest(run, list, packer.packs()).toJson())) {
             decided = false;
@@ -185,7 +185,7 @@ public final class Writer implements RunWriter {
         return run;
     }
 
-    /** Without a commit, everything that was written is removed. */
+    /** Deletes everything that was written, unless the run was committed. */
     @Override
     public void close() {
         if (decided) {
@@ -199,7 +199,7 @@ public final class Writer implements RunWriter {
         }
     }
 
-    /** What is left behind if it fails goes with the next collection. */
+    /** Runs a best-effort cleanup. The next garbage collection deletes whatever it leaves behind. */
     private static void tidy(Runnable removal) {
         try {
             removal.run();

@@ -1,12 +1,12 @@
 package io.davit.repository.transfer;
 
-/** Sizes buffers and caches by the maximum heap, so that several runs at once fit into a small container. */
+/** Sizes buffers and caches relative to the maximum heap, so that concurrent runs fit into a small container. */
 public final class HeapShare {
 
     private HeapShare() {}
 
     /**
-     * How many items fit into a share of the heap: at least one.
+     * Returns how many items fit into a fraction of the heap, but at least one.
      *
      * @param divisor 8 for an eighth of the heap
      * @param itemBytes the size of one item

@@ -6,7 +6,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** Writes some files while the next one is made. The first failure ends them all. */
+/** Uploads files in the background while the next one is prepared. The first failure aborts all uploads. */
 public final class Uploads implements AutoCloseable {
 
     private static final int MOST = Math.max(2, HeapShare.items(8, 12 << 20, 4));
@@ -37,7 +37,7 @@ public final class Uploads implements AutoCloseable {
         throwFailure();
     }
 
-    /** Waits for all of them. */
+    /** Waits for all uploads to complete. */
     public void finish() {
         free.acquireUninterruptibly(atOnce);
         free.release(atOnce);

@@ -11,12 +11,12 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Objects that each namespace has while it is active. */
+/** Creates the objects that every active namespace must have. */
 final class ActiveNamespaces {
 
     private ActiveNamespaces() {}
 
-    /** The key of the namespace that an object is in. */
+    /** Returns the key of an object's namespace. */
     static @Nullable Key keyOf(HasMetadata object) {
         return new Key(null, object.getMetadata().getNamespace());
     }
@@ -37,7 +37,7 @@ final class ActiveNamespaces {
         }
     }
 
-    /** Creates the object, unless it exists already or the namespace has begun to terminate. */
+    /** Creates the object, unless it already exists or the namespace is terminating. */
     static void create(Cluster cluster, HasMetadata object) {
         try {
             cluster.client().resource(object).create();

@@ -8,7 +8,7 @@ import io.fabric8.kubernetes.api.model.Namespace;
 import io.fabric8.kubernetes.api.model.ServiceAccount;
 import io.fabric8.kubernetes.api.model.ServiceAccountBuilder;
 
-/** Keeps a ServiceAccount {@code default} in each active namespace. */
+/** Ensures that each active namespace has a {@code default} ServiceAccount. */
 public final class DefaultServiceAccounts implements Controller {
 
     private static final String DEFAULT = "default";

@@ -17,7 +17,7 @@ import java.util.Base64;
 import java.util.Map;
 import java.util.Optional;
 
-/** Publishes the certificate authority of the API server in each active namespace, as ConfigMap {@code kube-root-ca.crt}. */
+/** Publishes the API server's CA certificate in each active namespace, as the ConfigMap {@code kube-root-ca.crt}. */
 public final class RootCertificates implements Controller {
 
     private static final String NAME = "kube-root-ca.crt";
@@ -74,7 +74,7 @@ public final class RootCertificates implements Controller {
         }
     }
 
-    /** The authority that this controller's own client trusts; empty if it trusts anybody. */
+    /** Returns the CA that this controller's client trusts; empty if it skips TLS verification. */
     static Optional<String> authority(Config config) {
         if (config.getCaCertData() != null) {
             return Optional.of(new String(Base64.getDecoder().decode(config.getCaCertData()), StandardCharsets.UTF_8));

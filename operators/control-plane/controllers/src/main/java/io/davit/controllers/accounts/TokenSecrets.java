@@ -16,11 +16,14 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Fills Secrets of type {@code kubernetes.io/service-account-token} with a token of the account that they name, and deletes those whose account is gone.
+ * Populates Secrets of type {@code kubernetes.io/service-account-token} with a token for their service account, and
+ * deletes those whose account no longer exists.
  *
- * <p>The token ends with its Secret. Kubernetes' own never expire; this one does so after 136 years, the longest that can be asked for.
+ * <p>The token is valid only while its Secret exists. Kubernetes' tokens never expire; this one expires after 136
+ * years, the maximum that can be requested.
  *
- * @see <a href="https://kubernetes.io/docs/concepts/configuration/secret/#serviceaccount-token-secrets">ServiceAccount token Secrets</a>
+ * @see <a href="https://kubernetes.io/docs/concepts/configuration/secret/#serviceaccount-token-secrets">ServiceAccount
+ *     token Secrets</a>
  */
 public final class TokenSecrets implements Controller {
 
@@ -64,7 +67,7 @@ public final class TokenSecrets implements Controller {
     private static void keep(Cluster cluster, Secret secret, @Nullable ServiceAccount watched, String authority) {
         KubernetesClient client = cluster.client();
         String uid = secret.getMetadata().getAnnotations().getOrDefault(UID, "");
-        // the Secret may be known before its account, also before one that replaces another
+        // The cache may see the Secret before its account, including an account that replaces another.
         ServiceAccount account = watched == null
                         || (!uid.isEmpty() && !uid.equals(watched.getMetadata().getUid()))
                 ? client.serviceAccounts()

@@ -27,11 +27,12 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Deletes tokens that service accounts once got by themselves, if nobody uses them: after a year they are refused, after another they go. Secrets that
- * somebody made by hand stay.
+ * Cleans up auto-generated legacy service account tokens: they are invalidated after one year without use, and deleted
+ * after another. Manually created Secrets are kept.
  *
- * @see <a href="https://kubernetes.io/docs/reference/access-authn-authz/service-accounts-admin/#legacy-serviceaccount-token-cleaner">Cleaner of legacy
- *     tokens</a>
+ * @see <a
+ *     href="https://kubernetes.io/docs/reference/access-authn-authz/service-accounts-admin/#legacy-serviceaccount-token-cleaner">Legacy
+ *     token cleaner</a>
  */
 public final class UnusedTokens implements Controller {
 
@@ -40,7 +41,7 @@ public final class UnusedTokens implements Controller {
     private static final String INVALID_SINCE = "kubernetes.io/legacy-token-invalid-since";
     private static final Period LONG = Period.ofYears(1);
 
-    /** Stands for all tokens. */
+    /** The single queue key for all tokens. */
     private static final Key ALL = new Key(null, "tokens");
 
     @Override
@@ -87,14 +88,16 @@ public final class UnusedTokens implements Controller {
         return metadata;
     }
 
-    /** What becomes of a token. */
+    /** The action to take on a token. */
     enum Fate {
         STAYS,
         IS_REFUSED,
         GOES
     }
 
-    /** @param needed whether somebody made it on purpose, or a pod mounts it */
+    /**
+     * @param needed whether it was created manually or a pod mounts it
+     */
     static Fate fate(Secret secret, LocalDate today, boolean needed) {
         LocalDate limit = today.minus(LONG);
         Map<String, String> labels =
@@ -119,7 +122,7 @@ public final class UnusedTokens implements Controller {
         }
     }
 
-    /** An account lists what was made for it. */
+    /** Returns whether a Secret was auto-generated, in which case its service account references it. */
     private static boolean isAutomatic(Secret secret, Watched<ServiceAccount> accounts) {
         return accounts.get(TokenSecrets.accountOf(secret)).stream()
                 .flatMap(account -> account.getSecrets().stream())

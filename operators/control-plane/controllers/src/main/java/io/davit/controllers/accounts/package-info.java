@@ -1,4 +1,4 @@
-/** What every namespace gets: a service account, and the certificate authority of the API server. */
+/** The controllers for service accounts, their tokens, and the root CA ConfigMap of each namespace. */
 @NullMarked
 package io.davit.controllers.accounts;
 

@@ -14,10 +14,11 @@ import io.fabric8.kubernetes.api.model.certificates.v1.CertificateSigningRequest
 import io.fabric8.kubernetes.client.KubernetesClient;
 
 /**
- * Approves the client certificates of kubelets, where whoever asks has the right to one: {@code create} on
- * {@code certificatesigningrequests/nodeclient}, or {@code …/selfnodeclient} for her own.
+ * Approves CSRs for kubelet client certificates if the requester is allowed to {@code create} {@code
+ * certificatesigningrequests/nodeclient}, or {@code …/selfnodeclient} for its own certificate.
  *
- * @see <a href="https://kubernetes.io/docs/reference/access-authn-authz/kubelet-tls-bootstrapping/#approval">TLS bootstrapping</a>
+ * @see <a href="https://kubernetes.io/docs/reference/access-authn-authz/kubelet-tls-bootstrapping/#approval">TLS
+ *     bootstrapping</a>
  */
 public final class CertificateApproval implements Controller {
 

@@ -14,7 +14,10 @@ import java.time.Instant;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Deletes requests that were answered an hour ago, that nobody answered for a day, or whose certificate has ended. */
+/**
+ * Deletes CSRs that were issued, denied or failed an hour ago, that have been pending for a day, or whose certificate
+ * has expired.
+ */
 public final class CertificateCleaning implements Controller {
 
     private static final Duration ANSWERED = Duration.ofHours(1);
@@ -44,7 +47,9 @@ public final class CertificateCleaning implements Controller {
         };
     }
 
-    /** When a request goes; empty for one that was approved but not signed: some other signer may still do so. */
+    /**
+     * Returns when to delete a CSR; empty if it is approved but not signed, because another signer may still sign it.
+     */
     static Optional<Instant> end(CertificateSigningRequest request) {
         if (Requests.conditions(request).isEmpty()) {
             return Optional.of(

@@ -19,29 +19,36 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Signs approved requests to Kubernetes' own signers. What they may not sign gets the condition {@code Failed}.
+ * Signs approved CSRs for the built-in Kubernetes signers. A request that its signer does not permit gets the {@code
+ * Failed} condition.
  *
- * @see <a href="https://kubernetes.io/docs/reference/access-authn-authz/certificate-signing-requests/">Certificate Signing
- *     Requests</a>
+ * @see <a href="https://kubernetes.io/docs/reference/access-authn-authz/certificate-signing-requests/">Certificate
+ *     Signing Requests</a>
  */
 public final class CertificateSigning implements Controller {
 
     private static final Duration LONGEST = Duration.ofDays(365);
     private static final Duration SHORTEST = Duration.ofMinutes(10);
 
-    /** A long life begins and ends five minutes early, a short one only begins so. */
+    /**
+     * Certificates are backdated by five minutes. Unless they are shorter-lived than this, they also expire five
+     * minutes early.
+     */
     private static final Duration SHORT = Duration.ofHours(8);
 
     private static final Duration CLOCK_LAG = Duration.ofMinutes(5);
 
     private final @Nullable Signer signer;
 
-    /** @param signer the authority that the API server trusts; without one nothing is signed, as by kube-controller-manager without {@code --cluster-signing-cert-file} */
+    /**
+     * @param signer the CA that the API server trusts; without one nothing is signed, as in kube-controller-manager
+     *     without {@code --cluster-signing-cert-file}
+     */
     public CertificateSigning(@Nullable Signer signer) {
         this.signer = signer;
     }
 
-    /** These controllers, with an authority for the one that signs. */
+    /** Returns the controllers with the signing controller configured to use this CA. */
     public static List<Controller> by(Signer signer, List<Controller> controllers) {
         return controllers.stream()
                 .map(each -> each instanceof CertificateSigning ? new CertificateSigning(signer) : each)
@@ -94,7 +101,7 @@ public final class CertificateSigning implements Controller {
         }
     }
 
-    /** How long after now the certificate ends. */
+    /** Returns the time from now until the certificate expires. */
     static Duration life(@Nullable Integer seconds) {
         Duration asked = seconds == null ? LONGEST : Duration.ofSeconds(seconds);
         Duration life = asked.compareTo(LONGEST) > 0 ? LONGEST : asked.compareTo(SHORTEST) < 0 ? SHORTEST : asked;

@@ -7,7 +7,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
 
-/** What a CertificateSigningRequest says. */
+/** Reads the fields of CertificateSigningRequests. */
 final class Requests {
 
     static final String APPROVED = "Approved";
@@ -16,7 +16,7 @@ final class Requests {
 
     private Requests() {}
 
-    /** The condition that is there and true. */
+    /** Returns the condition of a type if its status is true. */
     static Optional<CertificateSigningRequestCondition> condition(CertificateSigningRequest request, String type) {
         return conditions(request).stream()
                 .filter(each -> each.getType().equals(type) && each.getStatus().equals("True"))
@@ -29,7 +29,7 @@ final class Requests {
                 : request.getStatus().getConditions();
     }
 
-    /** The certificate as PEM; nothing while none was issued. */
+    /** Returns the PEM-encoded certificate; empty if none has been issued. */
     static byte[] certificate(CertificateSigningRequest request) {
         String issued = request.getStatus() == null ? null : request.getStatus().getCertificate();
         return issued == null ? new byte[0] : Base64.getDecoder().decode(issued);
@@ -39,7 +39,9 @@ final class Requests {
         return certificate(request).length > 0;
     }
 
-    /** @throws io.davit.pki.PkiException when it cannot be read */
+    /**
+     * @throws io.davit.pki.PkiException if the request cannot be parsed
+     */
     static SigningRequest content(CertificateSigningRequest request) {
         return SigningRequest.fromPem(
                 Base64.getDecoder().decode(request.getSpec().getRequest()));

@@ -9,9 +9,11 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * What Kubernetes' own signers sign, in kube-controller-manager's words.
+ * Validates CSRs against the rules of the built-in signers, with kube-controller-manager's messages.
  *
- * @see <a href="https://kubernetes.io/docs/reference/access-authn-authz/certificate-signing-requests/#kubernetes-signers">Kubernetes signers</a>
+ * @see <a
+ *     href="https://kubernetes.io/docs/reference/access-authn-authz/certificate-signing-requests/#kubernetes-signers">Kubernetes
+ *     signers</a>
  */
 final class SignerRules {
 
@@ -29,12 +31,12 @@ final class SignerRules {
 
     private SignerRules() {}
 
-    /** Whether it is one of the signers here. */
+    /** Returns whether this is one of the built-in signers. */
     static boolean isKnown(String signer) {
         return SIGNERS.contains(signer);
     }
 
-    /** What keeps a known signer from signing; empty when nothing does. */
+    /** Returns why a built-in signer must not sign the request; empty if it may. */
     static String problem(String signer, SigningRequest request, Collection<String> usages) {
         return switch (signer) {
             case CLIENT -> ofClient(usages);
@@ -104,7 +106,7 @@ final class SignerRules {
         return shown + " subjectAltNames are not allowed";
     }
 
-    /** Only RSA keys encipher others, so that usage may be missing. */
+    /** Validates the key usages. Key encipherment is optional, because only RSA keys support it. */
     private static String ofUsages(Collection<String> usages, String purpose) {
         Set<String> asked = new HashSet<>(usages);
         asked.add(ENCIPHERMENT);

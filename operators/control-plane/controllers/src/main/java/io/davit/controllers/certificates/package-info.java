@@ -1,4 +1,4 @@
-/** What becomes of CertificateSigningRequests: kubelets' are approved, approved ones signed, old ones deleted. */
+/** The CertificateSigningRequest controllers: approving, signing and cleaning up. */
 @NullMarked
 package io.davit.controllers.certificates;
 

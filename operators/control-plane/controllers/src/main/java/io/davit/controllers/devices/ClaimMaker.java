@@ -28,16 +28,16 @@ import java.util.Random;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** Makes the claims that pods want from templates, and writes their names into the pods' status. */
+/** Creates a pod's ResourceClaims from templates, and records their names in the pod's status. */
 final class ClaimMaker {
 
     private static final String MANAGER = "ResourceClaimController";
     private static final String SOURCE = "resource_claim";
 
-    /** Says on a claim for which entry of the pod it was made. */
+    /** The annotation that links a ResourceClaim to its entry in the pod's {@code spec.resourceClaims}. */
     private static final String ENTRY = "resource.kubernetes.io/pod-claim-name";
 
-    /** Leaves room for a dash and five random characters. */
+    /** The maximum prefix length, which leaves space for a hyphen and five random characters. */
     private static final int LONGEST = 57;
 
     private static final int MOST_PODS = 256;
@@ -54,7 +54,7 @@ final class ClaimMaker {
         this.owned = owned;
     }
 
-    /** The claims of a pod that have a name already. */
+    /** Returns the names of the pod's ResourceClaims, as far as they are known. */
     static Stream<String> names(Pod pod) {
         return Stream.concat(
                         pod.getSpec().getResourceClaims().stream().map(PodResourceClaim::getResourceClaimName),
@@ -62,7 +62,7 @@ final class ClaimMaker {
                 .filter(Objects::nonNull);
     }
 
-    /** By their entries in the pod; an empty name for one that is not needed. */
+    /** Returns the names of the generated ResourceClaims by pod entry; the name is empty for one that is not needed. */
     private static Map<String, String> made(Pod pod) {
         Map<String, String> made = new LinkedHashMap<>();
         if (pod.getStatus() != null) {
@@ -86,7 +86,7 @@ final class ClaimMaker {
             if (entry.getResourceClaimTemplateName() != null && !isThere) {
                 Optional<ResourceClaim> claim = claimFor(pod, entry);
                 if (claim.isEmpty()) {
-                    return; // the template's creation will tell
+                    return; // Creating the template triggers another reconcile.
                 }
                 made.put(entry.getName(), claim.get().getMetadata().getName());
                 changed = true;
@@ -103,7 +103,7 @@ final class ClaimMaker {
         }
     }
 
-    /** One that was made before, but not told of; else a new one. */
+    /** Returns a ResourceClaim that was created earlier but not recorded in the status, or else creates one. */
     private Optional<ResourceClaim> claimFor(Pod pod, PodResourceClaim entry) {
         Optional<ResourceClaim> present = owned.apply(pod).stream()
                 .filter(claim -> claim.getMetadata().getAnnotations() != null
@@ -147,7 +147,7 @@ final class ClaimMaker {
     private static ResourceClaim claim(Pod pod, PodResourceClaim entry, ResourceClaimTemplate template) {
         ObjectMeta given = Objects.requireNonNullElseGet(template.getSpec().getMetadata(), ObjectMeta::new);
         String prefix = prefix(pod.getMetadata().getName(), entry.getName());
-        // The same name at each try: a request whose answer was lost must not leave a second claim.
+        // Use the same name on every attempt, so that a lost response does not cause a duplicate.
         Random suffix = new Random(Objects.hash(pod.getMetadata().getUid(), entry.getName()));
         return new ResourceClaimBuilder()
                 .withNewMetadata()
@@ -163,7 +163,7 @@ final class ClaimMaker {
                 .build();
     }
 
-    /** Both names, each cut by the same share where they are too long together. */
+    /** Joins both names, truncating them proportionally if they are too long. */
     static String prefix(String pod, String entry) {
         String whole = pod + "-" + entry + "-";
         return whole.length() <= LONGEST
@@ -190,7 +190,7 @@ final class ClaimMaker {
         cluster.api().applyStatus(Kind.of(Pod.class), applied, MANAGER);
     }
 
-    /** Whether the pod, which has a node without a scheduler's help, still has to be told apart as a user of its claim. */
+    /** Returns whether the ResourceClaim still has to be reserved for a pod that was bound without the scheduler. */
     private static boolean canReserve(Pod pod, ResourceClaim claim) {
         return claim.getStatus() != null
                 && claim.getStatus().getAllocation() != null

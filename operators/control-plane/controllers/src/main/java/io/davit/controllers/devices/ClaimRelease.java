@@ -16,7 +16,7 @@ import io.fabric8.kubernetes.api.model.resource.v1.ResourceClaimConsumerReferenc
 import java.util.List;
 import java.util.Optional;
 
-/** Takes devices from claims when the last pod that used them has ended. */
+/** Deallocates a ResourceClaim when the last pod that used it has terminated. */
 final class ClaimRelease {
 
     private static final String FINALIZER = "resource.kubernetes.io/delete-protection";
@@ -73,7 +73,10 @@ final class ClaimRelease {
                 .build());
     }
 
-    /** A pod that is not known here may be new: then the server is asked. */
+    /**
+     * Returns whether a consumer still uses the claim. A pod that is not in the cache may be new, so it is read from
+     * the API server.
+     */
     private boolean isUsing(ResourceClaim claim, ResourceClaimConsumerReference user) {
         if (!"pods".equals(user.getResource())) {
             return true;
@@ -85,14 +88,14 @@ final class ClaimRelease {
                 .isPresent();
     }
 
-    /** Whether none of its containers runs, or ever will. */
+    /** Returns whether none of the pod's containers is running or will run again. */
     private static boolean isOver(Pod pod) {
         String node = pod.getSpec().getNodeName();
         return Pods.hasEnded(pod)
                 || (pod.getMetadata().getDeletionTimestamp() != null && (node == null || node.isEmpty()));
     }
 
-    /** Whether the claim was made for a pod that has ended, but stays for a while. */
+    /** Returns whether the claim was generated for a pod that has terminated but still exists. */
     private boolean isLeftOver(ResourceClaim claim) {
         Optional<OwnerReference> owner =
                 Owners.controllerOf(claim).filter(each -> each.getKind().equals("Pod"));

@@ -18,13 +18,16 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Looks after the ResourceClaims of pods.
+ * Creates, reserves and releases the ResourceClaims of pods.
  *
- * @see <a href="https://kubernetes.io/docs/concepts/scheduling-eviction/dynamic-resource-allocation/">Dynamic resource allocation</a>
+ * @see <a href="https://kubernetes.io/docs/concepts/scheduling-eviction/dynamic-resource-allocation/">Dynamic resource
+ *     allocation</a>
  */
 public final class DeviceClaims implements Controller {
 
-    /** Keys of claims begin with it, which no name does: those of pods are their own. */
+    /**
+     * The prefix that distinguishes the queue keys of ResourceClaims from those of pods. No object name starts with it.
+     */
     private static final String CLAIM = "claim/";
 
     private static final String OWNER = "owner";

@@ -1,4 +1,4 @@
-/** Makes ResourceClaims for pods, and releases those that no pod uses any more. */
+/** Creates ResourceClaims for pods, and releases those that are no longer in use. */
 @NullMarked
 package io.davit.controllers.devices;
 

@@ -6,21 +6,21 @@ import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudgetSpec;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The numbers of a PodDisruptionBudget.
+ * The pod counts of a PodDisruptionBudget.
  *
- * @param expected how many pods there should be
- * @param desired how many of them have to be healthy
+ * @param expected the expected number of pods
+ * @param desired the number of pods that must be healthy
  */
 record Budget(int expected, int desired) {
 
-    /** Whether it takes the sizes of the pods' controllers to know how many there should be. */
+    /** Returns whether the expected count depends on the scale of the pods' controllers. */
     static boolean countsReplicas(PodDisruptionBudgetSpec spec) {
         return spec.getMaxUnavailable() != null || isPercent(spec.getMinAvailable());
     }
 
     /**
-     * @param pods how many there are
-     * @param replicas how many their controllers want
+     * @param pods the number of matching pods
+     * @param replicas the total scale of their controllers
      */
     static Budget of(PodDisruptionBudgetSpec spec, int pods, int replicas) {
         if (spec.getMaxUnavailable() != null) {

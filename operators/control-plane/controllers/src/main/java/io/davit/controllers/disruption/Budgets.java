@@ -28,9 +28,11 @@ import java.util.Objects;
 import java.util.TreeMap;
 
 /**
- * Counts the healthy pods that PodDisruptionBudgets are about, so that the API server knows whether one may be evicted.
+ * Updates the status of PodDisruptionBudgets with the number of healthy pods, from which the API server decides whether
+ * to allow an eviction.
  *
- * @see <a href="https://kubernetes.io/docs/concepts/workloads/pods/disruptions/#pod-disruption-budgets">Pod disruption budgets</a>
+ * @see <a href="https://kubernetes.io/docs/concepts/workloads/pods/disruptions/#pod-disruption-budgets">Pod disruption
+ *     budgets</a>
  */
 public final class Budgets implements Controller {
 
@@ -39,7 +41,7 @@ public final class Budgets implements Controller {
     private static final String LABELS = "labels";
     private static final String ALLOWED = "DisruptionAllowed";
 
-    /** How long an eviction may take before the pod counts again. */
+    /** How long an evicted pod may remain undeleted before it counts as healthy again. */
     private static final Duration LAPSE = Duration.ofMinutes(2);
 
     @Override
@@ -77,7 +79,7 @@ public final class Budgets implements Controller {
                 .orElse(Next.change()));
     }
 
-    /** A pod can only be evicted if one budget alone is about it. */
+    /** Warns about a pod that matches several budgets, because it cannot be evicted. */
     private static void warnOfSeveral(Cluster cluster, Pod pod, Watched<PodDisruptionBudget> budgets) {
         List<String> names = SelectorKeys.ofObject(pod).stream()
                 .flatMap(key -> budgets.find(SELECTOR, key).stream())
@@ -170,7 +172,7 @@ public final class Budgets implements Controller {
                 .formatted(Selectors.format(budget.getSpec().getSelector()));
     }
 
-    /** The namespace stands twice, as kube-controller-manager has it. */
+    /** Records the {@code NotDeleted} Event. The namespace appears twice, as in kube-controller-manager's message. */
     private static void notDeleted(Cluster cluster, Pod pod) {
         String namespace = pod.getMetadata().getNamespace();
         String message = "Pod was expected by PDB %s/%s to be deleted but it wasn't".formatted(namespace, namespace);

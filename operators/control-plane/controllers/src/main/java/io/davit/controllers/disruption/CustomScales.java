@@ -9,13 +9,15 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * How many pods custom resources want, as their scale says.
+ * Reads the desired replicas of custom resources from their scale subresource.
  *
- * @see <a href="https://kubernetes.io/docs/tasks/extend-kubernetes/custom-resources/custom-resource-definitions/#scale-subresource">Scale subresource</a>
+ * @see <a
+ *     href="https://kubernetes.io/docs/tasks/extend-kubernetes/custom-resources/custom-resource-definitions/#scale-subresource">Scale
+ *     subresource</a>
  */
 record CustomScales(ApiClient api) {
 
-    /** Empty if the owner is gone. */
+    /** Returns the owner's desired replicas; empty if it no longer exists. */
     Optional<Integer> replicas(String namespace, OwnerReference owner) throws Replicas.Unknown {
         String version = (owner.getApiVersion().contains("/") ? "/apis/" : "/api/") + owner.getApiVersion();
         Map<String, String> kinds = new TreeMap<>();

@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** How many pods the controllers of some pods want altogether. */
+/** Sums the desired replicas of the controllers of a set of pods. */
 final class Replicas {
 
     private final Watched<Deployment> deployments;
@@ -32,7 +32,7 @@ final class Replicas {
         others = new CustomScales(cluster.api());
     }
 
-    /** A pod has a controller whose size is not known. */
+    /** Thrown when the scale of a pod's controller cannot be determined. */
     static final class Unknown extends Exception {
 
         private static final long serialVersionUID = 1;
@@ -44,7 +44,7 @@ final class Replicas {
 
     private record Size(String uid, int replicas) {}
 
-    /** Pods without a controller do not count. */
+    /** Returns the total scale. Pods without a controller are ignored. */
     int of(List<Pod> pods) throws Unknown {
         Map<String, Integer> sizes = new HashMap<>();
         for (Pod pod : pods) {
@@ -80,7 +80,7 @@ final class Replicas {
         };
     }
 
-    /** A set of a Deployment counts as that. */
+    /** Returns the scale of a ReplicaSet, or of the Deployment that owns it. */
     private Optional<Size> sizeOfSet(Key key, OwnerReference owner) throws Unknown {
         Optional<ReplicaSet> set = sets.get(key);
         Optional<OwnerReference> deployment = set.flatMap(Owners::controllerOf)

@@ -1,4 +1,4 @@
-/** Says how many pods may be taken away on purpose. */
+/** The disruption controller, which computes the status of PodDisruptionBudgets. */
 @NullMarked
 package io.davit.controllers.disruption;
 

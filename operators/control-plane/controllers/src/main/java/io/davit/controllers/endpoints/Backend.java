@@ -16,13 +16,15 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A pod behind a Service.
+ * A pod that backs a Service.
  *
- * @param ports those that the pod has of the Service's
+ * @param ports the Service's ports that the pod provides
  */
 record Backend(Pod pod, List<Port> ports, boolean serving, boolean terminating, boolean published) {
 
-    /** @param name empty for the only port of a Service */
+    /**
+     * @param name empty for a Service's only port
+     */
     record Port(
             String name,
             String protocol,
@@ -40,12 +42,12 @@ record Backend(Pod pod, List<Port> ports, boolean serving, boolean terminating, 
                 Boolean.TRUE.equals(service.getSpec().getPublishNotReadyAddresses()));
     }
 
-    /** Whether new connections may go there. */
+    /** Returns whether the endpoint may receive new connections. */
     boolean ready() {
         return published || (serving && !terminating);
     }
 
-    /** The pod's address of a family; empty if it has none. */
+    /** Returns the pod's IP address of one family; empty if it has none. */
     Optional<String> address(boolean six) {
         Stream<String> all = Stream.concat(
                 Stream.ofNullable(pod.getStatus().getPodIP()),
@@ -54,7 +56,7 @@ record Backend(Pod pod, List<Port> ports, boolean serving, boolean terminating, 
                 .findFirst();
     }
 
-    /** Its host name, if it is known by one within the Service. */
+    /** Returns the pod's host name, if it has one within the Service's subdomain. */
     @Nullable
     String hostname(Service service) {
         String hostname = pod.getSpec().getHostname();

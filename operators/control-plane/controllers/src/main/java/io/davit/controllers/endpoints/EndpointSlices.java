@@ -18,7 +18,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps the EndpointSlices of Services: a hundred pods each, by address family and ports.
+ * Maintains the EndpointSlices of Services: up to 100 pods each, grouped by address family and ports.
  *
  * @see <a href="https://kubernetes.io/docs/concepts/services-networking/endpoint-slices/">EndpointSlices</a>
  */
@@ -81,7 +81,7 @@ public final class EndpointSlices implements Controller {
         return Optional.ofNullable(node).flatMap(ZoneShares.Supply::of);
     }
 
-    /** Whether its node is not there, though nobody wants to see it all the same. */
+    /** Returns whether the pod's node does not exist and the Service does not publish not-ready addresses. */
     private static boolean isLost(Backend backend, Watched<Node> nodes) {
         return !backend.published()
                 && nodes.get(new Key(null, backend.pod().getSpec().getNodeName()))
@@ -97,7 +97,7 @@ public final class EndpointSlices implements Controller {
                 : List.of(new Key(slice.getMetadata().getNamespace(), service).toString());
     }
 
-    /** In the words of kube-controller-manager. */
+    /** Returns kube-controller-manager's message for a skipped pod. */
     private static String skipping(Service service, Backend backend) {
         String namespace = service.getMetadata().getNamespace();
         String name = service.getMetadata().getName();

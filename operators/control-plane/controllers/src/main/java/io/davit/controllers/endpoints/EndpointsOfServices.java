@@ -29,7 +29,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Keeps the Endpoints of Services, the older form of EndpointSlices.
+ * Maintains the Endpoints of Services, the predecessor of EndpointSlices.
  *
  * @see <a href="https://kubernetes.io/docs/concepts/services-networking/service/#endpoints">Endpoints</a>
  */

@@ -13,13 +13,14 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Says for whom each endpoint is meant, so that traffic stays near. Proxies follow it.
+ * Computes the topology hints of endpoints, which proxies use to keep traffic local.
  *
- * @see <a href="https://kubernetes.io/docs/concepts/services-networking/service/#traffic-distribution">Traffic distribution</a>
+ * @see <a href="https://kubernetes.io/docs/concepts/services-networking/service/#traffic-distribution">Traffic
+ *     distribution</a>
  */
 final class Hints {
 
-    /** The older name is still read. */
+    /** The annotations that enable topology aware routing, including the deprecated one. */
     private static final List<String> MODES =
             List.of("service.kubernetes.io/topology-mode", "service.kubernetes.io/topology-aware-hints");
 
@@ -27,10 +28,10 @@ final class Hints {
 
     private Hints() {}
 
-    /** What there is to tell about the Service. */
+    /** An Event to record for the Service. */
     record News(Type type, String reason, String message) {}
 
-    /** Whether the endpoints are shared among zones. */
+    /** Returns whether topology aware routing is enabled, which allocates the endpoints to zones. */
     static boolean areShared(Service service) {
         Map<String, String> annotations =
                 Objects.requireNonNullElse(service.getMetadata().getAnnotations(), Map.of());
@@ -43,9 +44,9 @@ final class Hints {
     }
 
     /**
-     * Adds them to the endpoints of one address family.
+     * Adds hints to the endpoints of one address family.
      *
-     * @param had whether the Service had shared endpoints before
+     * @param had whether the Service had topology aware hints before
      */
     static Optional<News> add(
             Service service, String family, List<Endpoint> endpoints, Supplier<ZoneShares> zones, boolean had) {

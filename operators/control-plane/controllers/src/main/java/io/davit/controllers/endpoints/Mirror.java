@@ -22,9 +22,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Endpoints in the form of EndpointSlices: one for each set of ports and address family.
+ * The EndpointSlices that mirror an Endpoints object: one per address family and set of ports.
  *
- * @param warnings what was left out, by the reason of the Event that says so
+ * @param warnings messages about skipped addresses, by Event reason
  */
 record Mirror(List<EndpointSlice> slices, Map<String, String> warnings) {
 
@@ -41,7 +41,7 @@ record Mirror(List<EndpointSlice> slices, Map<String, String> warnings) {
     private static final Predicate<String> SIX =
             Pattern.compile("(?=.*:.*:)[0-9a-fA-F:.]{2,45}").asMatchPredicate();
 
-    /** The addresses of one slice have the same family and ports. */
+    /** The address family and ports that the endpoints of one slice share. */
     private record Group(String family, List<EndpointPort> ports) {}
 
     static Mirror of(Endpoints endpoints) {
@@ -103,7 +103,7 @@ record Mirror(List<EndpointSlice> slices, Map<String, String> warnings) {
                 .build();
     }
 
-    /** Empty if it is no address. */
+    /** Returns the address family; empty if the address is invalid. */
     private static String family(Endpoint endpoint) {
         String address = endpoint.getAddresses().getFirst();
         return FOUR.test(address) ? "IPv4" : SIX.test(address) ? "IPv6" : "";

@@ -15,9 +15,11 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * Copies Endpoints that somebody keeps by hand into EndpointSlices, for Services that select no pods.
+ * Mirrors manually managed Endpoints to EndpointSlices, for Services without a selector.
  *
- * @see <a href="https://kubernetes.io/docs/concepts/services-networking/endpoint-slices/#endpointslice-mirroring">EndpointSlice mirroring</a>
+ * @see <a
+ *     href="https://kubernetes.io/docs/concepts/services-networking/endpoint-slices/#endpointslice-mirroring">EndpointSlice
+ *     mirroring</a>
  */
 public final class MirroredEndpoints implements Controller {
 
@@ -60,7 +62,7 @@ public final class MirroredEndpoints implements Controller {
         });
     }
 
-    /** The Endpoints that a slice was copied from. */
+    /** Returns the Endpoints that a slice mirrors. */
     private static List<String> origin(EndpointSlice slice) {
         Map<String, String> labels =
                 Objects.requireNonNullElse(slice.getMetadata().getLabels(), Map.of());

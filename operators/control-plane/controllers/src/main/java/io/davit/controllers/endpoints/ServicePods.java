@@ -13,7 +13,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The pods that Services select. A change of one wakes its Services. */
+/** Finds the pods that Services select, and enqueues a pod's Services when it changes. */
 final class ServicePods {
 
     private static final String SELECTOR = "selector";
@@ -49,14 +49,14 @@ final class ServicePods {
         return services.all().stream();
     }
 
-    /** Whether it is said here what is behind the Service. */
+    /** Returns whether the controllers manage the Service's endpoints. */
     static boolean isOurs(Service service) {
         return service.getSpec().getSelector() != null
                 && !service.getSpec().getSelector().isEmpty()
                 && !"ExternalName".equals(service.getSpec().getType());
     }
 
-    /** Those that have an address and have not ended. */
+    /** Returns the selected pods that have an IP address and have not terminated. */
     List<Backend> of(Service service) {
         return pods.find(LABELS, key(service)).stream()
                 .filter(pod -> selects(service, pod) && !Pods.hasEnded(pod))

@@ -9,12 +9,14 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 
-/** Brings the slices of one owner to what they should be, and changes as few as it takes. */
+/** Reconciles the EndpointSlices of one owner with as few writes as possible. */
 final class SliceChanges {
 
     private SliceChanges() {}
 
-    /** @param wanted those without annotations leave the present ones as they are */
+    /**
+     * @param wanted the desired slices; one without annotations leaves the existing annotations unchanged
+     */
     static void apply(Writer writer, List<EndpointSlice> present, List<EndpointSlice> wanted) {
         List<EndpointSlice> left = new ArrayList<>(present);
         for (EndpointSlice slice : wanted) {

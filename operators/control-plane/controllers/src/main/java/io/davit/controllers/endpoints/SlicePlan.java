@@ -20,9 +20,9 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The EndpointSlices that a Service should have.
+ * The desired EndpointSlices of a Service.
  *
- * @param news what there is to tell about it
+ * @param news the Events to record for the Service
  */
 record SlicePlan(List<EndpointSlice> slices, List<Hints.News> news) {
 

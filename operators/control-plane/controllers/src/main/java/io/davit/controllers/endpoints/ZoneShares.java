@@ -14,21 +14,22 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Which part of a cluster's processors each zone has, and so which part of the endpoints of a Service.
+ * Each zone's share of the cluster's CPU, which determines its share of a Service's endpoints.
  *
- * @see <a href="https://kubernetes.io/docs/concepts/services-networking/topology-aware-routing/">Topology aware routing</a>
+ * @see <a href="https://kubernetes.io/docs/concepts/services-networking/topology-aware-routing/">Topology aware
+ *     routing</a>
  */
 record ZoneShares(Map<String, Double> shares) {
 
     static final String ZONE = "topology.kubernetes.io/zone";
 
-    /** How much busier than others an endpoint may get. */
+    /** The maximum expected overload of an endpoint. */
     private static final double OVERLOAD = 0.2;
 
     private static final List<String> CONTROL_PLANE =
             List.of("node-role.kubernetes.io/control-plane", "node-role.kubernetes.io/master");
 
-    /** Why endpoints are not meant for zones, in the words of kube-controller-manager. */
+    /** Thrown when endpoints cannot be allocated to zones, with kube-controller-manager's message. */
     static final class Refusal extends Exception {
 
         private static final long serialVersionUID = 1;
@@ -39,14 +40,14 @@ record ZoneShares(Map<String, Double> shares) {
     }
 
     /**
-     * What a node adds to its zone.
+     * A node's contribution to its zone.
      *
-     * @param zone empty if it does not say
-     * @param processors in thousandths
+     * @param zone empty if the node has no zone label
+     * @param processors the node's CPU in millicores
      */
     record Supply(String zone, long processors) {
 
-        /** Empty if nothing is expected of the node. */
+        /** Returns a node's contribution; empty if the node is excluded. */
         static Optional<Supply> of(Node node) {
             Map<String, String> labels =
                     Objects.requireNonNullElse(node.getMetadata().getLabels(), Map.of());
@@ -58,7 +59,7 @@ record ZoneShares(Map<String, Double> shares) {
         }
     }
 
-    /** None if one node does not say where it is or what it has, or all are in one zone. */
+    /** Computes the shares. There are none if a node lacks its zone or CPU, or if all nodes are in one zone. */
     static ZoneShares of(Collection<Node> nodes) {
         List<Supply> supplies =
                 nodes.stream().flatMap(node -> Supply.of(node).stream()).toList();
@@ -78,9 +79,9 @@ record ZoneShares(Map<String, Double> shares) {
     }
 
     /**
-     * Which zone each endpoint is meant for: its own, but for as few as make it fair.
+     * Allocates each endpoint to a zone: its own, except for the fewest that must move to balance the load.
      *
-     * @param places the zones that they are in; empty where that is not known
+     * @param places the endpoints' zones; empty where unknown
      */
     List<String> allot(List<String> places) throws Refusal {
         Map<String, Double> wanted = wanted(places.size());
@@ -118,7 +119,7 @@ record ZoneShares(Map<String, Double> shares) {
                 .orElseThrow();
     }
 
-    /** How many endpoints each zone should have. */
+    /** Returns the desired number of endpoints per zone. */
     private Map<String, Double> wanted(int endpoints) throws Refusal {
         if (shares.isEmpty()) {
             throw new Refusal(

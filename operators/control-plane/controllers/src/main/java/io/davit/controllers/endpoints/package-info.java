@@ -1,4 +1,4 @@
-/** Says which pods are behind a Service. */
+/** The controllers for Endpoints and EndpointSlices. */
 @NullMarked
 package io.davit.controllers.endpoints;
 

@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Sets the condition {@code Dangling} of FlowSchemas whose PriorityLevelConfiguration does not exist.
+ * Sets the {@code Dangling} condition on FlowSchemas whose PriorityLevelConfiguration does not exist.
  *
  * @see <a href="https://kubernetes.io/docs/concepts/cluster-administration/flow-control/">API priority and fairness</a>
  */
@@ -25,7 +25,7 @@ public final class FlowSchemaStatus implements Controller {
 
     private static final String TYPE = "Dangling";
 
-    /** The field manager by which upstream's API server reports the same. */
+    /** The field manager that kube-apiserver uses for this condition. */
     private static final String MANAGER = "api-priority-and-fairness-config-consumer-v1";
 
     @Override

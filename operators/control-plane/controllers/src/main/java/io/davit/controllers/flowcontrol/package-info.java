@@ -1,4 +1,4 @@
-/** Tells what is wrong with the rules of API priority and fairness. */
+/** Reports the status of API Priority and Fairness objects. */
 @NullMarked
 package io.davit.controllers.flowcontrol;
 

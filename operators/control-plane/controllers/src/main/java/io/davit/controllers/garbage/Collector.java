@@ -23,17 +23,20 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Gatherers;
 
-/** Looks after single objects: whether each goes, waits for its dependents, or leaves them behind. */
+/** Processes individual objects: deletes each, waits for its dependents, or orphans them. */
 final class Collector {
 
     private static final Duration UNKNOWN_KIND = Duration.ofSeconds(30);
 
-    /** So long the end of a namespace may take before what is in it is seen to one by one. */
+    /**
+     * How long the objects in a terminating namespace are left to the namespace controller before they are processed
+     * individually.
+     */
     private static final Duration WITH_NAMESPACE = Duration.ofSeconds(10);
 
     private static final Duration LATE_REPORTS = Duration.ofMillis(100);
 
-    /** So many dependents are parted from an owner at the same time. */
+    /** The number of dependents that are orphaned concurrently. */
     private static final int AT_ONCE = 8;
 
     private final Cluster cluster;
@@ -50,7 +53,7 @@ final class Collector {
         this.owners = new Owners(graph, watching, metadata);
     }
 
-    /** The key under which an object is looked at again. */
+    /** Returns the queue key of an object. */
     static Key keyOf(String uid) {
         return new Key("uid", uid);
     }
@@ -76,24 +79,27 @@ final class Collector {
                 return Next.change();
             }
             if (e.getCode() == 409) {
-                return Next.after(Duration.ofMillis(50)); // changed meanwhile: look again
+                return Next.after(Duration.ofMillis(50)); // The object has changed, so retry.
             }
             throw e;
         }
     }
 
-    /** For how long to leave an object to the end of its namespace. Afterwards its own may be what that waits for. */
+    /**
+     * Returns how long to leave an object to the deletion of its namespace. After that, the namespace may be waiting
+     * for this object.
+     */
     private Duration goesWithNamespace(Item item) {
         return watching.endOf(item.namespace())
                 .map(end -> Duration.between(cluster.now(), end.plus(WITH_NAMESPACE)))
-                .filter(rest -> rest.compareTo(WITH_NAMESPACE) <= 0) // or the server's clock is another
+                .filter(rest -> rest.compareTo(WITH_NAMESPACE) <= 0) // or the server's clock differs
                 .orElse(Duration.ZERO);
     }
 
     /**
-     * Does something about an object as the watch told of it or, if it has changed since, as it is now.
+     * Applies a step to the cached state of an object or, if that is stale, to its current state.
      *
-     * @param step whose requests fail if the object is not in the state that it was given
+     * @param step its requests must fail if the object differs from the state passed to it
      */
     private void change(Item known, Consumer<Item> step) {
         try {
@@ -109,7 +115,10 @@ final class Collector {
         }
     }
 
-    /** Lets an owner go when no dependent blocks it. It looks twice, as a new dependent may be reported after its owner's deletion. */
+    /**
+     * Removes an owner's finalizer once no dependent blocks it. Checks twice, because a new dependent may be observed
+     * after its owner's deletion.
+     */
     private Next release(Item owner) {
         if (graph.isBlocked(owner.uid())) {
             return Next.change();
@@ -191,7 +200,7 @@ final class Collector {
                                         namespace));
     }
 
-    /** Deletes the object if it has not changed: it may have found a new owner. */
+    /** Deletes the object only if it is unchanged, because it may have been adopted. */
     private void delete(Item item, String policy) {
         DeleteOptions options = new DeleteOptions();
         options.setPropagationPolicy(
@@ -209,7 +218,7 @@ final class Collector {
         metadata.patch(item.resource(), item.meta(), change);
     }
 
-    /** Breaks a circle of owners that wait for each other. */
+    /** Breaks a cycle of owners that wait for each other. */
     private Item unblockOwners(Item item) {
         ObjectNode change = JsonNodeFactory.instance.objectNode();
         ArrayNode unblocked = change.putArray("ownerReferences");

@@ -1,18 +1,21 @@
 package io.davit.controllers.garbage;
 
-/** What became of an owner, as its dependent has to see it. */
+/** The state of an owner, from the perspective of a dependent. */
 enum Fate {
     PRESENT,
 
-    /** It is deleted in the foreground, and goes after its dependents. */
+    /** The owner is in foreground deletion, and is waiting for its dependents. */
     WAITING,
 
     ABSENT,
 
-    /** It is in another namespace than the dependent, and counts as absent. */
+    /** The owner is in a different namespace from the dependent, and counts as absent. */
     ELSEWHERE,
 
-    /** Its kind is namespaced, but the dependent is cluster-scoped. The reference cannot be resolved, so the dependent is never collected. */
+    /**
+     * The owner's kind is namespaced, but the dependent is cluster-scoped. The reference cannot be resolved, so the
+     * dependent is never collected.
+     */
     SOMEWHERE;
 
     boolean lives() {

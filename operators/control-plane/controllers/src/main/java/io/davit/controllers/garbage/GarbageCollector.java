@@ -8,9 +8,11 @@ import io.fabric8.kubernetes.api.model.ObjectMeta;
 import java.util.concurrent.Semaphore;
 
 /**
- * Deletes objects whose owners are all gone, in the background, in the foreground or not at all, as whoever deleted the owner said.
+ * Deletes objects whose owners no longer exist, following the owner's propagation policy: background, foreground or
+ * orphan.
  *
- * <p>Nothing is deleted that has a living owner: that one is gone, the server says, or a watch that saw it go.
+ * <p>An object with a live owner is never deleted: an owner counts as absent only if the API server confirms it or a
+ * watch observed its deletion.
  *
  * @see <a href="https://kubernetes.io/docs/concepts/architecture/garbage-collection/">Garbage collection</a>
  */
@@ -18,7 +20,7 @@ public final class GarbageCollector implements Controller {
 
     static final String NAME = "garbage-collector-controller";
 
-    /** So many objects are seen to at the same time: with more, other clients of a small server would notice. */
+    /** The number of workers. More would slow down the other clients of a small server. */
     private static final int AT_ONCE = 2;
 
     private final AllObjects objects;

@@ -15,9 +15,9 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who depends on whom, as the watches tell. Each change names the objects to look at again.
+ * The graph of owners and dependents, built from watch events. Each update returns the objects to enqueue.
  *
- * <p>What was seen to go lately is remembered as absent: the kind that it was of may be gone, too.
+ * <p>Recently deleted objects are remembered as absent, because their kind may have been deleted too.
  */
 final class Graph {
 
@@ -29,7 +29,7 @@ final class Graph {
     private final Set<String> orphaning = latest();
     private final Set<String> unblocked = latest();
 
-    /** The UID alone would not do: a reference that cannot be resolved must not count as one to a deleted owner. */
+    /** The UID alone is not enough: an unresolvable reference must not count as a reference to a deleted owner. */
     private record Identity(
             String apiVersion, String kind, @Nullable String namespace, String uid) {}
 
@@ -44,14 +44,14 @@ final class Graph {
         });
     }
 
-    /** Takes the present state of an object. */
+    /** Records the current state of an object. */
     synchronized Collection<String> observe(Item item) {
         Item before = item.matters() ? items.put(item.uid(), item) : items.remove(item.uid());
         Set<String> affected = new LinkedHashSet<>();
         boolean sameOwners = before != null && before.owners().equals(item.owners());
         if (!sameOwners) {
             if (before != null) {
-                unlink(before, affected); // it may no longer block its owners
+                unlink(before, affected); // It may no longer block its owners.
             }
             item.owners().forEach(owner -> link(owner.getUid(), item.uid()));
         }
@@ -65,12 +65,12 @@ final class Graph {
         return known(affected);
     }
 
-    /** An object is gone. */
+    /** Records the deletion of an object. */
     synchronized Collection<String> remove(Item item) {
         String uid = item.uid();
         Item before = items.remove(uid);
         Set<String> affected = new LinkedHashSet<>(dependentsOf(uid));
-        // Also without dependents: one may be reported later than the end of its owner.
+        // Even without dependents, because one may be observed after its owner's deletion.
         absent.add(new Identity(item.resource().apiVersion(), item.resource().kind(), item.namespace(), uid));
         if (before != null) {
             unlink(before, affected);
@@ -98,7 +98,7 @@ final class Graph {
         return found;
     }
 
-    /** Whether the owner has to wait for one of its dependents. */
+    /** Returns whether a dependent blocks the owner's deletion. */
     synchronized boolean isBlocked(String owner) {
         return dependentsOf(owner).stream().anyMatch(uid -> {
             Item dependent = items.get(uid);
@@ -106,18 +106,18 @@ final class Graph {
         });
     }
 
-    /** Whether this owner is found unblocked for the first time. Only the first call says yes. */
+    /** Returns true only the first time that it is called for an unblocked owner. */
     synchronized boolean isFirstLook(String owner) {
         return unblocked.add(owner);
     }
 
-    /** Whether the owner was seen to go, either cluster-scoped or in the namespace of its dependent. */
+    /** Returns whether the owner's deletion was observed, either at cluster scope or in the dependent's namespace. */
     synchronized boolean isAbsent(OwnerReference owner, @Nullable String namespace) {
         return absent.contains(new Identity(owner.getApiVersion(), owner.getKind(), null, owner.getUid()))
                 || absent.contains(new Identity(owner.getApiVersion(), owner.getKind(), namespace, owner.getUid()));
     }
 
-    /** An owner leaves its dependents behind, also those that are reported after its end. */
+    /** Records that an owner orphans its dependents, including those that are observed after its deletion. */
     synchronized void orphans(String owner) {
         orphaning.add(owner);
     }

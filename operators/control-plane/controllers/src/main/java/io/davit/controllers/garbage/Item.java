@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** An object that has owners, or that is being deleted. */
+/** A node in the dependency graph: an object that has owners or is being deleted. */
 record Item(ServerResource resource, ObjectMeta meta) {
 
     static final String FOREGROUND = "foregroundDeletion";
@@ -38,29 +38,29 @@ record Item(ServerResource resource, ObjectMeta meta) {
         return meta.getDeletionTimestamp() != null;
     }
 
-    /** Whether it is deleted in the foreground, and goes after its dependents. */
+    /** Returns whether the object is in foreground deletion. */
     boolean waitsForDependents() {
         return deleting() && has(FOREGROUND);
     }
 
-    /** Whether it is deleted alone, and its dependents stay. */
+    /** Returns whether the object is being deleted with the orphan policy. */
     boolean orphansDependents() {
         return deleting() && has(ORPHAN);
     }
 
-    /** Whether the object plays a part: one without owners that nobody deletes does not. */
+    /** Returns whether the object is relevant, that is, it has owners or is being deleted. */
     boolean matters() {
         return !owners().isEmpty() || deleting();
     }
 
-    /** Whether something changed since then that decides over it or over its dependents. */
+    /** Returns whether a change since the earlier state affects the collection of the object or its dependents. */
     boolean differs(Item before) {
         return deleting() != before.deleting()
                 || waitsForDependents() != before.waitsForDependents()
                 || orphansDependents() != before.orphansDependents();
     }
 
-    /** Whether its owner with this uid must not go before it. */
+    /** Returns whether the object blocks the deletion of the owner with this UID. */
     boolean blocks(String owner) {
         return owners().stream()
                 .anyMatch(reference ->

@@ -12,9 +12,10 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds out what became of owners.
+ * Resolves the state of owners.
  *
- * <p>The watches are believed when they say that an owner is there: when it goes, they will tell. That it is not, only the server says.
+ * <p>The cache is trusted when it contains an owner, because its deletion will cause an event. Only the API server can
+ * confirm that an owner is absent.
  */
 final class Owners {
 
@@ -24,7 +25,7 @@ final class Owners {
     private final AllObjects.Watching watching;
     private final MetadataApi metadata;
 
-    /** Owners that were looked for in vain. Many dependents may name the same. */
+    /** Caches the owners that were not found, because many dependents may reference the same one. */
     private final Map<Missing, Fate> missing = Collections.synchronizedMap(new LinkedHashMap<>() {
         private static final long serialVersionUID = 1;
 
@@ -40,11 +41,13 @@ final class Owners {
         this.metadata = metadata;
     }
 
-    /** The uid alone would not do: a reference with a wrong name must not speak for the right ones. */
+    /**
+     * The UID alone is not enough: the result for a reference with a wrong name must not apply to correct references.
+     */
     private record Missing(
             ServerResource resource, @Nullable String namespace, String name, String uid) {}
 
-    /** An owner's kind cannot be looked up. Nothing is deleted on suspicion. */
+    /** Thrown when an owner's kind cannot be resolved. Its dependents are then not deleted. */
     static final class UnknownKind extends RuntimeException {
 
         private static final long serialVersionUID = 1;

@@ -1,4 +1,4 @@
-/** Deletes objects whose owners are gone. */
+/** The garbage collector, which deletes objects whose owners no longer exist. */
 @NullMarked
 package io.davit.controllers.garbage;
 

@@ -13,9 +13,10 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * Deletes a Job, and its pods before it, {@code ttlSecondsAfterFinished} after it completed or failed.
+ * Deletes a Job in the foreground, {@code ttlSecondsAfterFinished} after it completes or fails.
  *
- * @see <a href="https://kubernetes.io/docs/concepts/workloads/controllers/ttlafterfinished/">Automatic cleanup for finished Jobs</a>
+ * @see <a href="https://kubernetes.io/docs/concepts/workloads/controllers/ttlafterfinished/">Automatic cleanup for
+ *     finished Jobs</a>
  */
 public final class FinishedJobs implements Controller {
 
@@ -38,13 +39,13 @@ public final class FinishedJobs implements Controller {
             if (left.isPositive()) {
                 return Next.after(left);
             }
-            // The cached Job may have been replaced, or its time extended.
+            // The cached Job may have been replaced, or its TTL extended.
             cluster.api().deleteUnchanged(job.get(), DeletionPropagation.FOREGROUND);
             return Next.change();
         };
     }
 
-    /** When the Job has to go; empty if it has not finished, or may stay. */
+    /** Returns when the Job's TTL expires; empty if it has not finished or has no TTL. */
     static Optional<Instant> expiry(Job job) {
         Integer seconds = job.getSpec().getTtlSecondsAfterFinished();
         return seconds == null || job.getStatus() == null

@@ -1,4 +1,4 @@
-/** Deletes Jobs some time after they finished. */
+/** The TTL-after-finished controller for Jobs. */
 @NullMarked
 package io.davit.controllers.jobs;
 

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** What one terminating namespace still contains, as the watches tell. */
+/** The remaining contents of one terminating namespace, according to the watches. */
 final class Content {
 
     private final Map<ServerResource, Map<String, ObjectMeta>> objects = new HashMap<>();
@@ -17,7 +17,9 @@ final class Content {
     private Set<ServerResource> awaited = Set.of();
     private Instant rest = Instant.MIN;
 
-    /** @param end until when it can be relied on */
+    /**
+     * @param end when this view expires
+     */
     Content(Instant end) {
         this.end = end;
     }
@@ -43,13 +45,13 @@ final class Content {
         return present;
     }
 
-    /** Nothing more is done before these resources have no objects, or this time has come. */
+    /** Suspends processing until these resources have no objects, or until the given time. */
     synchronized void await(Set<ServerResource> resources, Instant until) {
         awaited = Set.copyOf(resources);
         rest = until;
     }
 
-    /** When to look at the namespace; see {@link Contents#next}. */
+    /** Returns when to process the namespace next; see {@link Contents#next}. */
     synchronized Instant next() {
         return awaited.stream().anyMatch(objects::containsKey) ? rest : Instant.MIN;
     }

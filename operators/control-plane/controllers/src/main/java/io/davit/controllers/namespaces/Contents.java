@@ -11,10 +11,16 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 
-/** Follows what terminating namespaces contain, and wakes them when it changes. Of others nothing is kept. */
+/**
+ * Tracks the contents of terminating namespaces, and enqueues a namespace when they change. Other namespaces are not
+ * tracked.
+ */
 final class Contents implements AllObjects.Listener {
 
-    /** After this time the content is taken from the watches anew, in case that one ended without telling what had gone. */
+    /**
+     * After this time the contents are rebuilt from the watches, in case one of them ended without reporting a
+     * deletion.
+     */
     static final Duration LONGEST = Duration.ofMinutes(1);
 
     private final Cluster cluster;
@@ -24,7 +30,7 @@ final class Contents implements AllObjects.Listener {
         this.cluster = cluster;
     }
 
-    /** The content of a namespace, which is followed from now on. */
+    /** Returns the contents of a namespace, and starts tracking them. */
     Content of(String namespace, AllObjects.Watching watching) {
         Content known = terminating.get(namespace);
         if (known != null && cluster.now().isBefore(known.end())) {
@@ -32,7 +38,7 @@ final class Contents implements AllObjects.Listener {
         }
         Content content = new Content(cluster.now().plus(LONGEST));
         synchronized (content) {
-            // Reports wait until all is there: an object that goes now is not put back.
+            // Events wait until the contents are loaded, so that a concurrently deleted object is not added back.
             terminating.put(namespace, content);
             watching.content(namespace)
                     .forEach((resource, objects) -> objects.forEach(object -> content.put(resource, object)));
@@ -40,7 +46,7 @@ final class Contents implements AllObjects.Listener {
         return content;
     }
 
-    /** When to look at a namespace: in the past if there is something to do, or nothing is known of it. */
+    /** Returns when to process a namespace: a past time if there is work to do or the namespace is not tracked. */
     Instant next(String namespace) {
         Content known = terminating.get(namespace);
         return known == null ? Instant.MIN : known.next();

@@ -10,7 +10,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** The five conditions that tell how far the deletion of a namespace has come, in kube-controller-manager's words. */
+/**
+ * Builds the five conditions that report the progress of a namespace's deletion, with kube-controller-manager's
+ * messages.
+ */
 final class DeletionConditions {
 
     private DeletionConditions() {}

@@ -15,10 +15,13 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Gatherers;
 
-/** Deletes what is in a namespace: first the pods, and when none is left, everything else. */
+/** Deletes the contents of a namespace: first the pods and, once none remain, everything else. */
 final class Emptying {
 
-    /** So many resources are read at the same time. They are emptied one by one, so that other clients don't notice. */
+    /**
+     * The number of resources that are listed concurrently. They are deleted one at a time, to limit the impact on
+     * other clients.
+     */
     private static final int READS = 4;
 
     private final MetadataApi metadata;
@@ -30,20 +33,20 @@ final class Emptying {
         this.namespace = namespace;
     }
 
-    /** Resources whose objects could not be read or deleted, with the reason. */
+    /** Returns the resources whose objects could not be listed or deleted, with the error. */
     Map<String, String> failed() {
         return failed;
     }
 
-    /** What the namespace contains, as the server says now. */
+    /** Lists the namespace's current contents from the API server. */
     Map<ServerResource, List<ObjectMeta>> read(Collection<ServerResource> resources) {
         return each(resources, READS, resource -> metadata.list(resource, namespace));
     }
 
     /**
-     * Deletes what is not being deleted yet.
+     * Deletes the objects that are not already terminating.
      *
-     * @return what is left of the pods or, if there are none, of all
+     * @return the remaining pods or, if there are none, all remaining objects
      */
     Map<ServerResource, List<ObjectMeta>> delete(Map<ServerResource, List<ObjectMeta>> content) {
         Map<ServerResource, List<ObjectMeta>> pods = delete(content, Emptying::arePods);
@@ -77,7 +80,7 @@ final class Emptying {
         }
     }
 
-    /** The objects that an action leaves of each resource; resources without any are left out. */
+    /** Applies an action to each resource and returns the remaining objects, omitting resources that have none. */
     private Map<ServerResource, List<ObjectMeta>> each(
             Collection<ServerResource> resources, int atOnce, Function<ServerResource, List<ObjectMeta>> action) {
         Map<ServerResource, List<ObjectMeta>> left = new HashMap<>();
@@ -92,7 +95,7 @@ final class Emptying {
         try {
             return action.apply(resource);
         } catch (KubernetesClientException e) {
-            if (e.getCode() != 404) { // the resource itself went meanwhile
+            if (e.getCode() != 404) { // The resource itself was removed concurrently.
                 failed.put(resource.groupResource(), String.valueOf(e.getMessage()));
             }
             return List.of();

@@ -22,9 +22,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Deletes what a terminating namespace contains, pods first, and then the namespace's finalizer {@code kubernetes}.
+ * Deletes the contents of a terminating namespace, pods first, and then removes its {@code kubernetes} finalizer.
  *
- * <p>The watches tell when something has gone. Before the finalizer is removed, every resource is read once more.
+ * <p>Progress is tracked with watches. Before the finalizer is removed, every resource is listed once more.
  *
  * @see <a href="https://kubernetes.io/docs/concepts/overview/working-with-objects/namespaces/">Namespaces</a>
  */
@@ -32,7 +32,7 @@ public final class NamespaceDeletion implements Controller {
 
     private static final String FINALIZER = "kubernetes";
 
-    /** Conditions follow the content no faster. */
+    /** The minimum interval between condition updates. */
     private static final Duration SHORTEST_REST = Duration.ofMillis(500);
 
     private final AllObjects objects;
@@ -54,9 +54,9 @@ public final class NamespaceDeletion implements Controller {
         return watching.beside(key -> {
             Duration rest = Duration.between(cluster.now(), contents.next(key.name()));
             if (rest.isPositive()) {
-                return Next.after(rest); // each object that goes wakes it, and thousands may
+                return Next.after(rest); // Every deleted object enqueues the namespace, and there may be thousands.
             }
-            // The watch may still know a namespace that is gone and exists again, with new content.
+            // The cache may be stale: the namespace may have been recreated with new contents.
             Optional<Namespace> terminating = namespaces
                     .get(key)
                     .filter(NamespaceDeletion::isToBeEmptied)
@@ -75,7 +75,7 @@ public final class NamespaceDeletion implements Controller {
                 && namespace.getSpec().getFinalizers().contains(FINALIZER);
     }
 
-    /** One step towards the end of a namespace. */
+    /** One sync of a terminating namespace. */
     private static final class Ending {
 
         private final Cluster cluster;

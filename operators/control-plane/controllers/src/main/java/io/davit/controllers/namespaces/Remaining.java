@@ -7,13 +7,13 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** What is left in a namespace: how many objects of each resource, and which finalizers keep how many of them. */
+/** Summarizes the remaining contents of a namespace: the number of objects per resource and per finalizer. */
 final class Remaining {
 
     private final Map<String, Integer> objects = new TreeMap<>();
     private final Map<String, Integer> finalizers = new TreeMap<>();
 
-    /** Pods do not count: as long as there are some, nothing else has had its turn. */
+    /** Ignores pods, because no other resource is deleted while pods remain. */
     Remaining(Map<ServerResource, List<ObjectMeta>> left) {
         left.forEach((resource, objects) -> {
             if (!Emptying.arePods(resource)) {

@@ -1,4 +1,4 @@
-/** Empties a namespace that is being deleted, and lets it go. */
+/** The namespace controller, which empties and finalizes terminating namespaces. */
 @NullMarked
 package io.davit.controllers.namespaces;
 

@@ -13,7 +13,7 @@ import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.time.temporal.ChronoUnit;
 import org.jspecify.annotations.Nullable;
 
-/** Deletes pods that did nothing wrong. */
+/** Deletes pods involuntarily, after setting their {@code DisruptionTarget} condition. */
 final class Disruption {
 
     private static final String JSON = "application/json";
@@ -25,15 +25,15 @@ final class Disruption {
         this.cluster = cluster;
     }
 
-    /** Why a pod is deleted, as its condition {@code DisruptionTarget} says. */
+    /** The reason and message of a pod's {@code DisruptionTarget} condition. */
     record Cause(String reason, String message) {}
 
-    /** Has its node stop it. */
+    /** Deletes the pod gracefully, so that its kubelet stops it. */
     void evict(Pod pod, Cause cause) {
         remove(pod, status(cause), null);
     }
 
-    /** Without waiting for a node. What had not ended has failed. */
+    /** Force-deletes the pod without waiting for a kubelet. A pod that has not terminated is marked as failed. */
     void force(Pod pod, @Nullable Cause cause) {
         ObjectNode status = status(cause);
         remove(pod, Pods.hasEnded(pod) ? JsonNodeFactory.instance.objectNode() : status.put("phase", "Failed"), 0L);

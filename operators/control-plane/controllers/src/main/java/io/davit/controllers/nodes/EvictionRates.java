@@ -1,22 +1,27 @@
 package io.davit.controllers.nodes;
 
 /**
- * How many nodes a second may lose their pods in one zone, by the flags of kube-controller-manager.
+ * The per-zone rate limits on node eviction, in nodes per second, as set by kube-controller-manager's flags.
  *
  * @param usual {@code --node-eviction-rate}
- * @param secondary {@code --secondary-node-eviction-rate}: where much of a large zone fails
- * @param unhealthy {@code --unhealthy-zone-threshold}: how much of a zone that is, from 0 to 1
- * @param large {@code --large-cluster-size-threshold}: a zone of so many nodes is still small, and then keeps its pods
- * @see <a href="https://kubernetes.io/docs/concepts/architecture/nodes/#rate-limits-on-eviction">Rate limits on eviction</a>
+ * @param secondary {@code --secondary-node-eviction-rate}, for a large zone that is unhealthy
+ * @param unhealthy {@code --unhealthy-zone-threshold}: the fraction of not-ready nodes, from 0 to 1, at which a zone is
+ *     unhealthy
+ * @param large {@code --large-cluster-size-threshold}: evictions stop in an unhealthy zone with at most this many nodes
+ * @see <a href="https://kubernetes.io/docs/concepts/architecture/nodes/#rate-limits-on-eviction">Rate limits on
+ *     eviction</a>
  */
 public record EvictionRates(double usual, double secondary, double unhealthy, int large) {
 
     public static final EvictionRates USUAL = new EvictionRates(0.1, 0.01, 0.55, 50);
 
-    /** So many may always fail. */
+    /** Up to this many not-ready nodes never make a zone unhealthy. */
     private static final int FEW = 2;
 
-    /** A zone without any ready node has failed by itself, while others have not: there the usual rate holds. */
+    /**
+     * Returns a zone's eviction rate. The normal rate applies to a zone without any ready node, because that zone has
+     * failed while others have not.
+     */
     double in(Outage.Zone zone) {
         boolean partly = zone.ready() > 0 && zone.bad() > FEW && zone.bad() >= unhealthy * zone.size();
         return !partly ? usual : zone.size() > large ? secondary : 0;

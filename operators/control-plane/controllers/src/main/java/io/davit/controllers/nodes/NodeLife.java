@@ -24,7 +24,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
 /**
- * Notices nodes that are silent or not well, and keeps pods from them with a taint for each condition.
+ * Detects unreachable and unhealthy nodes, and taints them according to their conditions.
  *
  * @see <a href="https://kubernetes.io/docs/concepts/architecture/nodes/#node-controller">Node controller</a>
  */
@@ -53,7 +53,7 @@ public final class NodeLife implements Controller {
                         ? new Key(null, lease.getMetadata().getName())
                         : null);
         Set<Key> bad = ConcurrentHashMap.newKeySet();
-        cluster.watchAll(Node.class, any -> List.copyOf(bad)); // how many there are decides what becomes of each
+        cluster.watchAll(Node.class, any -> List.copyOf(bad)); // The number of nodes affects the decision for each.
         PodsOfNode pods = new PodsOfNode(cluster);
         Register register = new Register(cluster);
         Silence silence = new Silence(System::nanoTime);
@@ -94,7 +94,7 @@ public final class NodeLife implements Controller {
         });
     }
 
-    /** How long the pods of a node that is not ready may still stay; empty if nothing but a change can make them leave. */
+    /** Returns the time until the pods of a not-ready node are evicted; empty if only a change can trigger that. */
     private Optional<Duration> stay(Node node, Outage outage, Turns turns, Instant now) {
         if (outage.isTotal()) {
             return Optional.empty();

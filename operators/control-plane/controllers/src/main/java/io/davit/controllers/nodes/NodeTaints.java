@@ -13,9 +13,11 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * The taints that a node's conditions ask for.
+ * Derives a node's taints from its conditions.
  *
- * @see <a href="https://kubernetes.io/docs/concepts/scheduling-eviction/taint-and-toleration/#taint-nodes-by-condition">Taint nodes by condition</a>
+ * @see <a
+ *     href="https://kubernetes.io/docs/concepts/scheduling-eviction/taint-and-toleration/#taint-nodes-by-condition">Taint
+ *     nodes by condition</a>
  */
 final class NodeTaints {
 
@@ -25,7 +27,7 @@ final class NodeTaints {
     private static final String NOT_READY = PREFIX + "not-ready";
     private static final String UNREACHABLE = PREFIX + "unreachable";
 
-    /** By type and status of the condition. */
+    /** The taint keys, by condition type and status. */
     private static final Map<String, String> KEYS = Map.of(
             "Ready=False", NOT_READY,
             "Ready=Unknown", UNREACHABLE,
@@ -37,9 +39,9 @@ final class NodeTaints {
     private NodeTaints() {}
 
     /**
-     * Those of others, and one for each condition that asks for it.
+     * Returns the desired taints: those that others have set, plus one for each matching condition.
      *
-     * @param clears whether a node that is not ready also loses its pods, after a while
+     * @param clears whether a not-ready node also gets a {@code NoExecute} taint, which eventually evicts its pods
      */
     static List<Taint> of(Node node, boolean clears) {
         Map<String, Set<String>> wanted = new TreeMap<>();
@@ -72,16 +74,19 @@ final class NodeTaints {
         return taints;
     }
 
-    /** Whether the node loses its pods because it was found not ready. */
+    /** Returns whether the node has a {@code NoExecute} taint for not being ready. */
     static boolean clears(Node node) {
         return node.getSpec().getTaints().stream()
                 .anyMatch(taint -> taint.getEffect().equals(Taints.NO_EXECUTE) && isOwn(taint));
     }
 
     /**
-     * Whether somebody has said that the node is off and will not come back by itself. A node that is ready is in service, whatever they say.
+     * Returns whether the node has the out-of-service taint and is not ready. A ready node is in service regardless of
+     * the taint.
      *
-     * @see <a href="https://kubernetes.io/docs/concepts/cluster-administration/node-shutdown/#non-graceful-node-shutdown">Non-graceful node shutdown</a>
+     * @see <a
+     *     href="https://kubernetes.io/docs/concepts/cluster-administration/node-shutdown/#non-graceful-node-shutdown">Non-graceful
+     *     node shutdown</a>
      */
     static boolean isOutOfService(Node node) {
         return !Outage.isReady(node).orElse(false)

@@ -14,15 +14,18 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
-/** Tells nodes how many seconds they may rely on ConfigMaps and Secrets that they have read: the more nodes there are, the longer. */
+/** Annotates nodes with the TTL for their cached ConfigMaps and Secrets, which grows with the size of the cluster. */
 public final class NodeTtl implements Controller {
 
     private static final String ANNOTATION = "node.alpha.kubernetes.io/ttl";
 
-    /** While nodes come or go, none is told yet. */
+    /** How long the node count must be stable before nodes are annotated. */
     private static final Duration PAUSE = Duration.ofSeconds(5);
 
-    /** @param most nodes; with more the next one holds, until there are fewer than its least */
+    /**
+     * @param most the maximum number of nodes; above it the next step applies, until the count falls below that step's
+     *     minimum
+     */
     private record Step(int least, int most, int seconds) {}
 
     private static final List<Step> STEPS = List.of(
@@ -37,7 +40,7 @@ public final class NodeTtl implements Controller {
         return "ttl-controller";
     }
 
-    /** The number of the step that holds after this one. */
+    /** Returns the index of the step that applies to a node count, given the current step. */
     static int next(int step, int nodes) {
         int next = step;
         while (nodes > STEPS.get(next).most()) {
@@ -78,7 +81,7 @@ public final class NodeTtl implements Controller {
                 .getOrDefault(ANNOTATION, "");
     }
 
-    /** How many nodes there are, and since when. */
+    /** Tracks the number of nodes and when it last changed. */
     private static final class Size {
 
         private final Cluster cluster;
@@ -92,7 +95,7 @@ public final class NodeTtl implements Controller {
             this.nodes = nodes;
         }
 
-        /** The time until the number counts. If it changes what nodes are told, all are looked at. */
+        /** Returns the time until the node count is stable. If the TTL changes, all nodes are enqueued. */
         synchronized Duration look() {
             if (nodes.size() != count) {
                 count = nodes.size();

@@ -8,14 +8,16 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 
-/** How many nodes of each zone are ready. */
+/** The number of ready and not-ready nodes in each zone. */
 record Outage(Map<String, Zone> zones) {
 
     private static final String REGION = "topology.kubernetes.io/region";
     private static final String ZONE = "topology.kubernetes.io/zone";
     private static final String UNCOUNTED = "node.kubernetes.io/exclude-disruption";
 
-    /** @param bad those that are not ready */
+    /**
+     * @param bad the number of nodes that are not ready
+     */
     record Zone(int ready, int bad) {
 
         int size() {
@@ -39,7 +41,10 @@ record Outage(Map<String, Zone> zones) {
         return new Outage(zones);
     }
 
-    /** Whether no node is ready anywhere. Then it is rather the network between them and here, and their pods had better stay. */
+    /**
+     * Returns whether no node in any zone is ready. That suggests a network partition from the control plane, so no
+     * pods should be evicted.
+     */
     boolean isTotal() {
         return zones.values().stream().allMatch(zone -> zone.ready() == 0);
     }
@@ -48,7 +53,7 @@ record Outage(Map<String, Zone> zones) {
         return zones.getOrDefault(zone(node), new Zone(0, 0));
     }
 
-    /** Empty if the node has never said. */
+    /** Returns whether the node is ready; empty if it has never reported that. */
     static Optional<Boolean> isReady(Node node) {
         return node.getStatus() == null
                 ? Optional.empty()

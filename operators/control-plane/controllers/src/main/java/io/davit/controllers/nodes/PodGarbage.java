@@ -22,14 +22,15 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Deletes pods that nobody else would: on nodes that are gone or out of service, those that end before they have a node, and the oldest of very many
- * that have ended.
+ * The pod garbage collector. It deletes pods on deleted or out-of-service nodes, unscheduled terminating pods, and the
+ * oldest terminated pods above a threshold.
  *
- * @see <a href="https://kubernetes.io/docs/concepts/workloads/pods/pod-lifecycle/#pod-garbage-collection">Garbage collection of Pods</a>
+ * @see <a href="https://kubernetes.io/docs/concepts/workloads/pods/pod-lifecycle/#pod-garbage-collection">Garbage
+ *     collection of Pods</a>
  */
 public final class PodGarbage implements Controller {
 
-    /** How many pods that have ended may stay, by {@code --terminated-pod-gc-threshold}. */
+    /** The default of {@code --terminated-pod-gc-threshold}, the number of terminated pods to keep. */
     public static final int USUAL_THRESHOLD = 12_500;
 
     private static final Duration PATIENCE = Duration.ofSeconds(40);
@@ -38,12 +39,14 @@ public final class PodGarbage implements Controller {
     private static final Disruption.Cause ORPHANED =
             new Disruption.Cause("DeletionByPodGC", "PodGC: node no longer exists");
 
-    /** Stands for all pods that have ended. */
+    /** The single queue key for all terminated pods. */
     private static final Key ALL_ENDED = new Key(null, ENDED);
 
     private final int threshold;
 
-    /** @param threshold 0 for any number */
+    /**
+     * @param threshold the number of terminated pods to keep; 0 for no limit
+     */
     public PodGarbage(int threshold) {
         this.threshold = threshold;
     }
@@ -59,16 +62,18 @@ public final class PodGarbage implements Controller {
         return Writer.retrying(key -> key.equals(ALL_ENDED) ? collector.thinOut() : collector.look(key));
     }
 
-    /** What becomes of a pod. */
+    /** The action to take on a pod. */
     enum Fate {
         STAYS,
 
-        /** Its node is not there: maybe only for a moment. */
+        /** The pod's node does not exist, possibly only temporarily. */
         ORPHANED,
         GOES
     }
 
-    /** @param node of the pod; null if there is none */
+    /**
+     * @param node the pod's node; null if there is none
+     */
     static Fate fate(Pod pod, @Nullable Node node) {
         boolean deleted = pod.getMetadata().getDeletionTimestamp() != null;
         if (PodsOfNode.nodes(pod).isEmpty()) {
@@ -80,7 +85,7 @@ public final class PodGarbage implements Controller {
         return deleted && NodeTaints.isOutOfService(node) ? Fate.GOES : Fate.STAYS;
     }
 
-    /** Those that are too many: evicted ones first, then the oldest. */
+    /** Returns the terminated pods above the threshold: evicted ones first, then the oldest. */
     static List<Pod> surplus(Collection<Pod> ended, int threshold) {
         return ended.stream()
                 .sorted(Comparator.comparing(
@@ -98,7 +103,7 @@ public final class PodGarbage implements Controller {
         private final Watched<Node> nodes;
         private final Watched<Pod> pods;
 
-        /** When nodes were found missing. */
+        /** When each node was first found to be missing. */
         private final Map<String, Instant> missing = new ConcurrentHashMap<>();
 
         private Instant thinned = Instant.MIN;
@@ -149,7 +154,7 @@ public final class PodGarbage implements Controller {
             };
         }
 
-        /** Whoever holds a pod that never had a node has some time to let it go. */
+        /** Deletes a pod. For one that was never scheduled, its finalizers first get some time to be removed. */
         private Next end(Pod pod) {
             Instant end =
                     Instant.parse(pod.getMetadata().getDeletionTimestamp()).plus(PAUSE);
@@ -172,7 +177,7 @@ public final class PodGarbage implements Controller {
             return Next.change();
         }
 
-        /** Looks at them all, but not each time that one more has ended. */
+        /** Deletes excess terminated pods, periodically rather than on every termination. */
         Next thinOut() {
             Instant next = thinned.equals(Instant.MIN) ? thinned : thinned.plus(PAUSE);
             if (next.isAfter(cluster.now())) {

@@ -13,7 +13,7 @@ import io.fabric8.kubernetes.api.model.PodConditionBuilder;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 
-/** Says of the pods of a node that is not ready that they are not ready either: the node's own agent may be silent. */
+/** Marks the pods of a not-ready node as not ready, because its kubelet may be unable to. */
 final class PodsOfNode {
 
     static final String INDEX = "node";
@@ -28,7 +28,7 @@ final class PodsOfNode {
         this.pods = cluster.indexed(Pod.class, INDEX, PodsOfNode::nodes);
     }
 
-    /** The node that a pod was given to, if there is one. */
+    /** Returns the node that a pod is bound to, if any. */
     static List<String> nodes(Pod pod) {
         String node = pod.getSpec().getNodeName();
         return node == null || node.isEmpty() ? List.of() : List.of(node);

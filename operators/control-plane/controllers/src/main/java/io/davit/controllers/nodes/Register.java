@@ -7,12 +7,12 @@ import io.fabric8.kubernetes.api.model.NodeBuilder;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** Says in Events which nodes come and go. */
+/** Records Events when nodes are registered and removed. */
 final class Register {
 
     private final Cluster cluster;
 
-    /** By name; without what changes. */
+    /** The known nodes by name, without their mutable fields. */
     private final Map<String, Node> nodes = new ConcurrentHashMap<>();
 
     Register(Cluster cluster) {

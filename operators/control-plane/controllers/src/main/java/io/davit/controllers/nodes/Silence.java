@@ -18,9 +18,10 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How long nothing was heard of nodes, by the clock here: theirs may be wrong.
+ * Tracks the time since each node's last heartbeat by the local clock, because the nodes' clocks may be wrong.
  *
- * <p>This one may jump, when a machine wakes up or a test moves it. So a node that is overdue has one more second, by a clock that never jumps.
+ * <p>The local clock can jump when the machine resumes or a test advances it, so an overdue node gets one more second
+ * on a monotonic clock.
  */
 final class Silence {
 
@@ -35,19 +36,21 @@ final class Silence {
 
     private final LongSupplier nanos;
 
-    /** @param nanos such as {@link System#nanoTime} */
+    /**
+     * @param nanos a monotonic clock, such as {@link System#nanoTime}
+     */
     Silence(LongSupplier nanos) {
         this.nanos = nanos;
     }
 
     /**
-     * What was last heard of a node.
+     * The last observed heartbeat of a node.
      *
-     * @param overdue when the next was found missing, in nanoseconds; null if it is not
+     * @param overdue when the next one was found to be overdue, in nanoseconds; null if it is not
      */
     private record Sign(String text, Instant seen, @Nullable Long overdue) {}
 
-    /** The time that is left until the node counts as silent. */
+    /** Returns the time until the node counts as unreachable. */
     Duration patience(Node node, Optional<Lease> lease, Instant now) {
         String renewed = lease.map(Lease::getSpec)
                 .map(spec -> String.valueOf(spec.getRenewTime()))
@@ -68,7 +71,7 @@ final class Silence {
                 : GRACE.minusNanos(nanos.getAsLong() - sign.overdue());
     }
 
-    /** A node that renews its lease less often has asked for a longer one. */
+    /** Returns the grace period. A node that renews its Lease less often specifies a longer duration in it. */
     private static Duration patience(Optional<Lease> lease) {
         return lease.map(Lease::getSpec)
                 .map(LeaseSpec::getLeaseDurationSeconds)
@@ -87,7 +90,7 @@ final class Silence {
                 .isPresent();
     }
 
-    /** That nobody knows how the node is. */
+    /** Returns the node's conditions with the status {@code Unknown}. */
     static List<NodeCondition> conditions(Node node, Instant now) {
         String time = now.truncatedTo(ChronoUnit.SECONDS).toString();
         List<NodeCondition> conditions = new ArrayList<>(

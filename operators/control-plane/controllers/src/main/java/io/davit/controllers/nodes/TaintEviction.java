@@ -22,9 +22,11 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Deletes pods from nodes with a {@code NoExecute} taint that they do not tolerate, or no longer.
+ * Evicts pods from nodes with a {@code NoExecute} taint that they do not tolerate, or whose toleration has expired.
  *
- * @see <a href="https://kubernetes.io/docs/concepts/scheduling-eviction/taint-and-toleration/#taint-based-evictions">Taint-based evictions</a>
+ * @see <a
+ *     href="https://kubernetes.io/docs/concepts/scheduling-eviction/taint-and-toleration/#taint-based-evictions">Taint-based
+ *     evictions</a>
  */
 public final class TaintEviction implements Controller {
 
@@ -84,7 +86,7 @@ public final class TaintEviction implements Controller {
         });
     }
 
-    /** How long the pod may stay; empty if it may for ever. */
+    /** Returns how long the pod tolerates the taints; empty for indefinitely. */
     static Optional<Duration> patience(List<Taint> taints, List<Toleration> tolerations) {
         if (Taints.untolerated(taints, tolerations, List.of(Taints.NO_EXECUTE)).isPresent()) {
             return Optional.of(Duration.ZERO);

@@ -5,7 +5,7 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
 
-/** Has the nodes of a zone lose their pods one after the other. */
+/** Rate-limits evictions in each zone, one node at a time. */
 final class Turns {
 
     private static final Duration LONGEST = Duration.ofDays(1);
@@ -15,9 +15,10 @@ final class Turns {
     private record Turn(String node, Instant at) {}
 
     /**
-     * How long a node has to wait for its turn. Without a wait it has it, and keeps it until another one comes.
+     * Returns how long a node must wait for its turn. If there is no wait, the node takes the turn and keeps it until
+     * another node does.
      *
-     * @param rate turns a second, above 0
+     * @param rate the nodes per second, greater than 0
      */
     synchronized Duration wait(String zone, String node, double rate, Instant now) {
         Turn before = last.get(zone);

@@ -1,4 +1,4 @@
-/** Looks after nodes: what their condition means for pods. */
+/** The node lifecycle, taint eviction and pod garbage collection controllers, and others that act on nodes. */
 @NullMarked
 package io.davit.controllers.nodes;
 

@@ -16,7 +16,7 @@ import java.util.function.Consumer;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Counts the objects of a namespace for its quotas. Each resource is read once, and only if a quota counts it. */
+/** Computes the quota usage of a namespace. Each resource is listed once, and only if a quota covers it. */
 final class Count {
 
     private static final int PAGE = 500;
@@ -32,7 +32,7 @@ final class Count {
         this.namespace = namespace;
     }
 
-    /** How much is used of what each quota limits; zero of what nothing uses. */
+    /** Returns each quota's usage, with zero for unused resources. */
     List<Amounts> of(List<Quota> quotas, List<ServerResource> resources) {
         List<Amounts> used = new ArrayList<>(Collections.nCopies(quotas.size(), Amounts.none()));
         for (ServerResource resource : resources) {

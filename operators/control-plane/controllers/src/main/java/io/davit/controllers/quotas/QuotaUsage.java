@@ -25,8 +25,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Counts what the ResourceQuotas of a namespace limit: when a quota changes, when something goes that may be counted, and every five
- * minutes. What is added meanwhile, admission counts.
+ * Recalculates the usage of a namespace's ResourceQuotas when a quota changes, when a counted object may have been
+ * deleted, and every five minutes. In between, admission accounts for new objects.
  *
  * @see <a href="https://kubernetes.io/docs/concepts/policy/resource-quotas/">Resource quotas</a>
  */
@@ -35,10 +35,10 @@ public final class QuotaUsage implements Controller {
     private static final Duration AGAIN = Duration.ofMinutes(5);
     private static final Duration SHORTEST_REST = Duration.ofMillis(500);
 
-    /** Counting takes at most this part of the time, however many objects come and go. */
+    /** Recalculation takes at most one part in this many of the elapsed time, regardless of churn. */
     private static final int PART_OF_TIME = 10;
 
-    /** Resources whose objects may use less after a change. */
+    /** The resources whose objects can use less quota after an update. */
     private static final Set<String> SHRINKING = Set.of("services.", "pods.");
 
     private final AllObjects objects;
@@ -79,7 +79,7 @@ public final class QuotaUsage implements Controller {
         });
     }
 
-    /** False if a quota changed meanwhile, so that it must be counted again. */
+    /** Updates the usage. Returns false if a quota changed concurrently, so that it must be recalculated. */
     private static boolean count(
             Cluster cluster, String namespace, List<ResourceQuota> quotas, List<ServerResource> resources) {
         List<Quota> wanted = quotas.stream()
@@ -114,7 +114,7 @@ public final class QuotaUsage implements Controller {
         }
     }
 
-    /** Has a namespace that has quotas counted when less may be in it. */
+    /** Enqueues a namespace that has quotas when its usage may have decreased. */
     private record Waking(Cluster cluster, Set<String> limited) implements AllObjects.Listener {
 
         @Override

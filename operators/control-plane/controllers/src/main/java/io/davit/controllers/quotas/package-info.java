@@ -1,4 +1,4 @@
-/** Counts what ResourceQuotas limit. */
+/** The resource quota controller, which computes the usage of ResourceQuotas. */
 @NullMarked
 package io.davit.controllers.quotas;
 

@@ -26,7 +26,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The metadata of all objects of a cluster, watched once for all controllers that want them. */
+/** Shared metadata-only informers for all resources of a cluster. */
 public final class AllObjects {
 
     private static final Set<String> NOT_WATCHED = Set.of("events.", "events.events.k8s.io");
@@ -40,18 +40,18 @@ public final class AllObjects {
 
     private final IdentityHashMap<KubernetesClient, Watching> clusters = new IdentityHashMap<>();
 
-    /** Is told of objects, those that are there already included. */
+    /** Receives events for all objects, including those that already exist. */
     public interface Listener {
 
-        /** An object is there, or has changed. */
+        /** Called when an object is added or updated. */
         void present(ServerResource resource, ObjectMeta object);
 
         void gone(ServerResource resource, ObjectMeta object);
     }
 
     /**
-     * Adds a listener before the watches start. The first controller that does so keeps them up to date for all, so each has to wrap its own
-     * reconciling with {@link Watching#beside}.
+     * Adds a listener before the watches start. The first controller to do so maintains the watches for all, so each
+     * must wrap its reconcile function with {@link Watching#beside}.
      */
     public synchronized Watching in(Cluster cluster, Listener listener) {
         Watching watching = clusters.computeIfAbsent(cluster.commonClient(), client -> {
@@ -79,14 +79,17 @@ public final class AllObjects {
         private volatile Discovery discovery = new Discovery(List.of(), Map.of());
         private volatile boolean known;
 
-        /** Has the controller that began this watch look which resources there are. */
+        /** Enqueues a discovery refresh in the controller that started the watches. */
         private Watching(Cluster cluster) {
             this.cluster = cluster;
             this.api = cluster.api().through(cluster.commonClient());
             cluster.wake(RESOURCES);
         }
 
-        /** What a controller does about its own keys, once all objects are known, and these watches about theirs. */
+        /**
+         * Wraps a controller's reconcile function, so that it runs only once the caches have synced and the watches'
+         * own keys are handled too.
+         */
         public Reconcile beside(Reconcile own) {
             return key -> {
                 if (key.equals(RESOURCES)) {
@@ -96,7 +99,7 @@ public final class AllObjects {
             };
         }
 
-        /** Looks which resources there are now, and says when to look again though no definition changed. */
+        /** Refreshes discovery, and returns when to do so again even if no CRD changes. */
         private synchronized Next refresh() {
             discovery = Discovery.read(cluster.api());
             List<ServerResource> wanted = discovery.deletable().stream()
@@ -111,7 +114,7 @@ public final class AllObjects {
                 }
                 watch.getValue().close();
                 if (before.contains(resource.groupResource()) && !defined.contains(resource.groupResource())) {
-                    // Its objects went with the definition; the watch may have ended before it could tell.
+                    // Its objects were deleted with the CRD, and the watch may have ended before reporting that.
                     watch.getValue().known().forEach(object -> gone(resource, object));
                 }
                 return true;
@@ -124,7 +127,7 @@ public final class AllObjects {
                     starting.add(watch.start());
                 }
             }
-            // One that cannot be listed now goes on trying, and holds up nobody for longer.
+            // A watch that cannot list yet keeps retrying, without blocking the others any longer.
             CompletableFuture.allOf(starting.toArray(CompletableFuture[]::new))
                     .completeOnTimeout(null, PATIENCE.toMillis(), TimeUnit.MILLISECONDS)
                     .join();
@@ -132,22 +135,22 @@ public final class AllObjects {
             return Next.after(discovery.failed().isEmpty() ? AGAIN : SOON);
         }
 
-        /** All resources, as they were at the last look. */
+        /** Returns all resources as of the last discovery. */
         public List<ServerResource> served() {
             return discovery.resources();
         }
 
-        /** Groups that could not be read at the last look, with the reason. */
+        /** Returns the groups that failed the last discovery, with the error. */
         public Map<String, String> undiscovered() {
             return discovery.failed();
         }
 
-        /** An object, as it was last reported; empty as well for resources that are not watched. */
+        /** Returns an object from the cache; also empty if its resource is not watched. */
         public Optional<ObjectMeta> known(ServerResource resource, @Nullable String namespace, String name) {
             return Optional.ofNullable(watches.get(resource)).flatMap(watch -> watch.known(namespace, name));
         }
 
-        /** Since when a namespace has been terminating; empty if it is not. */
+        /** Returns when a namespace started terminating; empty if it is not terminating. */
         public Optional<Instant> endOf(@Nullable String namespace) {
             return all(NAMESPACES)
                     .filter(each -> each.getName().equals(namespace) && each.getDeletionTimestamp() != null)
@@ -161,7 +164,7 @@ public final class AllObjects {
                     .flatMap(watch -> watch.getValue().known());
         }
 
-        /** All objects in a namespace, as far as they have been reported. */
+        /** Returns all cached objects in a namespace. */
         public Map<ServerResource, List<ObjectMeta>> content(String namespace) {
             Map<ServerResource, List<ObjectMeta>> content = new HashMap<>();
             watches.forEach((resource, watch) -> {
@@ -173,7 +176,10 @@ public final class AllObjects {
             return content;
         }
 
-        /** The resource of a kind in its preferred version; empty if the kind is not served in the named one. */
+        /**
+         * Returns the resource of a kind in its preferred version; empty if the kind is not served in the given
+         * version.
+         */
         public Optional<ServerResource> find(String apiVersion, String kind) {
             Discovery now = discovery;
             return now.allVersions().stream()
@@ -203,7 +209,7 @@ public final class AllObjects {
             listeners.forEach(listener -> listener.gone(resource, object));
         }
 
-        /** Resources come and go with their definitions. */
+        /** Triggers a discovery refresh when a CRD changes. */
         private void lookAgain(ServerResource changed) {
             if (changed.groupResource().equals(DEFINITIONS)) {
                 cluster.wake(RESOURCES);

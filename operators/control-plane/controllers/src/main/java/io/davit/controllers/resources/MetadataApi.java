@@ -16,14 +16,14 @@ import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Reads, changes and deletes objects of any resource by their metadata. */
+/** A metadata-only client that reads, patches and deletes objects of any resource. */
 public final class MetadataApi {
 
     private static final String ONE = "application/json;as=PartialObjectMetadata;g=meta.k8s.io;v=v1,application/json";
 
     private static final int PAGE = 500;
 
-    /** What is read of the objects that the server deleted, which it answers with. */
+    /** The part of a {@code deletecollection} response that is read. */
     private record Deleted(ListMeta metadata) {}
 
     private final ApiClient api;
@@ -44,14 +44,14 @@ public final class MetadataApi {
         }
     }
 
-    /** Whether any namespace has this very object. */
+    /** Returns whether an object with this name and UID exists in any namespace. */
     public boolean exists(ServerResource resource, String name, String uid) {
         String named = "?fieldSelector=" + URLEncoder.encode("metadata.name=" + name, StandardCharsets.UTF_8);
         return list(resource.path(null) + named).stream()
                 .anyMatch(object -> object.getUid().equals(uid));
     }
 
-    /** All objects in the namespace, or everywhere if it is null. */
+    /** Lists the objects in a namespace, or in all namespaces if it is null. */
     public List<ObjectMeta> list(ServerResource resource, @Nullable String namespace) {
         return list(resource.path(namespace));
     }
@@ -62,7 +62,10 @@ public final class MetadataApi {
                 .toList();
     }
 
-    /** Changes these metadata, unless the object changed or was replaced since it was read: then the server answers 409 or 404. */
+    /**
+     * Patches the metadata, unless the object was modified or replaced since it was read; then the server responds with
+     * 409 or 404.
+     */
     public ObjectMeta patch(ServerResource resource, ObjectMeta of, ObjectNode metadata) {
         ObjectNode patch = metadata.objectNode();
         patch.set("metadata", metadata);
@@ -73,7 +76,7 @@ public final class MetadataApi {
         return api.value(changed.path("metadata"), ObjectMeta.class);
     }
 
-    /** Deletes the object if it still is this one. Gone already is as good. */
+    /** Deletes the object if its UID still matches. An object that is already deleted counts as success. */
     public void delete(ServerResource resource, ObjectMeta object, DeleteOptions options) {
         try {
             api.send(
@@ -89,7 +92,7 @@ public final class MetadataApi {
         }
     }
 
-    /** Deletes everything in the namespace, in steps that hold up nobody else for long. */
+    /** Deletes all objects in the namespace, in batches that do not block other clients for long. */
     public void deleteAll(ServerResource resource, String namespace) {
         DeleteOptions options = new DeleteOptions();
         options.setPropagationPolicy("Background");

@@ -14,7 +14,7 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Reports all objects of a resource, and keeps no more of them than who owns them and whether they are being deleted. */
+/** An informer for one resource that caches only each object's identity, owners and deletion state. */
 final class MetadataWatch implements AutoCloseable {
 
     private final Reflector<PartialObjectMetadata> objects;
@@ -22,8 +22,8 @@ final class MetadataWatch implements AutoCloseable {
     private final Consumer<ObjectMeta> gone;
 
     /**
-     * @param present gets each object that is there or changes
-     * @param gone gets each object that was deleted
+     * @param present receives each added or updated object
+     * @param gone receives each deleted object
      */
     MetadataWatch(ApiClient api, ServerResource resource, Consumer<ObjectMeta> present, Consumer<ObjectMeta> gone) {
         this.present = present;
@@ -32,12 +32,12 @@ final class MetadataWatch implements AutoCloseable {
                 api, resource.path(null), PartialObjectMetadata.class, ReducedMetadata::of, this::report);
     }
 
-    /** Done when all objects that are there have been reported. */
+    /** Starts the watch. The result completes when all existing objects have been reported. */
     CompletableFuture<Void> start() {
         return objects.start();
     }
 
-    /** All objects, as far as they have been reported. */
+    /** Returns all cached objects. */
     Stream<ObjectMeta> known() {
         return objects.all().stream().map(PartialObjectMetadata::getMetadata);
     }

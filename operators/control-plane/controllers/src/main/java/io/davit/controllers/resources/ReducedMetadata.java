@@ -28,7 +28,7 @@ final class ReducedMetadata {
         return small;
     }
 
-    /** The namespace of a reduced object, without unpacking it. */
+    /** Returns the namespace of a reduced object, without unpacking it. */
     static @Nullable String namespaceOf(PartialObjectMetadata object) {
         return object instanceof Packed packed
                 ? packed.namespace
@@ -36,8 +36,9 @@ final class ReducedMetadata {
     }
 
     /**
-     * Null for an object with more than an identity: the garbage collector keeps the {@link ObjectMeta} of most of these anyway. Also null if the UID or
-     * version is other text than Kubernetes writes, as an extension server's may be.
+     * Packs an object's identity. Returns null for an object with more than an identity, because the garbage collector
+     * keeps the {@link ObjectMeta} of most of those anyway, and for a UID or version that is not in Kubernetes' format,
+     * as an extension server's may be.
      */
     private static @Nullable Packed packed(ObjectMeta metadata) {
         if (!metadata.getOwnerReferences().isEmpty()
@@ -94,7 +95,7 @@ final class ReducedMetadata {
             this.revision = revision;
         }
 
-        /** A new copy with each call. */
+        /** Returns a new copy on each call. */
         @Override
         public ObjectMeta getMetadata() {
             return identity(namespace, name, new UUID(uidHigh, uidLow).toString(), Long.toString(revision));

@@ -1,4 +1,4 @@
-/** Objects of any resource that the API server has, whether a class exists for them or not: by their metadata alone. */
+/** Metadata-only access to the objects of any resource, whether or not it has a Java class. */
 @NullMarked
 package io.davit.controllers.resources;
 

@@ -18,9 +18,11 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Gives a ClusterRole with an {@code aggregationRule} the rules of all that its selectors match.
+ * Sets the rules of a ClusterRole with an {@code aggregationRule} to those of all ClusterRoles that its selectors
+ * match.
  *
- * @see <a href="https://kubernetes.io/docs/reference/access-authn-authz/rbac/#aggregated-clusterroles">Aggregated ClusterRoles</a>
+ * @see <a href="https://kubernetes.io/docs/reference/access-authn-authz/rbac/#aggregated-clusterroles">Aggregated
+ *     ClusterRoles</a>
  */
 public final class AggregatedRoles implements Controller {
 
@@ -34,7 +36,7 @@ public final class AggregatedRoles implements Controller {
     @Override
     public Reconcile start(Cluster cluster) {
         List<Watched<ClusterRole>> roles = new ArrayList<>();
-        // Any role may be a part of any that aggregates.
+        // Any role may contribute to any aggregated role.
         roles.add(cluster.watchAll(
                 ClusterRole.class,
                 changed -> roles.isEmpty()
@@ -69,7 +71,7 @@ public final class AggregatedRoles implements Controller {
         return role.getAggregationRule() != null;
     }
 
-    /** The rules of matching roles: by selector, then by name, each once. */
+    /** Returns the distinct rules of the matching roles, ordered by selector and then by role name. */
     static List<PolicyRule> rules(ClusterRole role, List<ClusterRole> all) {
         Set<PolicyRule> rules = new LinkedHashSet<>();
         for (LabelSelector selector : role.getAggregationRule().getClusterRoleSelectors()) {

@@ -1,4 +1,4 @@
-/** Puts together the rules of ClusterRoles that are made of others. */
+/** The ClusterRole aggregation controller. */
 @NullMarked
 package io.davit.controllers.roles;
 

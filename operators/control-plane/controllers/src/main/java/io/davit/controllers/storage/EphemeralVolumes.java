@@ -14,9 +14,10 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Volume;
 
 /**
- * Makes the claims of pods' ephemeral volumes, which go with their pods.
+ * Creates the PVCs of generic ephemeral volumes, owned by their pods.
  *
- * @see <a href="https://kubernetes.io/docs/concepts/storage/ephemeral-volumes/#generic-ephemeral-volumes">Generic ephemeral volumes</a>
+ * @see <a href="https://kubernetes.io/docs/concepts/storage/ephemeral-volumes/#generic-ephemeral-volumes">Generic
+ *     ephemeral volumes</a>
  */
 public final class EphemeralVolumes implements Controller {
 

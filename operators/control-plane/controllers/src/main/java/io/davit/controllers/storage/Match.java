@@ -14,7 +14,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which volume a claim gets.
+ * Matches PVCs with PVs.
  *
  * @see <a href="https://kubernetes.io/docs/concepts/storage/persistent-volumes/#binding">Binding</a>
  */
@@ -24,7 +24,7 @@ final class Match {
 
     private Match() {}
 
-    /** One that is kept for the claim, else the smallest that will do. */
+    /** Returns the PV that is reserved for the PVC, or else the smallest that matches. */
     static Optional<PersistentVolume> of(PersistentVolumeClaim claim, Collection<PersistentVolume> volumes) {
         return kept(claim, volumes)
                 .or(() -> volumes.stream()
@@ -36,12 +36,12 @@ final class Match {
                                 .thenComparing(volume -> volume.getMetadata().getName())));
     }
 
-    /** The one that names the claim. */
+    /** Returns the PV whose {@code claimRef} refers to the PVC. */
     static Optional<PersistentVolume> kept(PersistentVolumeClaim claim, Collection<PersistentVolume> volumes) {
         return volumes.stream().filter(volume -> isFor(volume, claim)).findFirst();
     }
 
-    /** Whether the volume names the claim. */
+    /** Returns whether the PV's {@code claimRef} refers to the PVC. */
     static boolean isFor(PersistentVolume volume, PersistentVolumeClaim claim) {
         ObjectReference reference = volume.getSpec().getClaimRef();
         return reference != null
@@ -51,7 +51,7 @@ final class Match {
                         || reference.getUid().equals(claim.getMetadata().getUid()));
     }
 
-    /** Why the claim cannot have the volume; empty if it can. */
+    /** Returns why the PVC cannot bind to the PV; empty if it can. */
     static Optional<String> lack(PersistentVolumeClaim claim, PersistentVolume volume) {
         if (size(volume.getSpec().getCapacity())
                         .compareTo(size(claim.getSpec().getResources().getRequests()))

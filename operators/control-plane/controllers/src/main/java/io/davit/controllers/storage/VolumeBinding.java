@@ -23,7 +23,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Gives each claim a volume, and says of both how they are.
+ * Binds PVCs to PVs, and updates the status of both.
  *
  * @see <a href="https://kubernetes.io/docs/concepts/storage/persistent-volumes/">Persistent volumes</a>
  */
@@ -39,7 +39,7 @@ public final class VolumeBinding implements Controller {
     private static final String DEFAULT_CLASS = "storageclass.kubernetes.io/is-default-class";
     private static final String YES = "yes";
 
-    /** Finds the pods that wait for a claim. */
+    /** The index of the pods that are waiting for a PVC. */
     private static final String CLAIMS = "waits-for-claims";
 
     @Override
@@ -84,7 +84,7 @@ public final class VolumeBinding implements Controller {
             cluster.watchAll(Pod.class, pod -> waiting(pod).toList());
         }
 
-        /** A change of a volume or class may help those that have none. */
+        /** Returns the unbound PVCs, which a change to a PV or StorageClass may allow to bind. */
         private List<Key> unbound() {
             return claims.all().stream()
                     .filter(claim -> !isBound(claim))
@@ -92,7 +92,7 @@ public final class VolumeBinding implements Controller {
                     .toList();
         }
 
-        /** The claims of a pod that has no node yet. */
+        /** Returns the PVCs of an unscheduled pod. */
         private static Stream<Key> waiting(Pod pod) {
             return !Match.isEmpty(pod.getSpec().getNodeName())
                     ? Stream.empty()
@@ -105,13 +105,13 @@ public final class VolumeBinding implements Controller {
             return claim.getStatus() != null && "Bound".equals(claim.getStatus().getPhase());
         }
 
-        /** Whether it once got the volume that it names. */
+        /** Returns whether the PVC has completed binding to the PV that it names. */
         private static boolean isCompleted(PersistentVolumeClaim claim) {
             return claim.getMetadata().getAnnotations() != null
                     && claim.getMetadata().getAnnotations().containsKey(COMPLETED);
         }
 
-        /** Says whether a volume is free, taken, or was. */
+        /** Updates the PV's phase: available, bound or released. */
         private void report(PersistentVolume volume) {
             ObjectReference reference = volume.getSpec().getClaimRef();
             String phase = "Available";
@@ -159,7 +159,10 @@ public final class VolumeBinding implements Controller {
             }
         }
 
-        /** Before a node is chosen, a claim that waits for one gets no volume but that which is kept for it. */
+        /**
+         * Returns the PV to bind. Until a node is selected, a {@code WaitForFirstConsumer} PVC gets only a PV that is
+         * reserved for it.
+         */
         private Optional<PersistentVolume> volumeFor(PersistentVolumeClaim claim) {
             return waitsForNode(claim) ? Match.kept(claim, volumes.all()) : Match.of(claim, volumes.all());
         }
@@ -177,7 +180,7 @@ public final class VolumeBinding implements Controller {
             return Match.isEmpty(name) ? Optional.empty() : classes.get(new Key(null, name));
         }
 
-        /** In this order, so that a stop in between leaves nothing undecided. */
+        /** Binds both objects, in an order that is safe to interrupt at any point. */
         private void bind(PersistentVolumeClaim claim, PersistentVolume volume) {
             ObjectReference reference = volume.getSpec().getClaimRef();
             PersistentVolume taken = volume;
@@ -251,7 +254,7 @@ public final class VolumeBinding implements Controller {
                     .build());
         }
 
-        /** Says what a claim without a volume waits for. */
+        /** Records what an unbound PVC is waiting for. */
         private void explain(PersistentVolumeClaim claim) {
             String name = claim.getSpec().getStorageClassName();
             if (name == null) {
@@ -326,7 +329,7 @@ public final class VolumeBinding implements Controller {
         }
     }
 
-    /** Whether claims that name no class get this one. */
+    /** Returns whether this is a default StorageClass. */
     public static boolean isDefault(StorageClass each) {
         return each.getMetadata().getAnnotations() != null
                 && "true".equals(each.getMetadata().getAnnotations().get(DEFAULT_CLASS));

@@ -1,4 +1,4 @@
-/** Binds claims to volumes. */
+/** Binds PVCs to PVs. */
 @NullMarked
 package io.davit.controllers.storage;
 

@@ -13,10 +13,11 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Lets a deleted PersistentVolumeClaim go when no pod uses it any more.
+ * Removes the protection finalizer from a deleted PVC once no pod uses it.
  *
- * @see <a href="https://kubernetes.io/docs/concepts/storage/persistent-volumes/#storage-object-in-use-protection">Storage object in use
- *     protection</a>
+ * @see <a
+ *     href="https://kubernetes.io/docs/concepts/storage/persistent-volumes/#storage-object-in-use-protection">Storage
+ *     object in use protection</a>
  */
 public final class ClaimProtection implements Controller {
 
@@ -47,7 +48,7 @@ public final class ClaimProtection implements Controller {
         AllObjects.Watching watching = objects.in(cluster, new AllObjects.Listener() {
             @Override
             public void present(ServerResource resource, ObjectMeta object) {
-                if (object.getDeletionTimestamp() != null) { // it may be shut down now
+                if (object.getDeletionTimestamp() != null) { // The pod may have shut down.
                     gone(resource, object);
                 }
             }

@@ -10,26 +10,26 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 
-/** Finalizers of objects that are being deleted. */
+/** Checks and removes the finalizers of terminating objects. */
 final class Finalizers {
 
     private static final String JSON = "application/json";
 
     private Finalizers() {}
 
-    /** Whether the object is deleted but for this finalizer and others. */
+    /** Returns whether the object is terminating and has this finalizer. */
     static boolean blocks(HasMetadata object, String finalizer) {
         return object.getMetadata().getDeletionTimestamp() != null
                 && object.getMetadata().getFinalizers() != null
                 && object.getMetadata().getFinalizers().contains(finalizer);
     }
 
-    /** Removes one. A conflict is thrown: see {@link io.davit.controllers.workloads.Writer#retrying}. */
+    /** Removes a finalizer. A conflict is thrown: see {@link io.davit.controllers.workloads.Writer#retrying}. */
     static <T extends HasMetadata> void remove(Cluster cluster, T object, String finalizer) {
         ObjectMeta meta = object.getMetadata();
         String path = Kind.of(object).path(meta.getNamespace(), meta.getName());
         try {
-            // As a tree: the client's classes may lack fields of a newer server.
+            // Use a JSON tree, because the client's classes may lack the fields of a newer server.
             ObjectNode present = cluster.api().read(path, JSON, ObjectNode.class);
             ObjectNode metadata = present.withObject("metadata");
             if (!metadata.path("uid").asText().equals(meta.getUid())) {

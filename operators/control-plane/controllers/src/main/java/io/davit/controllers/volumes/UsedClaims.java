@@ -11,10 +11,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The PersistentVolumeClaims that pods use.
+ * Finds the PVCs that pods use.
  *
- * <p>The server is asked, as a pod may have been made just now. Its answer also serves the claims of the same namespace that waited for it: many may
- * go at once.
+ * <p>Pods are listed from the API server, because one may have just been created. The result is shared with the other
+ * PVCs of the namespace that were waiting for it, because many may be deleted at once.
  */
 final class UsedClaims {
 
@@ -32,7 +32,7 @@ final class UsedClaims {
                 .contains(claim.name());
     }
 
-    /** As they were at this {@link System#nanoTime()} or later. */
+    /** Returns the PVCs in use in a namespace, as of this {@link System#nanoTime()} or later. */
     private synchronized Set<String> in(String wanted, long since) {
         if (!wanted.equals(namespace) || asked - since < 0) {
             long now = System.nanoTime();
@@ -50,14 +50,17 @@ final class UsedClaims {
         return !Objects.requireNonNullElse(pod.getSpec().getNodeName(), "").isEmpty();
     }
 
-    /** A pod that is deleted in the foreground waits for the claims of its ephemeral volumes: so they must not wait for it. */
+    /**
+     * Returns the PVCs that a pod protects. A pod in foreground deletion waits for the PVCs of its ephemeral volumes,
+     * so those must not wait for it.
+     */
     private static Stream<String> claims(Pod pod) {
         return pod.getSpec().getVolumes().stream()
                 .filter(volume -> volume.getEphemeral() == null || !isShutDown(pod))
                 .flatMap(volume -> Pods.claim(pod, volume).stream());
     }
 
-    /** Whether the pod is deleted and nothing of it runs any more, though a finalizer may hold it. */
+    /** Returns whether the pod is deleted and has no running containers, although a finalizer may still retain it. */
     private static boolean isShutDown(Pod pod) {
         ObjectMeta meta = pod.getMetadata();
         return meta.getDeletionTimestamp() != null && Objects.equals(meta.getDeletionGracePeriodSeconds(), 0L);

@@ -7,7 +7,7 @@ import io.davit.operator.runtime.watch.Key;
 import io.davit.operator.runtime.watch.Watched;
 import io.fabric8.kubernetes.api.model.PersistentVolume;
 
-/** Lets a deleted PersistentVolume go when it is not bound to a claim. */
+/** Removes the protection finalizer from a deleted PV once it is not bound. */
 public final class VolumeProtection implements Controller {
 
     private static final String FINALIZER = "kubernetes.io/pv-protection";

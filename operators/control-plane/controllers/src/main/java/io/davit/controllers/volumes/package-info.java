@@ -1,4 +1,4 @@
-/** Keeps volumes that are in use. */
+/** The controllers that bind PVCs to PVs and protect those in use from deletion. */
 @NullMarked
 package io.davit.controllers.volumes;
 

@@ -3,12 +3,12 @@ package io.davit.controllers.workloads;
 import io.fabric8.kubernetes.api.model.IntOrString;
 import org.jspecify.annotations.Nullable;
 
-/** Numbers in specs and statuses. */
+/** Conversions for the counts in specs and statuses. */
 public final class Amounts {
 
     private Amounts() {}
 
-    /** A number, or a share in percent of all: rounded up, or down. */
+    /** Resolves a number or a percentage of the total, rounding up or down. */
     public static int share(@Nullable IntOrString amount, int all, boolean up) {
         if (amount == null) {
             return 0;
@@ -24,7 +24,7 @@ public final class Amounts {
         return number == null ? 0 : number;
     }
 
-    /** As statuses have it, where zero is left out. */
+    /** Returns null for zero, which statuses omit. */
     public static @Nullable Integer orNull(int number) {
         return number == 0 ? null : number;
     }

@@ -22,9 +22,12 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The objects of one kind that those of another control, such as the pods of ReplicaSets. A change of one wakes its owner.
+ * The objects of one kind that are controlled by those of another, such as the pods of ReplicaSets, like Kubernetes'
+ * {@code ControllerRefManager}. A change to one enqueues its owner.
  *
- * @see <a href="https://kubernetes.io/docs/concepts/workloads/controllers/replicaset/#non-template-pod-acquisitions">How owners adopt and release</a>
+ * @see <a
+ *     href="https://kubernetes.io/docs/concepts/workloads/controllers/replicaset/#non-template-pod-acquisitions">How
+ *     owners adopt and release</a>
  */
 public final class Dependents<O extends HasMetadata, T extends HasMetadata> {
 
@@ -44,7 +47,9 @@ public final class Dependents<O extends HasMetadata, T extends HasMetadata> {
         this(cluster, owner, kind, selector, (any, object) -> true);
     }
 
-    /** @param fits what else must be so of an object that an owner selects */
+    /**
+     * @param fits an additional condition for the objects that an owner's selector matches
+     */
     public Dependents(
             Cluster cluster,
             Class<O> owner,
@@ -61,7 +66,7 @@ public final class Dependents<O extends HasMetadata, T extends HasMetadata> {
         cluster.watchAll(kind, this::concerned);
     }
 
-    /** The watch of a kind, for {@link #controlled}. */
+    /** Returns the informer of a kind, indexed for {@link #controlled}. */
     public static <T extends HasMetadata> Watched<T> byController(Cluster cluster, Class<T> kind) {
         return cluster.indexed(
                 kind,
@@ -73,7 +78,7 @@ public final class Dependents<O extends HasMetadata, T extends HasMetadata> {
                                 .toList()));
     }
 
-    /** What the owner with this uid controls. */
+    /** Returns the objects that the owner with this UID controls. */
     public static <T extends HasMetadata> List<T> controlled(Watched<T> objects, String uid) {
         return objects.find(CONTROLLER, uid);
     }
@@ -84,7 +89,10 @@ public final class Dependents<O extends HasMetadata, T extends HasMetadata> {
                 owner.getMetadata().getNamespace(), selecting == null ? null : selecting.getMatchLabels());
     }
 
-    /** All that the owner controls and selects. Free ones that it selects are adopted, those that it no longer selects are released. */
+    /**
+     * Returns the objects that the owner controls and selects. Matching orphans are adopted, and objects that no longer
+     * match are released.
+     */
     public List<T> of(O owner) {
         boolean stays = owner.getMetadata().getDeletionTimestamp() == null;
         List<T> all = new ArrayList<>();
@@ -101,14 +109,14 @@ public final class Dependents<O extends HasMetadata, T extends HasMetadata> {
         return all;
     }
 
-    /** Takes note of what was created or changed for the owner, before the watch reports it. The owner is looked at once more. */
+    /** Records a created or updated object in the cache before the watch reports it, and requeues the owner. */
     public T wrote(O owner, T object) {
         objects.wrote(object);
         cluster.wake(Key.of(owner));
         return object;
     }
 
-    /** Writes the owner's status, and takes note of it before the watch reports it. The owner is looked at once more. */
+    /** Updates the owner's status, records it in the cache before the watch reports it, and requeues the owner. */
     public O replaceStatus(O owner) {
         O written = writer.replaceStatus(owner);
         owners.wrote(written);
@@ -116,7 +124,7 @@ public final class Dependents<O extends HasMetadata, T extends HasMetadata> {
         return written;
     }
 
-    /** Deletes the object, if it is still the same one; false if it is gone already. The owner is looked at once more. */
+    /** Deletes the object if its UID still matches, and requeues the owner. Returns false if it was already deleted. */
     public boolean delete(O owner, T object) {
         List<JsonNode> answers = new ArrayList<>(1);
         objects.delete(object, () -> writer.request(object, "Background").ifPresent(answers::add));
@@ -129,7 +137,7 @@ public final class Dependents<O extends HasMetadata, T extends HasMetadata> {
         return !answers.isEmpty();
     }
 
-    /** Whether the object is being deleted, or gone. */
+    /** Returns whether the object is terminating or deleted. */
     public boolean isDeleted(T object) {
         ObjectMeta meta = object.getMetadata();
         return meta.getDeletionTimestamp() != null
@@ -171,7 +179,7 @@ public final class Dependents<O extends HasMetadata, T extends HasMetadata> {
         return metadata;
     }
 
-    /** Asks the server: an owner that is gone must not adopt. */
+    /** Checks with the API server that the owner still exists, because a deleted owner must not adopt. */
     private boolean isStillThere(O owner) {
         return cluster.api()
                 .get(

@@ -7,14 +7,16 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 
-/** The one owner of an object that controls it. */
+/** Reads and builds controller owner references. */
 public final class Owners {
 
     private static final int LONGEST_NAME = 253;
 
     private Owners() {}
 
-    /** The name of a ReplicaSet or ControllerRevision: the owner's name, truncated if necessary, and the hash. */
+    /**
+     * Returns the name of a ReplicaSet or ControllerRevision: the owner's name, truncated if necessary, and the hash.
+     */
     public static String revisionName(HasMetadata owner, String hash) {
         String name = owner.getMetadata().getName();
         int room = LONGEST_NAME - hash.length() - 1;
@@ -27,7 +29,7 @@ public final class Owners {
                 .findFirst();
     }
 
-    /** Whether this owner controls the object. */
+    /** Returns whether this owner is the object's controller. */
     public static boolean controls(HasMetadata owner, HasMetadata object) {
         return controllerOf(object)
                 .filter(reference ->
@@ -35,7 +37,7 @@ public final class Owners {
                 .isPresent();
     }
 
-    /** For what the owner makes or adopts. */
+    /** Returns the controller reference for objects that the owner creates or adopts. */
     public static OwnerReference reference(HasMetadata owner) {
         return new OwnerReferenceBuilder()
                 .withApiVersion(owner.getApiVersion())

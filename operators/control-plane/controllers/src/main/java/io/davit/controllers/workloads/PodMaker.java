@@ -14,7 +14,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Creates and deletes the pods of one kind of owner, and says so in Events. */
+/** Creates and deletes the pods of one kind of owner, and records Events for that. */
 public final class PodMaker<O extends HasMetadata> {
 
     private static final int LARGEST_BATCH = 32;
@@ -24,7 +24,9 @@ public final class PodMaker<O extends HasMetadata> {
     private final String source;
     private final Dependents<O, Pod> pods;
 
-    /** @param source names the controller in Events */
+    /**
+     * @param source the controller's name in Events
+     */
     public PodMaker(Cluster cluster, String source, Dependents<O, Pod> pods) {
         this.cluster = cluster;
         this.writer = new Writer(cluster.api());
@@ -32,7 +34,7 @@ public final class PodMaker<O extends HasMetadata> {
         this.pods = pods;
     }
 
-    /** A pod as the template says, whose name the server completes. */
+    /** Builds a pod from the template, with a {@code generateName}. */
     public static Pod pod(HasMetadata owner, PodTemplateSpec template) {
         return new PodBuilder()
                 .withNewMetadata()
@@ -47,7 +49,10 @@ public final class PodMaker<O extends HasMetadata> {
                 .build();
     }
 
-    /** In batches of 1, 2, 4 and so on, so that what the server refuses is refused only once. */
+    /**
+     * Creates pods in slow-start batches of 1, 2, 4 and so on, so that a rejection occurs only once rather than for
+     * every pod.
+     */
     public void create(O owner, List<Pod> wanted) {
         int size = 1;
         for (int done = 0; done < wanted.size(); ) {
@@ -97,7 +102,7 @@ public final class PodMaker<O extends HasMetadata> {
         cluster.events().record(owner, source, type, reason, message);
     }
 
-    /** Does it for all of them at once, and throws what the first of them threw when all are done. */
+    /** Applies the action to all pods concurrently, waits for all of them, and throws the first failure. */
     private static void together(List<Pod> pods, Consumer<Pod> action) {
         if (pods.size() <= 1) {
             pods.forEach(action);

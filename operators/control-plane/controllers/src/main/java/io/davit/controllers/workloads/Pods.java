@@ -7,7 +7,7 @@ import java.time.Instant;
 import java.util.Objects;
 import java.util.Optional;
 
-/** How pods are, as controllers count them. */
+/** Classifies pods for workload controllers. */
 public final class Pods {
 
     private Pods() {}
@@ -18,7 +18,7 @@ public final class Pods {
                 : Objects.requireNonNullElse(pod.getStatus().getPhase(), "");
     }
 
-    /** Whether the pod has succeeded or failed, and stays so. */
+    /** Returns whether the pod is in a terminal phase. */
     public static boolean hasEnded(Pod pod) {
         return phase(pod).equals("Succeeded") || phase(pod).equals("Failed");
     }
@@ -32,7 +32,7 @@ public final class Pods {
         return ready(pod).isPresent();
     }
 
-    /** Since when the pod is ready; empty if it is not. */
+    /** Returns when the pod became ready; empty if it is not ready. */
     public static Optional<Instant> readySince(Pod pod) {
         return ready(pod).map(PodCondition::getLastTransitionTime).map(Instant::parse);
     }
@@ -42,14 +42,17 @@ public final class Pods {
         return readiness(pod, "False").map(PodCondition::getLastTransitionTime).map(Instant::parse);
     }
 
-    /** When the pod counts as available; empty while it is not ready. */
+    /** Returns when the pod counts as available; empty if it is not ready. */
     public static Optional<Instant> availableFrom(Pod pod, int minReadySeconds) {
         return minReadySeconds == 0
                 ? ready(pod).map(any -> Instant.MIN)
                 : readySince(pod).map(since -> since.plusSeconds(minReadySeconds));
     }
 
-    /** The name of the claim that a volume of the pod needs, if it needs one. That of an ephemeral volume is made up of the pod's name and the volume's. */
+    /**
+     * Returns the name of the PVC that a pod's volume uses, if any. For an ephemeral volume, it consists of the pod's
+     * name and the volume's.
+     */
     public static Optional<String> claim(Pod pod, Volume volume) {
         if (volume.getPersistentVolumeClaim() != null) {
             return Optional.of(volume.getPersistentVolumeClaim().getClaimName());

@@ -16,8 +16,8 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * Writes as kube-controller-manager. An object is only replaced in the state that it was read in: else the server refuses with 409, and {@link
- * #retrying} looks again.
+ * Writes objects as kube-controller-manager. Updates use optimistic locking: on a conflict the server responds with
+ * 409, and {@link #retrying} requeues the key.
  */
 public final class Writer {
 
@@ -32,7 +32,10 @@ public final class Writer {
         this.api = api;
     }
 
-    /** The same, but a key whose object changed or went while it was looked at is looked at again, and one whose namespace is being deleted is left alone. */
+    /**
+     * Wraps a reconcile function to requeue a key whose object was modified or deleted concurrently, and to ignore one
+     * whose namespace is terminating.
+     */
     public static Reconcile retrying(Reconcile reconcile) {
         return key -> {
             try {
@@ -49,12 +52,15 @@ public final class Writer {
         };
     }
 
-    /** Whether an object of this name is there already: any other conflict passes, and the object can be created then. */
+    /**
+     * Returns whether the error is {@code AlreadyExists}. Any other conflict is transient, and the create can be
+     * retried.
+     */
     public static boolean isTaken(KubernetesClientException e) {
         return e.getStatus() != null && "AlreadyExists".equals(e.getStatus().getReason());
     }
 
-    /** Whether nothing can be created because the namespace is being deleted. */
+    /** Returns whether the request failed because the namespace is terminating. */
     public static boolean isNamespaceEnding(KubernetesClientException e) {
         return e.getStatus() != null
                 && e.getStatus().getDetails() != null
@@ -72,7 +78,7 @@ public final class Writer {
         return send("PUT", path(object), object);
     }
 
-    /** Replaces the status, and the annotations with it. */
+    /** Updates the status, together with the annotations. */
     public <T extends HasMetadata> T replaceStatus(T object) {
         return send("PUT", path(object) + "/status", object);
     }
@@ -82,7 +88,7 @@ public final class Writer {
                 api.send(method, path + QUERY, JSON, object, Kind.of(object).type()), MANAGER);
     }
 
-    /** Changes metadata of the object, if it is still the same one. */
+    /** Patches the object's metadata if its UID still matches. */
     public <T extends HasMetadata> T patchMetadata(T object, ObjectNode metadata) {
         ObjectNode patch = JsonNodeFactory.instance.objectNode();
         metadata.put("uid", object.getMetadata().getUid());
@@ -90,17 +96,22 @@ public final class Writer {
         return api.merge(Kind.of(object), object.getMetadata(), patch, MANAGER);
     }
 
-    /** Deletes the object, if it is still the same one; false if it is gone already. */
+    /** Deletes the object if its UID still matches. Returns false if it was already deleted. */
     public boolean delete(HasMetadata object) {
         return delete(object, "Background");
     }
 
-    /** @param propagation what happens to its dependents: {@code Background}, {@code Foreground} or {@code Orphan} */
+    /**
+     * @param propagation the propagation policy: {@code Background}, {@code Foreground} or {@code Orphan}
+     */
     public boolean delete(HasMetadata object, String propagation) {
         return request(object, propagation).isPresent();
     }
 
-    /** The same with the server's answer: the object, while something holds it; empty if it was gone already. */
+    /**
+     * Deletes the object and returns the response, which is the object while it is still terminating; empty if it was
+     * already deleted.
+     */
     Optional<JsonNode> request(HasMetadata object, String propagation) {
         DeleteOptions options = new DeleteOptions();
         options.setPropagationPolicy(propagation);

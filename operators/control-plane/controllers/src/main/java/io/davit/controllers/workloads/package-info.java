@@ -1,4 +1,4 @@
-/** What controllers of pods have in common: whose an object is, how pods are made, when they count as available. */
+/** Code shared by the workload controllers: ownership, pod creation and pod availability. */
 @NullMarked
 package io.davit.controllers.workloads;
 

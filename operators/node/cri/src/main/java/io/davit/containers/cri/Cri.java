@@ -46,9 +46,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The calls that the agent makes to a container runtime. It lists only the sandboxes and containers that carry its label.
+ * A client for a CRI runtime. It lists only the sandboxes and containers that carry the agent's label.
  *
- * @see <a href="https://github.com/kubernetes/cri-api/blob/master/pkg/apis/runtime/v1/api.proto">The protocol, with the field numbers</a>
+ * @see <a href="https://github.com/kubernetes/cri-api/blob/master/pkg/apis/runtime/v1/api.proto">The protocol</a>
  */
 public final class Cri implements AutoCloseable {
 
@@ -64,7 +64,7 @@ public final class Cri implements AutoCloseable {
 
     private final Grpc grpc;
 
-    /** Connects with the first call. */
+    /** Creates a client that connects on the first call. */
     public Cri(Path socket) {
         this.grpc = new Grpc(UnixDomainSocketAddress.of(socket));
     }
@@ -89,7 +89,7 @@ public final class Cri implements AutoCloseable {
                     new Key(labels.get(NAMESPACE), labels.getOrDefault(NAME, "")), labels.getOrDefault(UID, ""));
         }
 
-        /** The labels by which the agent and {@code crictl} find it. */
+        /** Returns the labels by which the agent and {@code crictl} find the pod. */
         public Map<String, String> labels() {
             return Map.of(MANAGED, "true", UID, uid, NAME, pod.name(), NAMESPACE, String.valueOf(pod.namespace()));
         }
@@ -100,7 +100,9 @@ public final class Cri implements AutoCloseable {
     public record ContainerItem(
             String id, Owner owner, String sandbox, String name, int attempt, Phase phase, String imageId) {}
 
-    /** @param started the epoch if it never did */
+    /**
+     * @param started the epoch if the container never started
+     */
     public record ContainerDetails(
             Phase phase,
             Instant created,
@@ -114,20 +116,22 @@ public final class Cri implements AutoCloseable {
             Map<String, String> annotations,
             Path log) {}
 
-    /** @param uid the numeric user that the image names, if it does; else it may name one by {@code userName} */
+    /**
+     * @param uid the image's numeric user, if any; otherwise {@code userName} may specify one
+     */
     public record Image(String id, List<String> names, long size, Optional<Long> uid, String userName) {}
 
     public record ContainerStats(String id, Instant at, long cpuNanos, long workingSetBytes) {}
 
     public record Executed(int exitCode, String output) {}
 
-    /** Such as {@code containerd://2.1.0}. */
+    /** Returns the runtime version, such as {@code containerd://2.1.0}. */
     public String version() {
         var version = runtime("Version", Empty.newBuilder(), VersionResponse.getDefaultInstance());
         return version.getRuntimeName() + "://" + version.getRuntimeVersion();
     }
 
-    /** Why the runtime or its network is not ready; empty if both are. */
+    /** Returns why the runtime or its network is not ready; empty if both are. */
     public Optional<String> problem() {
         return status(false).getStatus().getConditionsList().stream()
                 .filter(condition -> !condition.getStatus()
@@ -137,7 +141,7 @@ public final class Cri implements AutoCloseable {
                 .findFirst();
     }
 
-    /** containerd's configuration, as JSON; other runtimes tell less or nothing. */
+    /** Returns containerd's configuration as JSON. Other runtimes report less or nothing. */
     public String configuration() {
         return status(true).getInfoOrDefault("config", "{}");
     }
@@ -151,23 +155,25 @@ public final class Cri implements AutoCloseable {
         return runtime("RunPodSandbox", request, Id.getDefaultInstance()).getId();
     }
 
-    /** Empty for a sandbox in the node's network, and for one that is stopped. */
+    /** Returns a sandbox's IP address; empty if it uses the host network or is stopped. */
     public String address(String sandbox) {
         var response = runtime("PodSandboxStatus", id(sandbox), PodSandboxStatusResponse.getDefaultInstance());
         return response.getStatus().getNetwork().getIp();
     }
 
-    /** Kills its containers and releases its address. */
+    /** Stops a sandbox: kills its containers and releases its IP address. */
     public void stopSandbox(String id) {
         ifPresent("StopPodSandbox", id(id), EMPTY, TIMEOUT);
     }
 
-    /** Removes it with its containers. */
+    /** Removes a sandbox and its containers. */
     public void removeSandbox(String id) {
         ifPresent("RemovePodSandbox", id(id), EMPTY, TIMEOUT);
     }
 
-    /** @param uid of a pod; empty for all pods */
+    /**
+     * @param uid a pod's UID; empty for all pods
+     */
     public List<SandboxItem> sandboxes(String uid) {
         var request = ListPodSandboxRequest.newBuilder();
         request.getFilterBuilder().putAllLabelSelector(selector(uid));
@@ -181,7 +187,9 @@ public final class Cri implements AutoCloseable {
                 .toList();
     }
 
-    /** @param uid of a pod; empty for all pods */
+    /**
+     * @param uid a pod's UID; empty for all pods
+     */
     public List<ContainerItem> containers(String uid) {
         var request = ListContainersRequest.newBuilder();
         request.getFilterBuilder().putAllLabelSelector(selector(uid));
@@ -212,7 +220,7 @@ public final class Cri implements AutoCloseable {
         runtime("StartContainer", id(id), EMPTY);
     }
 
-    /** Sends the stop signal, and SIGKILL after the grace period; returns when the container has ended. */
+    /** Sends the stop signal, then SIGKILL after the grace period, and returns once the container has exited. */
     public void stopContainer(String id, long graceSeconds) {
         var request = StopContainerRequest.newBuilder().setContainerId(id).setTimeout(graceSeconds);
         ifPresent("StopContainer", request, EMPTY, TIMEOUT.plusSeconds(graceSeconds));
@@ -257,7 +265,7 @@ public final class Cri implements AutoCloseable {
                 .toList();
     }
 
-    /** Runs a command in a container until it ends or the time is up. */
+    /** Runs a command in a container until it exits or times out. */
     public Executed execSync(String id, List<String> command, Duration timeout) {
         var request = ExecSyncRequest.newBuilder()
                 .setContainerId(id)
@@ -270,7 +278,7 @@ public final class Cri implements AutoCloseable {
                 response.getStdout().toStringUtf8() + response.getStderr().toStringUtf8());
     }
 
-    /** Where the streams of a new process can be joined, once. A terminal has no separate stderr. */
+    /** Returns the single-use streaming URL of a new process. A TTY has no separate stderr. */
     URI exec(String id, List<String> command, boolean stdin, boolean tty) {
         var request = ExecRequest.newBuilder().setContainerId(id).addAllCmd(command);
         return url("Exec", request.setTty(tty).setStdin(stdin).setStdout(true).setStderr(!tty));
@@ -308,7 +316,7 @@ public final class Cri implements AutoCloseable {
         images("RemoveImage", imageRequest(id), EMPTY, TIMEOUT);
     }
 
-    /** A directory on the file system that holds images. */
+    /** Returns a directory on the image file system. */
     public Path imageDirectory() {
         var all = images("ImageFsInfo", Empty.newBuilder(), ImageFsInfoResponse.getDefaultInstance(), TIMEOUT)
                 .getImageFilesystemsList();

@@ -4,7 +4,7 @@ import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.util.Objects;
 
-/** A call to the runtime has failed. The message is the runtime's own. */
+/** Thrown when a CRI call fails. The message is the runtime's. */
 public final class CriException extends RuntimeException {
 
     private static final long serialVersionUID = 1L;
@@ -20,7 +20,10 @@ public final class CriException extends RuntimeException {
         this.code = cause.getStatus().getCode();
     }
 
-    /** Whether the runtime or this process went away, so that the call says nothing about its subject. */
+    /**
+     * Returns whether the runtime was unavailable or this process is shutting down, so that the failure says nothing
+     * about the container.
+     */
     public boolean isUnavailable() {
         return code == Status.Code.UNAVAILABLE || code == Status.Code.CANCELLED;
     }
@@ -33,7 +36,7 @@ public final class CriException extends RuntimeException {
         return code == Status.Code.DEADLINE_EXCEEDED;
     }
 
-    /** As when containerd runs with its CRI plugin disabled. */
+    /** Returns whether the call is unimplemented, as when containerd's CRI plugin is disabled. */
     public boolean isUnimplemented() {
         return code == Status.Code.UNIMPLEMENTED;
     }

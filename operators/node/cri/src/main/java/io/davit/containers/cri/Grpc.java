@@ -23,7 +23,7 @@ public final class Grpc implements AutoCloseable {
         this.channel = GrpcChannels.local(address);
     }
 
-    /** Whether a server's {@code grpc.health.v1.Health} service answers {@code SERVING}. */
+    /** Returns whether a server's {@code grpc.health.v1.Health} service reports {@code SERVING}. */
     public static boolean isServing(InetSocketAddress address, @Nullable String service, Duration timeout) {
         try (Grpc grpc = new Grpc(address)) {
             var request = HealthCheckRequest.newBuilder().setService(Objects.requireNonNullElse(service, ""));
@@ -41,7 +41,7 @@ public final class Grpc implements AutoCloseable {
         } catch (StatusRuntimeException e) {
             CriException failure = new CriException(e);
             if (failure.isUnavailable()) {
-                channel.resetConnectBackoff(); // it would grow to two minutes
+                channel.resetConnectBackoff(); // The reconnect backoff would otherwise grow to two minutes.
             }
             throw failure;
         }

@@ -22,10 +22,11 @@ import java.util.zip.DeflaterOutputStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The client's side of a connection to the runtime's streaming server. It blocks, so a slow reader slows the container down and nothing is buffered.
+ * A SPDY client for the runtime's streaming server. It blocks instead of buffering, so a slow reader applies
+ * backpressure to the container.
  *
- * <p>SPDY, because the WebSocket protocol of containerd 1.x cannot close stdin. Kubernetes uses little of it: streams with a few headers, data frames, and
- * no flow control.
+ * <p>SPDY is used because the WebSocket protocol of containerd 1.x cannot close stdin. Kubernetes needs only a subset:
+ * streams with a few headers, data frames, and no flow control.
  */
 final class SpdyClient implements AutoCloseable {
 
@@ -82,8 +83,8 @@ final class SpdyClient implements AutoCloseable {
     /**
      * Opens a stream and waits until the server has accepted it.
      *
-     * @param receiver gets the stream's data during {@link #receiveUntilEnd}; null to ignore them
-     * @return where data are sent; closing it ends this direction only
+     * @param receiver receives the stream's data during {@link #receiveUntilEnd}; null to discard it
+     * @return the stream for sending data; closing it half-closes the SPDY stream
      */
     OutputStream open(Map<String, String> names, @Nullable OutputStream receiver) throws IOException {
         int stream = nextStream;
@@ -99,7 +100,7 @@ final class SpdyClient implements AutoCloseable {
             }
         }
         headers.flush();
-        // After the stream's number: no associated stream, no priority.
+        // The stream ID is followed by the associated stream and the priority, both unset.
         byte[] frame = ByteBuffer.allocate(10 + compressed.size())
                 .putInt(stream)
                 .putInt(0)
@@ -115,7 +116,7 @@ final class SpdyClient implements AutoCloseable {
         return new Sender(stream);
     }
 
-    /** Passes data to the receivers until their streams or the connection have ended. */
+    /** Dispatches data to the receivers until their streams or the connection are closed. */
     void receiveUntilEnd() throws IOException {
         try {
             while (!receivers.isEmpty()) {

@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 
-/** Joins a client's streams to a process or a port, through the runtime's streaming server. */
+/** Connects a client's streams to a process or a port, through the runtime's streaming server. */
 public final class Streaming {
 
     private static final ObjectMapper JSON = new ObjectMapper();
@@ -30,12 +30,14 @@ public final class Streaming {
         this.cri = cri;
     }
 
-    /** Returns the exit code. */
+    /** Runs a command and returns its exit code. */
     public int exec(String container, List<String> command, Streams streams) throws IOException {
         return join(cri.exec(container, command, streams.input(), streams.terminal()), streams, streams.input());
     }
 
-    /** @param stdin whether the container has one */
+    /**
+     * @param stdin whether the container's stdin is open
+     */
     public void attach(String container, Streams streams, boolean stdin) throws IOException {
         boolean input = stdin && streams.input();
         join(cri.attach(container, input, streams.terminal()), streams, input);
@@ -106,7 +108,7 @@ public final class Streaming {
         try (to) {
             from.transferTo(to);
         } catch (IOException e) {
-            // One side is gone, which the receiving thread sees too.
+            // One side has disconnected, which the receiving thread also detects.
         }
     }
 
@@ -122,7 +124,7 @@ public final class Streaming {
                 }
             }
         } catch (IOException | InterruptedException e) {
-            // The process has ended.
+            // The process has exited.
         }
     }
 }

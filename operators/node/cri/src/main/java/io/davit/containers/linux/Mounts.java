@@ -65,10 +65,11 @@ public final class Mounts {
     }
 
     /**
-     * Mounts a path inside a volume on the target; missing directories are created with the volume's mode.
+     * Bind-mounts a subpath of a volume on the target. Missing directories are created with the volume's mode.
      *
-     * <p>Containers can write to the volume, so a symbolic link in it may point at the node's files, and may change at any moment. The kernel resolves the
-     * path without leaving the volume, and the result is mounted by its file descriptor.
+     * <p>Containers can write to the volume, so a symbolic link in it may point to the node's files, and may change at
+     * any time. The kernel therefore resolves the path without leaving the volume, and the result is mounted by its
+     * file descriptor.
      */
     public static void bindBeneath(Path volume, Path inside, Path target) throws IOException {
         Deque<Long> open = new ArrayDeque<>();

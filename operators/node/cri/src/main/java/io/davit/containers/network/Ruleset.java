@@ -24,10 +24,13 @@ final class Ruleset {
     private static final String BY_PORT = "inet_proto . inet_service : verdict";
     private static final String DESTINATION = "ip daddr . meta l4proto . th dport vmap @";
 
-    /** Not kube-proxy's 0x4000 or the portmap plugin's 0x2000, whose rules may be there too. */
+    /**
+     * The masquerade mark. It differs from kube-proxy's 0x4000 and the portmap plugin's 0x2000, whose rules may also be
+     * present.
+     */
     static final String MARK = "0x1000";
 
-    /** By {@code map NAME}, {@code set NAME} or {@code chain NAME}. */
+    /** The table's objects, keyed by {@code map NAME}, {@code set NAME} or {@code chain NAME}. */
     private final Map<String, List<String>> objects = new LinkedHashMap<>();
 
     /**

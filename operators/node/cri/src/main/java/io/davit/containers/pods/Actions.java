@@ -131,7 +131,7 @@ record Actions(Cri cri, Container container, String id, String podAddress) {
         try {
             response.readNBytes(LONGEST_RESPONSE);
         } catch (IOException e) {
-            // the status is known
+            // The status code has already been read.
         }
     }
 

@@ -32,7 +32,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The volumes of one pod. Setting them up again, as after a restart of the agent, keeps their data. */
+/** The volumes of one pod. Setting them up again, such as after an agent restart, preserves their data. */
 public final class PodVolumes {
 
     private static final int SETGID = 02000;

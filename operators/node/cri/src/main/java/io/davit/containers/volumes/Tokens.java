@@ -10,7 +10,10 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
 
-/** The service account tokens of one pod. Each is renewed after 80% of its lifetime, and after a day at the latest. */
+/**
+ * Caches the service account tokens of one pod. Each is renewed after 80% of its lifetime, or after a day at the
+ * latest.
+ */
 final class Tokens {
 
     private static final Duration LONGEST_USE = Duration.ofDays(1);

@@ -15,15 +15,16 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a simulated container does: what the pod's annotations {@code simulated.davit.io/…} say, else what its command does, else what is usual:
- * containers of Jobs succeed after a second, all others stay.
+ * The behavior of a simulated container. It comes from the pod's {@code simulated.davit.io/…} annotations, then from
+ * the container's command, then from the default: containers of Jobs succeed after a second, and all others keep
+ * running.
  *
- * @param startAfter how long it takes to start for the first time
- * @param readyAfter how long after its start it can answer
- * @param unhealthyAfter how long after its start it begins to answer with errors; empty if it never does
- * @param runFor empty if it runs until it is stopped
- * @param stopAfter how long it takes to end when it is asked to
- * @param tooLarge whether it needs more memory than it may have, for which it is killed
+ * @param startAfter the delay before its first start
+ * @param readyAfter how long after starting it begins to respond
+ * @param unhealthyAfter how long after starting it begins to respond with errors; empty for never
+ * @param runFor how long it runs; empty if it runs until it is stopped
+ * @param stopAfter how long it takes to terminate gracefully
+ * @param tooLarge whether it exceeds its memory limit and is OOM-killed
  */
 record Behaviour(
         Duration startAfter,
@@ -42,7 +43,7 @@ record Behaviour(
     private static final Duration JOB = Duration.ofSeconds(1);
     private static final Pattern TIME = Pattern.compile("(\\d{1,9})(ms|s|m|h)");
 
-    /** An annotation that cannot be read. Its message says what would do. */
+    /** Thrown for an invalid annotation. The message describes the valid values. */
     static final class Unreadable extends RuntimeException {
 
         private static final long serialVersionUID = 1;
@@ -52,7 +53,9 @@ record Behaviour(
         }
     }
 
-    /** @throws Unreadable if an annotation is wrong */
+    /**
+     * @throws Unreadable if an annotation is invalid
+     */
     static Behaviour of(Pod pod, Container container) {
         Optional<Script> script = MainProcess.isInteractive(container) ? Optional.empty() : Script.of(container);
         Optional<Duration> usual = isOfJob(pod) || isInit(pod, container) ? Optional.of(JOB) : Optional.empty();
@@ -77,12 +80,12 @@ record Behaviour(
                 tooLarge);
     }
 
-    /** How it ends by itself. */
+    /** Returns the container's state after it exits on its own. */
     Ended ended(Instant at) {
         return tooLarge ? new Ended(exitCode, "OOMKilled", at) : Ended.with(exitCode, at);
     }
 
-    /** What the annotation {@code memory} says is compared with the limit. */
+    /** Returns whether the {@code memory} annotation exceeds the container's limit. */
     private static boolean isTooLarge(Pod pod, Container container) {
         Quantity limit =
                 container.getResources() == null || container.getResources().getLimits() == null
@@ -114,7 +117,7 @@ record Behaviour(
         return pod.getSpec().getInitContainers().contains(container) && !"Always".equals(container.getRestartPolicy());
     }
 
-    /** Of this container, such as {@code run-for.web}, or of all. */
+    /** Returns the annotation for this container, such as {@code run-for.web}, or else the one for all containers. */
     static Optional<String> annotation(Pod pod, Container container, String name) {
         Map<String, String> annotations =
                 Objects.requireNonNullElse(pod.getMetadata().getAnnotations(), Map.of());
@@ -129,7 +132,7 @@ record Behaviour(
         return annotation(pod, container, name).map(text -> {
             if (!TIME.matcher(text).matches()) {
                 throw new Unreadable(
-                        "annotation %s%s must be a time such as 500ms, 5s or 2m, not %s".formatted(PREFIX, name, text));
+                        "annotation %s%s must be a duration such as 500ms, 5s or 2m, not %s".formatted(PREFIX, name, text));
             }
             return duration(text);
         });
@@ -157,7 +160,7 @@ record Behaviour(
                 return code;
             }
         } catch (NumberFormatException e) {
-            // said below
+            // reported below
         }
         throw new Unreadable("annotation %sexit-code must be a number from 0 to 255, not %s".formatted(PREFIX, text));
     }

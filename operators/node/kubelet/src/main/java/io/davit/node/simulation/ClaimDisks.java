@@ -8,13 +8,13 @@ import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** The files of PersistentVolumeClaims, which outlive the pods that use them. Those that nobody has used for long are forgotten. */
+/** The in-memory contents of PVCs, which outlive the pods that use them. The least recently used are evicted. */
 final class ClaimDisks {
 
     private static final int MOST = 100;
     private static final Kind<PersistentVolumeClaim> CLAIMS = Kind.of(PersistentVolumeClaim.class);
 
-    /** By the claim's uid: a new one of the same name begins empty. */
+    /** By the PVC's UID, so that a new PVC with the same name starts empty. */
     private final Map<String, Disk> disks = new LinkedHashMap<>(16, 0.75f, true);
 
     Disk of(ApiClient api, String namespace, String name) {

@@ -9,10 +9,10 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the probes of a container find after one of its starts.
+ * Computes the probe results over time for one instance of a simulated container.
  *
- * @param answers from when on probes pass
- * @param failsFrom from when on they fail again; {@link Instant#MAX} for never
+ * @param answers when probes start to succeed
+ * @param failsFrom when they start to fail again; {@link Instant#MAX} for never
  * @see <a href="https://kubernetes.io/docs/concepts/workloads/pods/probes/">Probes</a>
  */
 record Health(Container container, Instant start, Instant answers, Instant failsFrom) {
@@ -25,23 +25,23 @@ record Health(Container container, Instant start, Instant answers, Instant fails
                 behaviour.unhealthyAfter().map(start::plus).orElse(Instant.MAX));
     }
 
-    /** A probe that has failed as often as it may. */
+    /** A probe that has reached its failure threshold. */
     record Failure(String name, Probe probe, Instant at) {}
 
-    /** From when on the container counts as started. */
+    /** Returns when the container counts as started. */
     Instant started() {
         Probe startup = container.getStartupProbe();
         return startup == null ? start : passes(startup, start, answers);
     }
 
-    /** From when on it is ready, unless it fails before. */
+    /** Returns when the container becomes ready, unless it fails first. */
     Instant ready() {
         Probe readiness = container.getReadinessProbe();
         Instant ready = passes(readiness, started(), answers);
         return readiness == null || ready.isBefore(failsFrom) ? ready : Instant.MAX;
     }
 
-    /** From when on it is ready no more. */
+    /** Returns when the container stops being ready. */
     Instant unready() {
         Probe readiness = container.getReadinessProbe();
         return readiness == null
@@ -49,7 +49,7 @@ record Health(Container container, Instant start, Instant answers, Instant fails
                 : lastFailure(readiness, started(), failsFrom, Instant.MAX).orElse(Instant.MAX);
     }
 
-    /** Whether its readiness probe fails at least once after the start. */
+    /** Returns whether the readiness probe fails at least once after startup. */
     boolean isSlow() {
         Probe readiness = container.getReadinessProbe();
         return readiness != null
@@ -58,7 +58,7 @@ record Health(Container container, Instant start, Instant answers, Instant fails
                         .isBefore(answers);
     }
 
-    /** Why the container has to be ended; empty if it never has to be. */
+    /** Returns the probe failure for which the container is killed, if any. */
     Optional<Failure> failure() {
         Probe startup = container.getStartupProbe();
         Optional<Failure> failed = startup == null
@@ -77,10 +77,10 @@ record Health(Container container, Instant start, Instant answers, Instant fails
     }
 
     /**
-     * When a probe has passed often enough.
+     * Returns when a probe reaches its success threshold.
      *
      * @param begun when probing began
-     * @param answers from when on the container answers
+     * @param answers when the container starts to respond
      */
     private static Instant passes(@Nullable Probe probe, Instant begun, Instant answers) {
         if (probe == null) {
@@ -90,7 +90,9 @@ record Health(Container container, Instant start, Instant answers, Instant fails
         return after(probe, begun, answers).plus(period(probe).multipliedBy(needed - 1L));
     }
 
-    /** When a probe has failed often enough that fails from one time to another; empty if it does not. */
+    /**
+     * Returns when a probe that fails during the given period reaches its failure threshold; empty if it never does.
+     */
     private static Optional<Instant> lastFailure(Probe probe, Instant begun, Instant from, Instant until) {
         if (from.equals(Instant.MAX)) {
             return Optional.empty();
@@ -99,7 +101,7 @@ record Health(Container container, Instant start, Instant answers, Instant fails
         return Optional.of(last).filter(time -> time.isBefore(until));
     }
 
-    /** The first time at which the container is probed from a moment on. */
+    /** Returns the time of the first probe at or after a moment. */
     private static Instant after(Probe probe, Instant begun, Instant moment) {
         Instant first = begun.plus(seconds(probe.getInitialDelaySeconds(), 0));
         long late = Duration.between(first, moment).toMillis();
@@ -107,7 +109,7 @@ record Health(Container container, Instant start, Instant answers, Instant fails
         return late <= 0 ? first : first.plusMillis((late + period - 1) / period * period);
     }
 
-    /** After how many failures in a row a probe counts as failed. */
+    /** Returns the probe's failure threshold. */
     static int threshold(Probe probe) {
         return Math.max(1, Objects.requireNonNullElse(probe.getFailureThreshold(), 3));
     }

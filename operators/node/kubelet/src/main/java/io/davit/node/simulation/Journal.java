@@ -17,8 +17,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a simulated container prints, and when: the lines of its pod's annotation {@code simulated.davit.io/log}, else what a server would say: that it
- * has started, and each probe that it answers.
+ * The timestamped log of a simulated container: the lines of its pod's {@code simulated.davit.io/log} annotation, or
+ * else typical server output, with a startup message and a line per probe.
  */
 final class Journal {
 
@@ -35,18 +35,18 @@ final class Journal {
         this.all = all;
     }
 
-    /** A line and when it is printed. */
+    /** A log line with its timestamp. */
     record Line(Instant time, String text) {}
 
     /**
-     * A line that is printed once, or again and again.
+     * A line that is printed once or periodically.
      *
-     * @param first after the container's start
-     * @param period zero for once
+     * @param first the delay after the container's start
+     * @param period zero to print it once
      */
     private record Series(Duration first, Duration period, String text) {
 
-        /** Those after a time, up to another. */
+        /** Returns the lines after {@code from}, up to {@code to}. */
         Stream<Line> between(Instant start, Instant from, Instant to) {
             Instant begin = start.plus(first);
             if (period.isZero()) {
@@ -59,7 +59,7 @@ final class Journal {
         }
     }
 
-    /** Whether the pod's author says what its container prints. */
+    /** Returns whether the pod specifies its container's log. */
     static boolean isWritten(ContainerRun run) {
         return Behaviour.annotation(run.pod(), run.container(), ANNOTATION).isPresent();
     }
@@ -106,7 +106,7 @@ final class Journal {
         return Optional.of(new Series(first, period, "GET " + path + " 200 kube-probe"));
     }
 
-    /** The lines after a time, up to another. */
+    /** Returns the lines after {@code from}, up to {@code to}. */
     List<Line> between(Instant from, Instant to) {
         return all.stream()
                 .flatMap(series -> series.between(run.started(), from, to))

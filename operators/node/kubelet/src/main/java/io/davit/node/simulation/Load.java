@@ -15,8 +15,9 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What simulated containers use: what the annotations {@code simulated.davit.io/cpu} and {@code memory} of their pods say, and their part of {@code
- * shared-cpu}, which all running pods of a workload carry together. Others use half of what they request.
+ * The resource usage of simulated containers: the values of their pods' {@code simulated.davit.io/cpu} and {@code
+ * memory} annotations, plus their share of {@code shared-cpu}, which is divided among a workload's running pods.
+ * Containers without annotations use half of their requests.
  */
 final class Load implements Usage {
 
@@ -32,7 +33,9 @@ final class Load implements Usage {
         private int pods;
     }
 
-    /** @param pods of the cluster */
+    /**
+     * @param pods all pods of the cluster
+     */
     Load(Collection<Pod> pods) {
         for (Pod pod : pods) {
             String workload = workload(pod);
@@ -42,7 +45,7 @@ final class Load implements Usage {
                 Group group = groups.computeIfAbsent(workload, any -> new Group());
                 group.pods++;
                 for (Container container : pod.getSpec().getContainers()) {
-                    // Pods that were added later may not say it.
+                    // Pods that were added later may lack the annotation.
                     group.shared = Math.max(
                             group.shared,
                             annotated(pod, container, "shared-cpu", NANO).orElse(0L));
@@ -71,7 +74,7 @@ final class Load implements Usage {
         return new Amount(cpu, memory);
     }
 
-    /** Nothing where it cannot be read: a typing error must not hide what the others use. */
+    /** Parses an annotation; empty if it is invalid, so that one typo does not hide the usage of other pods. */
     private static Optional<Long> annotated(Pod pod, Container container, String name, BigDecimal unit) {
         return Behaviour.annotation(pod, container, name).flatMap(text -> {
             try {

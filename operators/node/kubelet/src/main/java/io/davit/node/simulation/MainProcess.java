@@ -5,16 +5,16 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
-/** The process that a container is there for. */
+/** Determines the main process of a simulated container. */
 final class MainProcess {
 
-    /** Images whose own command is a shell. */
+    /** Images whose default command is a shell. */
     private static final Set<String> WITH_SHELL =
             Set.of("busybox", "alpine", "debian", "ubuntu", "bash", "fedora", "centos", "netshoot", "curl");
 
     private MainProcess() {}
 
-    /** Its command; empty for the server that an image brings. */
+    /** Returns the container's command; empty if it runs the image's default server. */
     static List<String> of(Container container) {
         List<String> words = new ArrayList<>(container.getCommand());
         words.addAll(container.getArgs());
@@ -22,7 +22,7 @@ final class MainProcess {
         return words.isEmpty() && WITH_SHELL.contains(image) ? List.of("sh") : words;
     }
 
-    /** Whether it waits for somebody who types. */
+    /** Returns whether the process waits for interactive input. */
     static boolean isInteractive(Container container) {
         return Boolean.TRUE.equals(container.getStdin());
     }

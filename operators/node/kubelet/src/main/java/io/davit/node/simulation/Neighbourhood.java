@@ -20,7 +20,9 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/** The network as a simulated pod sees it: itself, other pods and Services. There is nothing outside of the cluster. */
+/**
+ * The network as seen by a simulated pod: itself, other pods and Services. Nothing outside the cluster is reachable.
+ */
 final class Neighbourhood implements Host {
 
     private static final String LOCAL = "127.0.0.1";

@@ -31,14 +31,14 @@ import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** The files of simulated containers: what a node would have mounted, and what somebody has written since. */
+/** The files of simulated containers: the volumes that a kubelet would mount, and the files written since. */
 final class PodFiles {
 
     private static final int USUAL_MODE = 0644;
 
     private final Surroundings around;
 
-    /** What can be written to, by the pod's uid and then by volume or container. */
+    /** The writable disks, by pod UID and then by volume or container. */
     private final Map<String, Map<String, Disk>> written = new ConcurrentHashMap<>();
 
     private final ClaimDisks claims = new ClaimDisks();
@@ -58,12 +58,12 @@ final class PodFiles {
                 run, written.computeIfAbsent(run.pod().getMetadata().getUid(), any -> new ConcurrentHashMap<>()), true);
     }
 
-    /** Does something with files. */
+    /** An action on a container's files. */
     interface Use {
         void with(Files files) throws IOException, InterruptedException;
     }
 
-    /** The files as they were at the container's start. What is written to them is forgotten. */
+    /** Runs an action on the files as they were when the container started, and discards its writes. */
     void forOnce(ContainerRun run, Use use) throws IOException, InterruptedException {
         Map<String, Disk> disks = new HashMap<>();
         try {
@@ -73,7 +73,9 @@ final class PodFiles {
         }
     }
 
-    /** @param lasting whether claims have the files that were written to them */
+    /**
+     * @param lasting whether PVCs contain the files that were written to them
+     */
     private Files files(ContainerRun run, Map<String, Disk> disks, boolean lasting) {
         Pod pod = run.pod();
         ApiClient api = around.api(pod.getSpec().getNodeName());
@@ -173,10 +175,10 @@ final class PodFiles {
         mounted.put(path, disk);
     }
 
-    /** Where the files of volumes come from. */
+    /** The source of volume contents. */
     private record Source(ApiClient api, Pod pod, Instant time) {
 
-        /** By their paths; null for a volume that begins empty. */
+        /** Returns a volume's files by path; null for a volume that starts empty. */
         @Nullable
         Map<String, Supplier<byte[]>> files(Volume volume) {
             if (volume.getConfigMap() != null) {
@@ -251,7 +253,7 @@ final class PodFiles {
             return all;
         }
 
-        /** A new one whenever it is read, for this pod alone. */
+        /** Requests a new token, bound to this pod, on every read. */
         private byte[] token(ServiceAccountTokenProjection wanted) {
             return PodTokens.request(api, pod, wanted).path("token").asText().getBytes(StandardCharsets.UTF_8);
         }

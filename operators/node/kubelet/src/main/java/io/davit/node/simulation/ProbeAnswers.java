@@ -8,12 +8,14 @@ import io.fabric8.kubernetes.api.model.Probe;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** What a probe gets from a container that is not well, in the words of a kubelet. */
+/** Builds kubelet's messages for the failed probes of a simulated container. */
 final class ProbeAnswers {
 
     private ProbeAnswers() {}
 
-    /** @param listens whether anybody answers at all */
+    /**
+     * @param listens whether the container accepts connections
+     */
     static String of(Pod pod, Container container, Probe probe, boolean listens) {
         String host = pod.getStatus() == null
                 ? ""
@@ -42,7 +44,7 @@ final class ProbeAnswers {
                                     probe.getGrpc().getPort(),
                                     Objects.requireNonNullElse(probe.getTimeoutSeconds(), 1));
         }
-        return ""; // the command has printed nothing
+        return ""; // The command printed nothing.
     }
 
     private static String refused(String address) {

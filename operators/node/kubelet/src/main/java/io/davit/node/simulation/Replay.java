@@ -12,7 +12,10 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/** Runs a container's own command again, from its start on and without waiting, to find out what it has printed. Then it goes on as time does. */
+/**
+ * Replays a container's command from its start without delays, to reconstruct its output so far, and then continues in
+ * real time.
+ */
 final class Replay extends OutputStream implements Host {
 
     private static final int LONGEST_LINE = 16 * 1024;
@@ -23,7 +26,7 @@ final class Replay extends OutputStream implements Host {
     private Instant time;
     private Instant until;
 
-    /** Nobody wants to know more. */
+    /** Aborts the replay once no more output is needed. */
     static final class Enough extends RuntimeException {
 
         private static final long serialVersionUID = 1;
@@ -40,7 +43,7 @@ final class Replay extends OutputStream implements Host {
         this.until = start.minusNanos(1);
     }
 
-    /** Waits until the time has come, or ends the replay. */
+    /** Waits until the given time, or aborts the replay. */
     void reach(Instant next) throws IOException, InterruptedException {
         time = next;
         while (time.isAfter(until)) {
@@ -83,7 +86,7 @@ final class Replay extends OutputStream implements Host {
         }
     }
 
-    /** Tells of a last line without an end. */
+    /** Emits the last line if it has no line terminator. */
     @Override
     public void close() throws IOException {
         if (line.size() > 0) {

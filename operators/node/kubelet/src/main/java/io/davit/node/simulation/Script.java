@@ -9,7 +9,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * What a command does that only waits and ends, such as {@code sh -c "echo hello; sleep 5; exit 1"}.
+ * The outcome of a command that only sleeps and exits, such as {@code sh -c "echo hello; sleep 5; exit 1"}.
  *
  * @param time how long it runs
  */
@@ -20,7 +20,7 @@ record Script(Duration time, int exitCode) {
     private static final Pattern EXIT = Pattern.compile("exit (\\d{1,3})");
     private static final Pattern QUICK = Pattern.compile("(?:/bin/)?(true|:|date|hostname|pwd|echo( .*)?)");
 
-    /** Empty if the command does anything else. */
+    /** Analyzes a container's command; empty if it does anything else. */
     static Optional<Script> of(Container container) {
         List<String> words = new ArrayList<>(container.getCommand());
         words.addAll(container.getArgs());

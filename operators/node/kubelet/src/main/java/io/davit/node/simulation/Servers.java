@@ -24,8 +24,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What simulated containers answer over HTTP: the text of their pod's annotation {@code simulated.davit.io/page}, else a line that says who answers. They
- * listen on their ports and those of their probes; a server that names none listens everywhere.
+ * The HTTP servers of simulated containers. They respond with the pod's {@code simulated.davit.io/page} annotation, or
+ * else with a line that identifies the container. They listen on the container's ports and those of its probes, or on
+ * all ports if it declares none.
  */
 final class Servers {
 
@@ -34,7 +35,7 @@ final class Servers {
 
     private final Surroundings around;
 
-    /** The last requests by container, for their logs. */
+    /** The most recent requests by container, for the access log. */
     private final Map<String, Deque<Journal.Line>> visits = new LinkedHashMap<>() {
         @Override
         protected boolean removeEldestEntry(Map.Entry<String, Deque<Journal.Line>> eldest) {
@@ -46,7 +47,7 @@ final class Servers {
         this.around = around;
     }
 
-    /** The container behind a port. */
+    /** Returns the container that listens on a port. */
     Container connect(Pod pod, int port) throws ConnectException {
         return pod.getSpec().getContainers().stream()
                 .filter(each -> listens(each, port))
@@ -69,7 +70,7 @@ final class Servers {
         return new Page(200, page);
     }
 
-    /** Whether it runs and has had the time that it needs to get ready. */
+    /** Returns whether the container is running and its readiness delay has passed. */
     private boolean answers(Pod pod, Container container) {
         return health(pod, container)
                 .filter(health -> !health.answers().isAfter(around.now()))
@@ -118,7 +119,7 @@ final class Servers {
         }
     }
 
-    /** The requests after a time, up to another. */
+    /** Returns the requests after {@code from}, up to {@code to}. */
     synchronized List<Journal.Line> visits(String container, Instant from, Instant to) {
         return visits.getOrDefault(container, new ArrayDeque<>()).stream()
                 .filter(line -> line.time().isAfter(from) && !line.time().isAfter(to))

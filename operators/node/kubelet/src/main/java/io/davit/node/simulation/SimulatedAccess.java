@@ -35,10 +35,12 @@ import java.util.Set;
 import java.util.function.ObjIntConsumer;
 import java.util.stream.Stream;
 
-/** Containers without processes answer from what their pods say of them. */
+/**
+ * Provides logs, exec, attach and port forwarding for simulated containers, based on their pods' specs and annotations.
+ */
 final class SimulatedAccess implements PodAccess {
 
-    /** Only so much of a long log is in memory at a time. */
+    /** The time span of a long log that is held in memory at once. */
     private static final Duration AT_ONCE = Duration.ofHours(1);
 
     private final Surroundings around;
@@ -47,7 +49,9 @@ final class SimulatedAccess implements PodAccess {
     private final Servers servers;
     private final Sessions sessions = new Sessions();
 
-    /** @param ended is told the exit code of a container's own process */
+    /**
+     * @param ended receives the exit code of a container's main process
+     */
     SimulatedAccess(Surroundings around, ObjIntConsumer<ContainerRun> ended) {
         this.around = around;
         this.ended = ended;
@@ -95,7 +99,7 @@ final class SimulatedAccess implements PodAccess {
             replay.close();
             replay.reach(Instant.MAX);
         } catch (Replay.Enough e) {
-            // the rest is in the future, or after the container's end
+            // The rest is in the future, or after the container has terminated.
         } catch (UncheckedIOException e) {
             throw Objects.requireNonNull(e.getCause());
         }
@@ -153,7 +157,7 @@ final class SimulatedAccess implements PodAccess {
         HttpPort.serve(in, out, path -> servers.get(pod, port, path));
     }
 
-    /** Those of the image, then the container's own. */
+    /** Returns the environment: the image's variables, then the container's. */
     private Map<String, String> variables(Pod pod, Container container) {
         ApiClient api = around.api(pod.getSpec().getNodeName());
         List<Service> services = new ArrayList<>();

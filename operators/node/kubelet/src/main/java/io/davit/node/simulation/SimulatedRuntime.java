@@ -17,21 +17,24 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Runs nothing: the time and the pod's {@link Behaviour} tell how each container is. Of containers without a user at their terminal it remembers nothing
- * either, so these outlive its process.
+ * A container runtime that runs no processes: it computes each container's state from the time and the pod's {@link
+ * Behaviour}. It keeps state only for interactive containers, so all others survive a restart of this process.
  */
 public final class SimulatedRuntime implements ContainerRuntime {
 
-    /** Registries under this name never exist. */
+    /** Registries in this top-level domain never exist. */
     private static final String NOWHERE = ".invalid";
 
-    /** A registry and a path in lower case, a tag, a digest. */
+    /** An image reference: registry, lowercase path, tag and digest. */
     private static final Pattern IMAGE = Pattern.compile("(?:[\\w.-]+(?::\\d+)?/)?[a-z0-9]+(?:[._/-]+[a-z0-9]+)*"
             + "(?::\\w[\\w.-]{0,127})?(?:@[A-Za-z][\\w+.-]*:[0-9a-fA-F]{32,})?");
 
     private static final int REMEMBERED = 1_000;
 
-    /** How containers ended whose own process was somebody's shell, until their pods say so. */
+    /**
+     * The exit states of containers whose main process was an interactive shell, until their pods' statuses report
+     * them.
+     */
     private final Map<String, Ended> left = new LinkedHashMap<>() {
         @Override
         protected boolean removeEldestEntry(Map.Entry<String, Ended> eldest) {
@@ -79,7 +82,10 @@ public final class SimulatedRuntime implements ContainerRuntime {
         }
     }
 
-    /** An annotation that became unreadable while the container runs changes nothing about it. */
+    /**
+     * Returns the container's behavior. An annotation that becomes invalid while the container is running does not
+     * affect it.
+     */
     static Behaviour behaviour(Pod pod, Container container) {
         try {
             return Behaviour.of(pod, container);

@@ -1,4 +1,4 @@
-/** Containers that are only simulated: they start, become ready and end as their pods say. */
+/** Simulated containers, which start, become ready and exit as their pods specify. */
 @NullMarked
 package io.davit.node.simulation;
 

@@ -10,10 +10,10 @@ import javax.crypto.spec.HKDFParameterSpec;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
- * What encrypts data, with AES-GCM.
+ * An AES-GCM data encryption key (DEK).
  *
- * @param derives whether each value has a key of its own, derived from this one and 32 random bytes before the value (HKDF, RFC 5869); so one key is good
- *     for any number of values
+ * @param derives whether this is a seed from which a key is derived for each value with HKDF (RFC 5869), using 32
+ *     random bytes stored before the value. A seed can encrypt any number of values.
  */
 record DataKey(SecretKey key, boolean derives) {
 

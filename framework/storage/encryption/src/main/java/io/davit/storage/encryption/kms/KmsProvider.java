@@ -17,9 +17,10 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * {@code kms}, version 2: data is encrypted here, with a key that is stored beside each value and that only the plugin can read.
+ * The KMS v2 provider, which uses envelope encryption: values are encrypted locally with a data encryption key (DEK),
+ * which the plugin encrypts and which is stored with each value.
  *
- * <p>The plugin is asked once a minute for the name of its key, and once for each key that was ever used.
+ * <p>The plugin is called once a minute for its key ID, and once for each distinct DEK.
  */
 public final class KmsProvider implements Provider {
 
@@ -31,7 +32,7 @@ public final class KmsProvider implements Provider {
     private final byte[] prefix;
     private final Plugin plugin;
 
-    /** Those that values were read with, by what the plugin made of them. */
+    /** A cache of decrypted DEKs, indexed by their encrypted form. */
     private final Map<ByteString, DataKey> known = Collections.synchronizedMap(new LinkedHashMap<>(16, 0.75f, true) {
         private static final long serialVersionUID = 1L;
 
@@ -43,13 +44,15 @@ public final class KmsProvider implements Provider {
 
     private @Nullable Writing writing;
 
-    /** Connects when it is first used. */
+    /** Creates a provider that connects to the plugin on first use. */
     public KmsProvider(String name, Path socket, Duration timeout) {
         this.prefix = ("k8s:enc:kms:v2:" + name + ":").getBytes(StandardCharsets.UTF_8);
         this.plugin = new Plugin(socket, timeout);
     }
 
-    /** @param since when the plugin last said that its key is still this one */
+    /**
+     * @param since when the plugin last confirmed this key ID
+     */
     private record Writing(DataKey key, EncryptResponse encrypted, long since) {}
 
     @Override
@@ -79,7 +82,7 @@ public final class KmsProvider implements Provider {
         return key(message).decrypt(about, message.getEncryptedData().toByteArray());
     }
 
-    /** While the plugin cannot tell, what it wrote is good as it is. */
+    /** Treats a value as up to date while the plugin's key ID is unavailable. */
     @Override
     public boolean isCurrent(byte[] stored) {
         try {

@@ -1,4 +1,4 @@
-/** Encryption with keys that a plugin guards, over the KMS v2 protocol of Kubernetes. */
+/** Envelope encryption with a plugin that implements the Kubernetes KMS v2 API. */
 @NullMarked
 package io.davit.storage.encryption.kms;
 

@@ -13,22 +13,22 @@ import javax.net.ssl.SSLHandshakeException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a call to etcd that failed means for its caller. etcd tells most of it only in the text of the status.
+ * Classifies failed etcd calls. etcd identifies most errors only by their status message.
  *
  * @see <a href="https://github.com/etcd-io/etcd/blob/main/api/v3rpc/rpctypes/error.go">etcd's errors</a>
  */
 enum Failure {
-    /** The revision is no longer kept. */
+    /** The revision has been compacted. */
     COMPACTED,
-    /** The revision is yet to come. */
+    /** The revision does not exist yet. */
     FUTURE,
     /** The database has reached its quota: only reads and deletions work. Writes that were committed before the alarm are applied despite the error. */
     FULL,
     BUSY,
     TOO_LARGE,
-    /** It was not done, and may work a little later or with another member. */
+    /** The request was not applied, and may succeed later or on another member. */
     NOT_DONE,
-    /** No answer came: it may have been done. */
+    /** There was no response, so the request may have been applied. */
     UNANSWERED,
     REFUSED;
 
@@ -45,7 +45,7 @@ enum Failure {
                 text.contains("space exceeded") ? FULL : text.contains("larger than max") ? TOO_LARGE : BUSY;
             case INVALID_ARGUMENT -> text.contains("too large") ? TOO_LARGE : REFUSED;
             case UNAVAILABLE ->
-                // a cluster calls itself unhealthy for some seconds after it has changed its members
+                // A cluster reports itself unhealthy for a few seconds after a membership change.
                 text.contains("no leader") || text.contains("unhealthy cluster") || neverArrived(status.getCause())
                         ? NOT_DONE
                         : UNANSWERED;
@@ -54,7 +54,7 @@ enum Failure {
         };
     }
 
-    /** Whether a read is worth another try. */
+    /** Returns whether a read should be retried. */
     boolean passes() {
         return this == NOT_DONE || this == UNANSWERED;
     }

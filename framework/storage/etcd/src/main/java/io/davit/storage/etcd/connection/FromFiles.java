@@ -13,7 +13,10 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What some files hold, read again when they have changed. While they cannot be read, the last that could be counts. */
+/**
+ * A value that is loaded from files and reloaded when they change. While they are unreadable, the last valid value is
+ * used.
+ */
 final class FromFiles<T> {
 
     private static final Logger LOG = System.getLogger(FromFiles.class.getName());
@@ -27,7 +30,9 @@ final class FromFiles<T> {
         T read() throws IOException, GeneralSecurityException;
     }
 
-    /** @throws StoreException when they cannot be read */
+    /**
+     * @throws StoreException if the files cannot be read
+     */
     FromFiles(List<Path> files, Reader<T> reader) {
         this.files = files;
         this.reader = reader;

@@ -15,19 +15,20 @@ import java.util.List;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * The servers of an etcd cluster. One of them is asked until it fails, then the next.
+ * A client for an etcd cluster, which uses one member until it fails and then fails over to the next.
  *
- * <p>A read is tried again for a while. A write is tried again only where it certainly was not done: etcd could otherwise do the first try after the second.
+ * <p>Reads are retried for a limited time. A write is retried only if it was certainly not applied, because etcd could
+ * otherwise apply the first attempt after the second.
  */
 public final class Members implements AutoCloseable {
 
     private static final Duration READ = Duration.ofSeconds(2);
     private static final Duration READ_MANY = Duration.ofSeconds(15);
 
-    /** How long a call is tried again although others get answers. */
+    /** How long a call is retried while other calls succeed. */
     private static final Duration LONGEST = Duration.ofSeconds(10);
 
-    /** How long nobody need answer before callers are told. */
+    /** How long all members may be unresponsive before calls fail. */
     private static final Duration PATIENCE = Duration.ofSeconds(5);
 
     private static final Duration WRITE = Duration.ofSeconds(5);
@@ -43,7 +44,7 @@ public final class Members implements AutoCloseable {
 
     private volatile int current;
 
-    /** Since when nobody answered, in nanoseconds; 0 while somebody does. */
+    /** The time in nanoseconds since which no member has responded; 0 while one does. */
     private volatile long silent;
 
     private volatile boolean closed;
@@ -52,48 +53,52 @@ public final class Members implements AutoCloseable {
         this.members = members;
     }
 
-    /** @param credentials for all of them */
+    /**
+     * @param credentials the credentials for all members
+     */
     public static Members at(List<URI> urls, ChannelCredentials credentials) {
         return new Members(urls.stream()
                 .map(url -> new Member(url, GrpcChannels.remote(url, credentials, KEEP_ALIVE, KEEP_ALIVE_TIMEOUT)))
                 .toList());
     }
 
-    /** The one that is asked now. */
+    /** Returns the member that is currently in use. */
     public Member current() {
         return members.get(current);
     }
 
-    /** Asks the next one from now on, unless somebody has seen to it. */
+    /** Fails over to the next member, unless another thread has already done so. */
     public void leave(Member failed) {
         synchronized (members) {
             if (current() == failed) {
                 current = (current + 1) % members.size();
             }
         }
-        // It would otherwise wait longer after each failure, up to two minutes.
+        // gRPC's reconnect backoff would otherwise grow to two minutes.
         current().channel().resetConnectBackoff();
     }
 
-    /** @throws StoreException when nobody answers, or somebody refuses */
+    /**
+     * @throws StoreException if no member responds, or one rejects the request
+     */
     public <Q, A> A read(MethodDescriptor<Q, A> method, Q request) {
         return call(method, request, READ, false);
     }
 
-    /** Reads what may be many megabytes. */
+    /** Performs a read whose response may be many megabytes. */
     public <Q, A> A readMany(MethodDescriptor<Q, A> method, Q request) {
         return call(method, request, READ_MANY, false);
     }
 
     /**
-     * @throws UnknownOutcomeException when nobody can say whether it was done
-     * @throws StoreException when it was not
+     * @throws UnknownOutcomeException if the write may or may not have been applied
+     * @throws StoreException if it was not applied
      */
     public <Q, A> A write(MethodDescriptor<Q, A> method, Q request) {
         return call(method, request, WRITE, true);
     }
 
-    /** Asks one member for what comes in many parts. */
+    /** Starts a server-streaming call on one member. */
     public <Q, A> Iterator<A> stream(MethodDescriptor<Q, A> method, Q request) {
         Member member = current();
         return member.stream(
@@ -102,7 +107,7 @@ public final class Members implements AutoCloseable {
 
     private <Q, A> A call(MethodDescriptor<Q, A> method, Q request, Duration patience, boolean write) {
         long began = System.nanoTime();
-        // One that does not answer at all leaves time for another one.
+        // Leaves time to try another member if one does not respond at all.
         long longest = Math.max(LONGEST.toNanos(), 2 * patience.toNanos());
         Duration pause = SHORTEST_PAUSE;
         while (true) {

@@ -9,7 +9,7 @@ import javax.net.ssl.SSLEngine;
 import javax.net.ssl.X509ExtendedKeyManager;
 import org.jspecify.annotations.Nullable;
 
-/** Shows etcd the certificate that is in the files at each handshake. */
+/** A key manager that presents the current client certificate from its files at each handshake. */
 final class OurCertificate extends X509ExtendedKeyManager {
 
     private static final String ALIAS = "client";
@@ -46,7 +46,7 @@ final class OurCertificate extends X509ExtendedKeyManager {
         return credential.get().key();
     }
 
-    /** There is no server here. */
+    /** Returns null, because this key manager is only for clients. */
     @Override
     public String @Nullable [] getServerAliases(String keyType, Principal @Nullable [] issuers) {
         return null;

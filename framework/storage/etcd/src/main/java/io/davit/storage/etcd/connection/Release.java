@@ -1,6 +1,6 @@
 package io.davit.storage.etcd.connection;
 
-/** A release of etcd. */
+/** An etcd version. */
 record Release(int major, int minor, int patch) {
 
     /** @param version such as {@code 3.5.13} or {@code 3.6.0-rc.1} */
@@ -14,10 +14,12 @@ record Release(int major, int minor, int patch) {
     }
 
     /**
-     * Older ones may answer a request for progress before they send what happened until then.
+     * Returns whether progress notifications are reliable. Older versions may send one before the events that precede
+     * it.
      *
-     * @see <a href="https://github.com/kubernetes/enhancements/tree/master/keps/sig-api-machinery/2340-Consistent-reads-from-cache">KEP-2340</a>, for the releases that
-     *     kube-apiserver relies on
+     * @see <a
+     *     href="https://github.com/kubernetes/enhancements/tree/master/keps/sig-api-machinery/2340-Consistent-reads-from-cache">KEP-2340</a>,
+     *     for the releases that kube-apiserver relies on
      */
     boolean tellsProgressInOrder() {
         if (major != 3 || minor > 5) {

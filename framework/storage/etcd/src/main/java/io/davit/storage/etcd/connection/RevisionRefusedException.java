@@ -2,7 +2,7 @@ package io.davit.storage.etcd.connection;
 
 import io.davit.storage.StoreException;
 
-/** etcd cannot show a revision: it is no longer kept, or yet to come. */
+/** Thrown if etcd rejects a revision because it has been compacted or does not exist yet. */
 public final class RevisionRefusedException extends StoreException {
 
     private static final long serialVersionUID = 1L;

@@ -6,7 +6,7 @@ import java.security.cert.X509Certificate;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.X509ExtendedTrustManager;
 
-/** Trusts servers whose authority is in a file at each handshake. */
+/** A trust manager that uses the current CA bundle from its file at each handshake. */
 final class TheirAuthorities extends X509ExtendedTrustManager {
 
     private final FromFiles<X509ExtendedTrustManager> authorities;

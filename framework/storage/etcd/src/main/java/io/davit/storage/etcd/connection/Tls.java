@@ -10,16 +10,16 @@ import java.nio.file.Path;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** TLS to etcd with certificates from files, which may be renewed at any time. */
+/** Creates TLS credentials for etcd from certificate files, which may be rotated at any time. */
 public final class Tls {
 
     private Tls() {}
 
     /**
-     * @param authorities whom to trust; null for those that the JDK trusts
-     * @param certificate what to show; null for nothing
-     * @param key of the certificate
-     * @throws io.davit.storage.StoreException when a file cannot be used
+     * @param authorities the CA bundle; null for the JDK's trust store
+     * @param certificate the client certificate; null for none
+     * @param key the private key of the client certificate
+     * @throws io.davit.storage.StoreException if a file cannot be used
      */
     public static ChannelCredentials of(@Nullable Path authorities, @Nullable Path certificate, @Nullable Path key) {
         TlsChannelCredentials.Builder tls = TlsChannelCredentials.newBuilder();

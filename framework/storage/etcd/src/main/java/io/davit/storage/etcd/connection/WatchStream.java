@@ -20,7 +20,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One watch of a range of keys, at one member. It ends when that member fails, or loses its leader.
+ * A watch of a key range on one member. It ends if that member fails or loses its leader.
  *
  * @see <a href="https://etcd.io/docs/v3.6/learning/api/#watch-streams">Watch streams</a>
  */
@@ -39,24 +39,24 @@ public final class WatchStream implements AutoCloseable {
         this.listener = listener;
     }
 
-    /** Is told by one thread at a time. */
+    /** Receives the watch's events, never concurrently. */
     public interface Listener {
 
         /**
-         * @param events the next ones, with all of each revision; empty when only the revision moved on
-         * @param reached the revision up to which these are all
+         * @param events the next events, never splitting a revision; empty for a progress notification
+         * @param reached the revision up to which all events have been delivered
          */
         void told(List<Event> events, long reached);
 
-        /** Nothing more follows. */
+        /** Reports that the watch has ended. No further calls follow. */
         void ended(StoreException cause);
     }
 
     /**
-     * Watches the keys from {@code begin} to before {@code end}.
+     * Watches the keys from {@code begin}, inclusive, to {@code end}, exclusive.
      *
-     * @param after the last revision already known
-     * @throws StoreException when the member does not answer
+     * @param after the last revision that the caller knows
+     * @throws StoreException if the member does not respond
      */
     public static WatchStream open(Member member, ByteString begin, ByteString end, long after, Listener listener) {
         WatchStream stream = new WatchStream(member, listener);
@@ -81,9 +81,10 @@ public final class WatchStream implements AutoCloseable {
     }
 
     /**
-     * Asks how far the watch is, which the listener is then told; false when this member would tell too early.
+     * Requests a progress notification for the listener; returns false if this member's version could send it too
+     * early.
      *
-     * @throws StoreException when the watch has just ended
+     * @throws StoreException if the watch has just ended
      */
     public boolean askProgress() {
         if (asksSafely && !closed) {
@@ -98,7 +99,7 @@ public final class WatchStream implements AutoCloseable {
         try {
             Objects.requireNonNull(requests).onNext(request);
         } catch (IllegalStateException e) {
-            // The connection has failed meanwhile, which ends the call before the listener is told.
+            // The connection has just failed, which ends the call before the listener is notified.
             throw UnavailableException.unreachable("etcd at " + member.url() + " ended the watch", e);
         }
     }
@@ -135,7 +136,7 @@ public final class WatchStream implements AutoCloseable {
             }
             if (!answer.getCreated()) {
                 List<Event> events = answer.getEventsList();
-                // The header's revision may be ahead of events that are yet to come.
+                // The header's revision may be ahead of events that have not been sent yet.
                 long reached = events.isEmpty()
                         ? answer.getHeader().getRevision()
                         : events.getLast().getKv().getModRevision();

@@ -1,4 +1,4 @@
-/** How the members of an etcd cluster are asked. */
+/** The gRPC client for etcd, with failover, retries and TLS. */
 @NullMarked
 package io.davit.storage.etcd.connection;
 

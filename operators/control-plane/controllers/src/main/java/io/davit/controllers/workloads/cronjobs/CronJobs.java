@@ -11,7 +11,7 @@ import io.fabric8.kubernetes.api.model.batch.v1.CronJob;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
 
 /**
- * Starts a Job whenever a CronJob's schedule says so, and deletes old ones.
+ * Creates Jobs on a CronJob's schedule, and deletes those beyond its history limits.
  *
  * @see <a href="https://kubernetes.io/docs/concepts/workloads/controllers/cron-jobs/">CronJob</a>
  */

@@ -33,7 +33,7 @@ import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** One look at a CronJob: takes note of Jobs that ended, and starts the one that is due. */
+/** One sync of a CronJob: records the finished Jobs, and creates the one that is due. */
 final class CronStep {
 
     private static final int MANY = 100;
@@ -117,7 +117,7 @@ final class CronStep {
         });
     }
 
-    /** Starts the Job that is due, and says when the next one is. */
+    /** Creates the Job that is due, and returns when the next one is. */
     private Next start() {
         String zoneName = spec.getTimeZone();
         Optional<ZoneId> zone = zoneName == null ? Optional.of(ZoneId.systemDefault()) : TimeZones.find(zoneName);
@@ -268,7 +268,7 @@ final class CronStep {
         }
     }
 
-    /** {@code Complete} or {@code Failed}; empty while it runs. */
+    /** Returns {@code Complete} or {@code Failed}; empty while the Job is running. */
     private static Optional<String> end(Job job) {
         return job.getStatus() == null
                 ? Optional.empty()

@@ -1,4 +1,4 @@
-/** Starts Jobs at the times that CronJobs say. */
+/** The CronJob controller. */
 @NullMarked
 package io.davit.controllers.workloads.cronjobs;
 

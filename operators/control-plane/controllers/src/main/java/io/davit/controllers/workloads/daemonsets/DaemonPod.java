@@ -20,7 +20,7 @@ import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** The pod of a DaemonSet for one node, and on which nodes there shall be one. */
+/** Builds a DaemonSet's pod for a node, and decides which nodes should run one. */
 final class DaemonPod {
 
     private static final String GENERATION = "pod-template-generation";
@@ -29,12 +29,12 @@ final class DaemonPod {
 
     private DaemonPod() {}
 
-    /** Whether the node shall have a pod. */
+    /** Returns whether the node should run a pod. */
     static boolean belongs(DaemonSet set, Node node) {
         return fits(set, node, List.of(Taints.NO_SCHEDULE, Taints.NO_EXECUTE));
     }
 
-    /** Whether a pod that is there may stay. */
+    /** Returns whether an existing pod may continue to run on the node. */
     static boolean mayStay(DaemonSet set, Node node) {
         return fits(set, node, List.of(Taints.NO_EXECUTE));
     }
@@ -48,7 +48,7 @@ final class DaemonPod {
                 && Taints.untolerated(taints, tolerations(spec), effects).isEmpty();
     }
 
-    /** The scheduler gives it the node: it may have no other. */
+    /** Builds the pod, with a node affinity that lets the scheduler bind it only to this node. */
     static Pod make(DaemonSet set, String node, String revision) {
         PodSpec template = set.getSpec().getTemplate().getSpec();
         return new PodBuilder(PodMaker.pod(set, set.getSpec().getTemplate()))
@@ -104,7 +104,7 @@ final class DaemonPod {
                 .build();
     }
 
-    /** The node that a pod is on, or is meant for. */
+    /** Returns the node that a pod is bound to or targets. */
     static String node(Pod pod) {
         if (Pods.isScheduled(pod)) {
             return pod.getSpec().getNodeName();

@@ -33,7 +33,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** One look at a DaemonSet, node by node. */
+/** One sync of a DaemonSet, node by node. */
 final class DaemonStep {
 
     private static final int MOST_AT_ONCE = 250;

@@ -1,4 +1,4 @@
-/** Keeps a pod on each node that DaemonSets select. */
+/** The DaemonSet controller. */
 @NullMarked
 package io.davit.controllers.workloads.daemonsets;
 

@@ -21,9 +21,10 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The status of a Deployment, and above all whether its rollout gets on.
+ * Computes the status of a Deployment, including the progress of its rollout.
  *
- * @see <a href="https://kubernetes.io/docs/concepts/workloads/controllers/deployment/#deployment-status">Deployment status</a>
+ * @see <a href="https://kubernetes.io/docs/concepts/workloads/controllers/deployment/#deployment-status">Deployment
+ *     status</a>
  */
 final class DeploymentReport {
 
@@ -55,7 +56,7 @@ final class DeploymentReport {
         return collisions;
     }
 
-    /** The name of a new ReplicaSet was taken: the next is made with another hash. */
+    /** Increments the collision count after a name collision, so that the next ReplicaSet gets a different hash. */
     void countCollision() {
         collisions++;
     }
@@ -83,7 +84,7 @@ final class DeploymentReport {
         }
     }
 
-    /** Says that the rollout is paused, or goes on. */
+    /** Reports that the rollout is paused or resumed. */
     void pause() {
         String reason =
                 condition(PROGRESSING).map(DeploymentCondition::getReason).orElse("");
@@ -98,7 +99,7 @@ final class DeploymentReport {
         }
     }
 
-    /** Counts, and says whether enough pods are available. */
+    /** Computes the replica counts and the {@code Available} condition. */
     DeploymentStatus count(Rollout rollout, @Nullable ReplicaSet current, List<ReplicaSet> all) {
         int available = sum(all, ReplicaSetStatus::getAvailableReplicas);
         int wanted = all.stream().mapToInt(set -> set.getSpec().getReplicas()).sum();
@@ -120,7 +121,7 @@ final class DeploymentReport {
                 .build();
     }
 
-    /** The same with what is to say about the rollout's progress. */
+    /** Like {@link #count}, and also computes the {@code Progressing} condition. */
     DeploymentStatus judge(Rollout rollout, @Nullable ReplicaSet current, List<ReplicaSet> all) {
         DeploymentStatus status = count(rollout, current, all);
         if (!hasDeadline()) {
@@ -146,7 +147,7 @@ final class DeploymentReport {
         return new DeploymentStatusBuilder(status).withConditions(conditions).build();
     }
 
-    /** When the rollout counts as stuck unless something happens; empty if it is done or cannot be. */
+    /** Returns the progress deadline; empty if the rollout is complete or cannot time out. */
     Optional<Instant> deadline() {
         return hasDeadline() && !reason().equals(DONE) && !reason().equals(TIMED_OUT)
                 ? condition(PROGRESSING)
@@ -176,7 +177,7 @@ final class DeploymentReport {
                 || orZero(status.getAvailableReplicas()) > orZero(before.getAvailableReplicas());
     }
 
-    /** What keeps a set from having its pods, the current one's first. */
+    /** Copies a ReplicaSet's failure condition to the Deployment, preferring the current ReplicaSet's. */
     private void failures(@Nullable ReplicaSet current, List<ReplicaSet> all) {
         Optional<ReplicaSetCondition> failure = Optional.ofNullable(current)
                 .flatMap(DeploymentReport::failure)
@@ -198,7 +199,7 @@ final class DeploymentReport {
         set(PROGRESSING, status, reason, message);
     }
 
-    /** One that has this status and reason already stays as it is. */
+    /** Sets a condition, unless it already has this status and reason. */
     private void set(String type, String status, String reason, String message) {
         Optional<DeploymentCondition> present = condition(type);
         if (present.filter(each -> each.getStatus().equals(status) && reason.equals(each.getReason()))

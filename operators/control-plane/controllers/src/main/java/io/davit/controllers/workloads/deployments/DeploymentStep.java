@@ -31,7 +31,7 @@ import java.util.function.BiFunction;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/** One look at a Deployment: the next step of its rollout, and its status after it. */
+/** One sync of a Deployment: performs the next step of its rollout and updates its status. */
 final class DeploymentStep {
 
     private static final Comparator<ReplicaSet> OLDEST_FIRST = Comparator.comparing(
@@ -48,10 +48,10 @@ final class DeploymentStep {
     private final Instant now;
     private final DeploymentReport report;
 
-    /** The set with the Deployment's present template. */
+    /** The ReplicaSet with the Deployment's current template. */
     private @Nullable ReplicaSet current;
 
-    /** The others, the oldest first. */
+    /** The old ReplicaSets, oldest first. */
     private final List<ReplicaSet> old;
 
     private long revision;
@@ -130,7 +130,7 @@ final class DeploymentStep {
         return set.getSpec().getReplicas() > 0 && desired >= 0 && desired != rollout.replicas();
     }
 
-    /** Gives the current set the newest revision, and what the Deployment hands down to it. */
+    /** Gives the current ReplicaSet the newest revision and the fields that it inherits from the Deployment. */
     private void refresh() {
         ReplicaSet set = current;
         if (set == null) {
@@ -154,7 +154,7 @@ final class DeploymentStep {
         report.found(set);
     }
 
-    /** One step of a rolling update. Whether the status is still to be written. */
+    /** Performs one step of a rolling update. Returns whether the status still needs to be written. */
     private boolean roll() {
         if (current == null) {
             return create();
@@ -169,7 +169,7 @@ final class DeploymentStep {
         return true;
     }
 
-    /** Nothing new before all old pods have ended. */
+    /** Performs one step of the {@code Recreate} strategy: no new pod starts until all old pods have terminated. */
     private boolean recreate() {
         Map<String, Integer> none = new TreeMap<>();
         active().stream().filter(old::contains).forEach(set -> none.put(name(set), 0));
@@ -193,7 +193,7 @@ final class DeploymentStep {
                 .anyMatch(pod -> !Pods.hasEnded(pod));
     }
 
-    /** Creates the current set. False if its name was taken: the next look tries another. */
+    /** Creates the current ReplicaSet. Returns false on a name collision; the next sync tries another name. */
     private boolean create() {
         ReplicaSet wanted = wanted();
         ReplicaSet created;
@@ -236,7 +236,10 @@ final class DeploymentStep {
         throw e;
     }
 
-    /** The set of this name, if it was made for this Deployment and template: a look at it may come too early. */
+    /**
+     * Returns the ReplicaSet with this name if it belongs to this Deployment and template, which happens when the cache
+     * is stale.
+     */
     private Optional<ReplicaSet> present(ReplicaSet wanted) {
         return cluster.api()
                 .get(Kind.of(ReplicaSet.class), wanted.getMetadata().getNamespace(), name(wanted))
@@ -255,7 +258,7 @@ final class DeploymentStep {
         return set;
     }
 
-    /** Spreads a new number of pods over the sets that have some. */
+    /** Distributes a new replica count over the active ReplicaSets. */
     private void scale() {
         List<ReplicaSet> active = active();
         ReplicaSet set = current;
@@ -283,7 +286,7 @@ final class DeploymentStep {
                 && part(set).available() == rollout.replicas();
     }
 
-    /** Deletes old revisions beyond the limit, the oldest first. */
+    /** Deletes old ReplicaSets beyond the revision history limit, oldest first. */
     private void cleanUp() {
         Integer limit = deployment.getSpec().getRevisionHistoryLimit();
         if (limit == null || limit == NO_LIMIT) {
@@ -371,7 +374,7 @@ final class DeploymentStep {
         cluster.events().record(deployment, Deployments.NAME, type, reason, message);
     }
 
-    /** All sets, the oldest first. */
+    /** Returns all ReplicaSets, oldest first. */
     private List<ReplicaSet> all() {
         List<ReplicaSet> all = new ArrayList<>(old);
         if (current != null) {
@@ -389,7 +392,10 @@ final class DeploymentStep {
         return sets.stream().map(DeploymentStep::part).toList();
     }
 
-    /** Pods that the set is about to delete are no longer available, though its status still counts them. */
+    /**
+     * Returns a ReplicaSet's counts. Pods that it is about to delete do not count as available, although its status
+     * still includes them.
+     */
     private static Rollout.Part part(ReplicaSet set) {
         int size = set.getSpec().getReplicas();
         int available = set.getStatus() == null ? 0 : orZero(set.getStatus().getAvailableReplicas());

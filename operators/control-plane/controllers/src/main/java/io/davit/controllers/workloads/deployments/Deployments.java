@@ -11,7 +11,7 @@ import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.apps.ReplicaSet;
 
 /**
- * Brings the ReplicaSets of a Deployment to what it says, step by step.
+ * Rolls out and scales the ReplicaSets of Deployments.
  *
  * @see <a href="https://kubernetes.io/docs/concepts/workloads/controllers/deployment/">Deployments</a>
  */

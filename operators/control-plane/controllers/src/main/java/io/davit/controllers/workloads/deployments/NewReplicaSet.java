@@ -10,12 +10,14 @@ import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.apps.ReplicaSet;
 import io.fabric8.kubernetes.api.model.apps.ReplicaSetBuilder;
 
-/** The ReplicaSet for the current template of a Deployment, without replicas and revision. */
+/** Builds the ReplicaSet for a Deployment's current template, without replicas and revision. */
 final class NewReplicaSet {
 
     private NewReplicaSet() {}
 
-    /** @param hash of the template; it ends the name, and is a label of the pods */
+    /**
+     * @param hash the pod template hash, which is the name's suffix and a label of the pods
+     */
     static ReplicaSet of(Deployment deployment, String hash) {
         PodTemplateSpec template = new PodTemplateSpecBuilder(
                         deployment.getSpec().getTemplate())

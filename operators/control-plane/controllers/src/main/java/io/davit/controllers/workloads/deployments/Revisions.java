@@ -10,7 +10,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** The annotations by which a Deployment and its ReplicaSets remember revisions and sizes. */
+/** The annotations in which a Deployment and its ReplicaSets record revisions and replica counts. */
 final class Revisions {
 
     private static final String PREFIX = "deployment.kubernetes.io/";
@@ -36,7 +36,7 @@ final class Revisions {
         return sets.stream().mapToLong(Revisions::of).max().orElse(0);
     }
 
-    /** For how many pods the Deployment stood when the set got its size; -1 if that is unknown. */
+    /** Returns the Deployment's desired replicas when the ReplicaSet was last scaled; -1 if unknown. */
     static int desired(ReplicaSet set) {
         return annotation(set, DESIRED) == null ? -1 : (int) number(set, DESIRED);
     }
@@ -45,7 +45,7 @@ final class Revisions {
         return (int) number(set, MOST);
     }
 
-    /** The annotations of the set whose template is the Deployment's. */
+    /** Returns the annotations for the ReplicaSet with the Deployment's current template. */
     static Map<String, String> ofCurrent(
             Deployment deployment, @Nullable ReplicaSet set, long revision, Rollout rollout) {
         Map<String, String> annotations = set == null ? new TreeMap<>() : annotations(set);
@@ -81,7 +81,7 @@ final class Revisions {
                 Integer.toString(rollout.replicas() + rollout.surge()));
     }
 
-    /** A copy, sorted. */
+    /** Returns a sorted copy of an object's annotations. */
     static Map<String, String> annotations(HasMetadata object) {
         return new TreeMap<>(Objects.requireNonNullElse(object.getMetadata().getAnnotations(), Map.of()));
     }

@@ -10,19 +10,21 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The arithmetic of a rollout: how large each ReplicaSet becomes next.
+ * Computes the next size of each ReplicaSet during a rollout.
  *
- * @param replicas how many pods there shall be
- * @param surge how many more there may be meanwhile
- * @param unavailable how many of them may be missing meanwhile
- * @see <a href="https://kubernetes.io/docs/concepts/workloads/controllers/deployment/#rolling-update-deployment">Rolling update</a>
+ * @param replicas the desired number of pods
+ * @param surge the resolved {@code maxSurge}
+ * @param unavailable the resolved {@code maxUnavailable}
+ * @see <a
+ *     href="https://kubernetes.io/docs/concepts/workloads/controllers/deployment/#rolling-update-deployment">Rolling
+ *     update</a>
  */
 record Rollout(int replicas, int surge, int unavailable) {
 
     /**
-     * A ReplicaSet in numbers.
+     * The replica counts of a ReplicaSet.
      *
-     * @param most how many pods the Deployment could have when this size was chosen; 0 if that is unknown
+     * @param most the Deployment's maximum number of pods when this size was chosen; 0 if unknown
      */
     record Part(String name, int size, int available, int most) {}
 
@@ -37,7 +39,7 @@ record Rollout(int replicas, int surge, int unavailable) {
         return new Rollout(replicas, surge, surge == 0 && unavailable == 0 ? 1 : Math.min(unavailable, replicas));
     }
 
-    /** The most pods that there may be at once. */
+    /** Returns the maximum number of pods, including the surge. */
     int most() {
         return replicas == 0 ? 0 : replicas + surge;
     }
@@ -46,7 +48,7 @@ record Rollout(int replicas, int surge, int unavailable) {
         return replicas - unavailable;
     }
 
-    /** The size of the new set beside the others. */
+    /** Returns the next size of the new ReplicaSet. */
     int grown(Part current, List<Part> old) {
         if (current.size() >= replicas) {
             return replicas;
@@ -56,9 +58,10 @@ record Rollout(int replicas, int surge, int unavailable) {
     }
 
     /**
-     * The sizes of old sets that shrink: first by pods that are missing anyway, then by as many as there are available ones to spare.
+     * Returns the new sizes of the old ReplicaSets that scale down: first by their unavailable pods, then by as many
+     * available pods as can be spared.
      *
-     * @param old the oldest first
+     * @param old oldest first
      */
     Map<String, Integer> shrunk(Part current, List<Part> old) {
         Map<String, Integer> sizes = new LinkedHashMap<>();
@@ -92,10 +95,11 @@ record Rollout(int replicas, int surge, int unavailable) {
     }
 
     /**
-     * The sizes of all sets after the Deployment was scaled in the middle of a rollout: each keeps its share.
+     * Returns the sizes of all ReplicaSets after proportional scaling, for a Deployment that was scaled during a
+     * rollout.
      *
-     * @param active those that have pods, the oldest first
-     * @param present how many pods the Deployment has now
+     * @param active the ReplicaSets that have pods, oldest first
+     * @param present the Deployment's current number of pods
      */
     Map<String, Integer> spread(List<Part> active, int present) {
         int change = most() - size(active);

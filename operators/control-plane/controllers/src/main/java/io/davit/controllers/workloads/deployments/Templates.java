@@ -6,7 +6,7 @@ import io.fabric8.kubernetes.api.model.PodTemplateSpecBuilder;
 import java.nio.charset.StandardCharsets;
 import java.util.TreeMap;
 
-/** Pod templates, which tell the ReplicaSets of a Deployment apart. */
+/** Compares and hashes the pod templates that distinguish a Deployment's ReplicaSets. */
 final class Templates {
 
     static final String HASH = "pod-template-hash";
@@ -17,7 +17,7 @@ final class Templates {
 
     private Templates() {}
 
-    /** Whether they are the same but for the label that ReplicaSets add. */
+    /** Returns whether two templates are equal, ignoring the {@code pod-template-hash} label. */
     static boolean areSame(PodTemplateSpec one, PodTemplateSpec other) {
         return withoutHash(one).equals(withoutHash(other));
     }
@@ -30,7 +30,7 @@ final class Templates {
                 .build();
     }
 
-    /** Names a template. Letters and digits are those that make no words. */
+    /** Returns the hash of a template, encoded with characters that cannot form words. */
     static String hash(JsonNode template, int collisions) {
         StringBuilder text = new StringBuilder();
         write(template, text);
@@ -46,7 +46,7 @@ final class Templates {
         return name.toString();
     }
 
-    /** The same for the same content, in whatever order its fields came. */
+    /** Writes a canonical form that does not depend on field order. */
     private static void write(JsonNode node, StringBuilder text) {
         if (node.isObject()) {
             TreeMap<String, JsonNode> fields = new TreeMap<>();

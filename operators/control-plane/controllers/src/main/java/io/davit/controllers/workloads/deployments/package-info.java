@@ -1,4 +1,4 @@
-/** Rolls Deployments out: one ReplicaSet for each version of the template. */
+/** The Deployment controller, which maintains one ReplicaSet per version of the pod template. */
 @NullMarked
 package io.davit.controllers.workloads.deployments;
 

@@ -11,16 +11,17 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * What a failed pod means for its Job.
+ * Evaluates a Job's pod failure policy for a failed pod.
  *
- * @see <a href="https://kubernetes.io/docs/concepts/workloads/controllers/job/#pod-failure-policy">Pod failure policy</a>
+ * @see <a href="https://kubernetes.io/docs/concepts/workloads/controllers/job/#pod-failure-policy">Pod failure
+ *     policy</a>
  */
 final class FailurePolicy {
 
     private FailurePolicy() {}
 
     /**
-     * The first rule that matches.
+     * The result of the first matching rule.
      *
      * @param action {@code Count}, {@code Ignore}, {@code FailIndex} or {@code FailJob}
      * @param message why the Job fails

@@ -6,7 +6,7 @@ import java.util.StringJoiner;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** Sets of indexes as a Job's status and policies write them: {@code 1,3-5,7,8}. */
+/** Parses and formats sets of completion indexes as they appear in a Job's status and policies: {@code 1,3-5,7,8}. */
 final class Indexes {
 
     private Indexes() {}
@@ -26,7 +26,7 @@ final class Indexes {
         return indexes;
     }
 
-    /** Three in a row and more are a range. */
+    /** Formats the indexes, with three or more consecutive ones as a range. */
     static String format(NavigableSet<Integer> indexes) {
         StringJoiner text = new StringJoiner(",");
         Iterator<Integer> rest = indexes.iterator();

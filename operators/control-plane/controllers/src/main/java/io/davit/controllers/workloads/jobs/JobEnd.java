@@ -12,26 +12,28 @@ import java.util.NavigableSet;
 import java.util.Optional;
 
 /**
- * Why a Job is over. It ends in two steps: first this is said and its pods are deleted, then, when none is left, that it is complete or has failed.
+ * The outcome of a Job. A Job finishes in two steps: first it gets an interim condition and its pods are deleted; then,
+ * once none remain, it gets {@code Complete} or {@code Failed}.
  *
- * @see <a href="https://kubernetes.io/docs/concepts/workloads/controllers/job/#terminal-job-conditions">Terminal Job conditions</a>
+ * @see <a href="https://kubernetes.io/docs/concepts/workloads/controllers/job/#terminal-job-conditions">Terminal Job
+ *     conditions</a>
  */
 record JobEnd(boolean success, String reason, String message) {
 
     private static final String FAILURE_TARGET = "FailureTarget";
     private static final String SUCCESS_TARGET = "SuccessCriteriaMet";
 
-    /** The type of the first condition. */
+    /** Returns the type of the interim condition. */
     String target() {
         return success ? SUCCESS_TARGET : FAILURE_TARGET;
     }
 
-    /** The type of the last one. */
+    /** Returns the type of the terminal condition. */
     String last() {
         return success ? "Complete" : "Failed";
     }
 
-    /** What was said already. */
+    /** Returns the outcome that the Job's conditions already record. */
     static Optional<JobEnd> said(Job job) {
         return job.getStatus() == null
                 ? Optional.empty()
@@ -93,7 +95,7 @@ record JobEnd(boolean success, String reason, String message) {
                 : Optional.empty();
     }
 
-    /** When the Job has run too long. */
+    /** Returns when the Job exceeds {@code activeDeadlineSeconds}. */
     static Optional<Instant> deadline(Job job) {
         Long seconds = job.getSpec().getActiveDeadlineSeconds();
         return seconds == null
@@ -121,7 +123,7 @@ record JobEnd(boolean success, String reason, String message) {
         return limit == 0 ? restarts > 0 : restarts >= limit;
     }
 
-    /** The success policy's answer. */
+    /** Evaluates the success policy. */
     private static Optional<JobEnd> early(JobSpec spec, NavigableSet<Integer> completed) {
         if (spec.getSuccessPolicy() == null) {
             return Optional.empty();

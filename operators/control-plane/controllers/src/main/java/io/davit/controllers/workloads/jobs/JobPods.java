@@ -25,10 +25,10 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The pods of Jobs: how they are made, numbered and read. */
+/** Builds the pods of Jobs, and reads their indexes and states. */
 final class JobPods {
 
-    /** Holds a pod until it is counted. */
+    /** The finalizer that retains a pod until it has been counted. */
     static final String TRACKING = "batch.kubernetes.io/job-tracking";
 
     private static final String INDEX = "batch.kubernetes.io/job-completion-index";
@@ -192,7 +192,7 @@ final class JobPods {
                 .orElseGet(() -> Instant.parse(pod.getMetadata().getCreationTimestamp()));
     }
 
-    /** When the next pod may start: after failures later each time, until one succeeds. */
+    /** Returns when the next pod may start. The backoff grows with each failure until a pod succeeds. */
     static Instant mayStart(List<Pod> pods) {
         List<Pod> ended = pods.stream()
                 .filter(Pods::hasEnded)

@@ -36,7 +36,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** One look at a Job: counts the pods that have ended, starts or stops others, and says how it goes. */
+/** One sync of a Job: counts the terminated pods, creates or deletes pods, and updates the status. */
 final class JobStep {
 
     private static final int MOST_AT_ONCE = 500;
@@ -215,7 +215,7 @@ final class JobStep {
                 .toList();
     }
 
-    /** Deletes pods that are not wanted now. Let go first, they do not count as failed. */
+    /** Deletes excess pods. Their finalizers are removed first, so that they do not count as failed. */
     private void dismiss(List<Pod> unwanted) {
         unwanted.forEach(release::letGo);
         maker.delete(job, unwanted);
@@ -246,7 +246,7 @@ final class JobStep {
         return !time.isAfter(now);
     }
 
-    /** How many pods shall run at once. */
+    /** Returns the desired number of active pods. */
     private int wanted(int active) {
         JobSpec spec = job.getSpec();
         int parallelism = orZero(spec.getParallelism());

@@ -13,7 +13,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** Lets pods go that are held until they are counted. None may be counted twice, so it is known here before the watch reports it. */
+/**
+ * Removes the tracking finalizer from pods. A removal is recorded before the watch reports it, so that no pod is
+ * counted twice.
+ */
 final class Release {
 
     private final Writer writer;
@@ -30,7 +33,7 @@ final class Release {
         this.pods = pods;
     }
 
-    /** Whether the pod still waits to be counted. */
+    /** Returns whether the pod still has the tracking finalizer. */
     boolean isHeld(Pod pod) {
         return JobPods.isTracked(pod)
                 && !gone.containsKey(pod.getMetadata().getUid())

@@ -14,9 +14,11 @@ import java.util.NavigableSet;
 import java.util.Set;
 
 /**
- * Counts pods that have ended, each once, whenever the controller is stopped: a pod is first noted by its uid, then let go, then counted.
+ * Counts each terminated pod exactly once, even across controller restarts: its UID is recorded in the status, then its
+ * finalizer is removed, and then it is counted.
  *
- * @see <a href="https://kubernetes.io/docs/concepts/workloads/controllers/job/#job-tracking-with-finalizers">Job tracking with finalizers</a>
+ * @see <a href="https://kubernetes.io/docs/concepts/workloads/controllers/job/#job-tracking-with-finalizers">Job
+ *     tracking with finalizers</a>
  */
 final class Tally {
 
@@ -78,7 +80,7 @@ final class Tally {
         return newlySucceeded.isEmpty() && newlyFailed.isEmpty();
     }
 
-    /** Counts what was noted and is no longer held. */
+    /** Counts the recorded pods whose finalizers have been removed. */
     void settle(Collection<String> held) {
         succeeded +=
                 (int) newlySucceeded.stream().filter(uid -> !held.contains(uid)).count();

@@ -1,4 +1,4 @@
-/** Runs the pods of Jobs until enough of them have succeeded. */
+/** The Job controller. */
 @NullMarked
 package io.davit.controllers.workloads.jobs;
 

@@ -13,9 +13,10 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * Which pods go first when there are too many: those that would be missed least.
+ * Ranks pods for deletion on scale-down, least valuable first.
  *
- * @see <a href="https://kubernetes.io/docs/concepts/workloads/controllers/replicaset/#scaling-a-replicaset">Scaling a ReplicaSet</a>
+ * @see <a href="https://kubernetes.io/docs/concepts/workloads/controllers/replicaset/#scaling-a-replicaset">Scaling a
+ *     ReplicaSet</a>
  */
 final class DeletionOrder {
 
@@ -24,7 +25,9 @@ final class DeletionOrder {
 
     private DeletionOrder() {}
 
-    /** @param neighbours pods of the same application, these included */
+    /**
+     * @param neighbours the pods of the same application, including these
+     */
     static List<Pod> first(List<Pod> pods, int count, List<Pod> neighbours, Instant now) {
         Map<String, Long> company = neighbours.stream()
                 .map(DeletionOrder::node)
@@ -46,7 +49,10 @@ final class DeletionOrder {
                 .thenComparing(pod -> pod.getMetadata().getUid());
     }
 
-    /** Ages count as the same up to a factor of two: then the uid decides, so that it is no rule that all pods of one place go. */
+    /**
+     * Returns a pod's age on a logarithmic scale. Ties are broken by UID, so that deletions are not concentrated in one
+     * failure domain.
+     */
     private static int magnitude(Instant since, Instant now) {
         long age = Duration.between(since, now).toSeconds();
         return age <= 0 ? -1 : 63 - Long.numberOfLeadingZeros(age);

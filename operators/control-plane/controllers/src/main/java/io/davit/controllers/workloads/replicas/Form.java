@@ -17,7 +17,7 @@ import io.fabric8.kubernetes.api.model.apps.ReplicaSetStatus;
 import io.fabric8.kubernetes.api.model.apps.ReplicaSetStatusBuilder;
 import java.util.List;
 
-/** One of the two kinds that keep a number of pods. A ReplicationController is read and written as if it were a ReplicaSet. */
+/** Adapts ReplicaSets and ReplicationControllers to one controller, which reads and writes both as ReplicaSets. */
 interface Form<T extends HasMetadata> {
 
     Class<T> kind();

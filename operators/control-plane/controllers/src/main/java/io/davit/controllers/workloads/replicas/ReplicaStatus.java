@@ -20,12 +20,12 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 
-/** Counts the pods of a ReplicaSet for its status. */
+/** Computes the status of a ReplicaSet from its pods. */
 record ReplicaStatus(ReplicaSetSpec spec, List<Pod> active, List<Pod> terminating, Instant now) {
 
     private static final String FAILURE = "ReplicaFailure";
 
-    /** Pods could not be created or deleted. */
+    /** A failure to create or delete pods. */
     record Failure(String reason, KubernetesClientException cause) {}
 
     ReplicaSetStatus report(ReplicaSetStatus before, Long generation, Optional<Failure> failure) {
@@ -51,7 +51,7 @@ record ReplicaStatus(ReplicaSetSpec spec, List<Pod> active, List<Pod> terminatin
                 .build();
     }
 
-    /** When the next pod that is ready counts as available. */
+    /** Returns when the next ready pod becomes available. */
     Optional<Instant> nextAvailable() {
         return active.stream()
                 .flatMap(pod -> Pods.availableFrom(pod, minReadySeconds()).stream())

@@ -25,7 +25,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 
 /**
- * Keeps as many pods as the object says: makes what is missing, deletes what is too much.
+ * Creates and deletes pods to maintain the desired replicas of ReplicaSets or ReplicationControllers.
  *
  * @see <a href="https://kubernetes.io/docs/concepts/workloads/controllers/replicaset/">ReplicaSet</a>
  */
@@ -145,7 +145,7 @@ public final class Replicas<T extends HasMetadata> implements Controller {
         }
     }
 
-    /** The active pods of the same Deployment, by node: of two pods the one in more company goes first. */
+    /** The active pods of the same Deployment, by node. Pods on nodes with more replicas are deleted first. */
     private static final class Neighbours {
 
         private final Watched<ReplicaSet> sets;

@@ -1,4 +1,4 @@
-/** Keeps as many pods running as ReplicaSets and ReplicationControllers say. */
+/** The ReplicaSet and ReplicationController controllers. */
 @NullMarked
 package io.davit.controllers.workloads.replicas;
 

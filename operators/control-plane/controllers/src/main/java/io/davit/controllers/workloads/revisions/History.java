@@ -33,7 +33,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The revisions of one kind of owner. */
+/** Manages the ControllerRevisions of one kind of owner. */
 public final class History<O extends HasMetadata> {
 
     /** On the pods of StatefulSets and DaemonSets, and on the revisions of DaemonSets. */
@@ -61,10 +61,10 @@ public final class History<O extends HasMetadata> {
     }
 
     /**
-     * The revision of the owner's present template, and all there are.
+     * The revision of the owner's current template, and all of its revisions.
      *
-     * @param all the oldest first
-     * @param collisions how many names were taken so far
+     * @param all oldest first
+     * @param collisions the number of name collisions so far
      */
     public record Present(ControllerRevision update, List<ControllerRevision> all, int collisions) {
 
@@ -163,7 +163,7 @@ public final class History<O extends HasMetadata> {
         return Objects.requireNonNullElse(owner.getMetadata().getAnnotations(), Map.of());
     }
 
-    /** Deletes revisions beyond the limit that no pod has any more, the oldest first. */
+    /** Deletes the revisions beyond the limit that no pod uses, oldest first. */
     public void cleanUp(Present present, Set<String> used, int limit) {
         List<ControllerRevision> unused = present.all().stream()
                 .filter(each -> !used.contains(each.getMetadata().getName()) && !each.equals(present.update()))
@@ -213,7 +213,7 @@ public final class History<O extends HasMetadata> {
         return name.toString();
     }
 
-    /** As Go writes it, for names like those of Kubernetes. */
+    /** Serializes the data as Go does, so that revision names match those of Kubernetes. */
     private static String sorted(ObjectNode data) {
         try {
             return SORTED.writeValueAsString(SORTED.treeToValue(data, Map.class))

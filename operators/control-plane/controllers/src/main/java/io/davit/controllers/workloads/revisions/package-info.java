@@ -1,4 +1,4 @@
-/** Remembers the templates that StatefulSets and DaemonSets had, as ControllerRevisions. */
+/** Stores the template history of StatefulSets and DaemonSets as ControllerRevisions. */
 @NullMarked
 package io.davit.controllers.workloads.revisions;
 

@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Creates and deletes pods of StatefulSets with their claims, and says so in Events. */
+/** Creates and deletes the pods of StatefulSets with their PVCs, and records Events for that. */
 final class Changes {
 
     private final Cluster cluster;
@@ -42,7 +42,7 @@ final class Changes {
         pods.replaceStatus(set);
     }
 
-    /** Creates the claims that are missing, then the pod; empty if it has to wait. */
+    /** Creates the missing PVCs and then the pod; empty if the pod has to wait. */
     Optional<Pod> create(StatefulSet set, Pod pod, List<PersistentVolumeClaim> wanted) {
         String name = pod.getMetadata().getName();
         if (wanted.stream()
@@ -58,7 +58,7 @@ final class Changes {
             return Optional.of(created);
         } catch (KubernetesClientException e) {
             if (Writer.isTaken(e)) {
-                return Optional.empty(); // the one before is not gone yet, or a look came too early
+                return Optional.empty(); // The previous pod still exists, or the cache is stale.
             }
             record(
                     set,
@@ -129,7 +129,7 @@ final class Changes {
         }
     }
 
-    /** Has the claims of a pod go with an owner, or stay. */
+    /** Sets or removes the owner of a pod's PVCs, which determines whether they are deleted with it. */
     void own(StatefulSet set, int ordinal, Pod pod, Optional<HasMetadata> owner) {
         ClaimOwners owners = new ClaimOwners(set, pod);
         for (PersistentVolumeClaim wanted : Identity.claims(set, ordinal)) {

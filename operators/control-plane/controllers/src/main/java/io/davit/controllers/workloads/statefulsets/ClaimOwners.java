@@ -10,13 +10,15 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * With whom the claim of a pod goes: with the set, with the pod, or with neither.
+ * Computes the owner references of a pod's PVC under the retention policy: the StatefulSet, the pod, or neither.
  *
- * @see <a href="https://kubernetes.io/docs/concepts/workloads/controllers/statefulset/#persistentvolumeclaim-retention">Retention of claims</a>
+ * @see <a
+ *     href="https://kubernetes.io/docs/concepts/workloads/controllers/statefulset/#persistentvolumeclaim-retention">PVC
+ *     retention</a>
  */
 record ClaimOwners(StatefulSet set, Pod pod) {
 
-    /** Whether somebody else says when the claim goes, though the set would. */
+    /** Returns whether another controller owns the PVC although the retention policy would manage it. */
     boolean conflictWith(List<OwnerReference> present) {
         var policy = set.getSpec().getPersistentVolumeClaimRetentionPolicy();
         return ("Delete".equals(policy.getWhenDeleted()) || "Delete".equals(policy.getWhenScaled()))
@@ -26,7 +28,7 @@ record ClaimOwners(StatefulSet set, Pod pod) {
                                 : Boolean.TRUE.equals(each.getController()));
     }
 
-    /** Others that own the claim without managing it stay. */
+    /** Returns the owner references with this owner. Other non-controller owners are kept. */
     List<OwnerReference> with(Optional<HasMetadata> owner, List<OwnerReference> present) {
         List<OwnerReference> owners =
                 new ArrayList<>(present.stream().filter(each -> !isOwn(each)).toList());

@@ -16,7 +16,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** What makes a pod of a StatefulSet the one that it is: number, name and claims. */
+/** The stable identity of a StatefulSet's pod: its ordinal, name and PVCs. */
 final class Identity {
 
     static final String REVISION = History.REVISION_HASH;
@@ -25,7 +25,7 @@ final class Identity {
 
     private Identity() {}
 
-    /** The number at the end of the pod's name; -1 if it is none of the set's. */
+    /** Returns the ordinal at the end of the pod's name; -1 if the pod does not belong to the StatefulSet. */
     static int ordinal(StatefulSet set, Pod pod) {
         String name = pod.getMetadata().getName();
         String prefix = set.getMetadata().getName() + "-";

@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * Brings the pods of StatefulSets to what these say, one after the other.
+ * Creates, updates and deletes the pods of StatefulSets in order.
  *
  * @see <a href="https://kubernetes.io/docs/concepts/workloads/controllers/statefulset/">StatefulSets</a>
  */

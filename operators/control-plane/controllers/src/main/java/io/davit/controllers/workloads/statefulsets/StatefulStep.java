@@ -27,7 +27,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 
-/** One look at a StatefulSet: what can be done now is done, the rest when its pods have changed. */
+/** One sync of a StatefulSet: does what is possible now, and leaves the rest until its pods change. */
 final class StatefulStep {
 
     private final StatefulSet set;
@@ -38,7 +38,7 @@ final class StatefulStep {
     private final int first;
     private final int end;
 
-    /** By number. */
+    /** The pods by ordinal. */
     private final TreeMap<Integer, Pod> pods = new TreeMap<>();
 
     private final History.Present revisions;
@@ -99,7 +99,7 @@ final class StatefulStep {
                 : orZero(spec.getUpdateStrategy().getRollingUpdate().getPartition());
     }
 
-    /** Creates what is missing, the lowest number first. False if something has to happen before the next step. */
+    /** Creates the missing pods, lowest ordinal first. Returns false if the next step has to wait. */
     private boolean fill() {
         boolean complete = true;
         for (int ordinal = first; ordinal < end; ordinal++) {
@@ -151,7 +151,7 @@ final class StatefulStep {
         return false;
     }
 
-    /** Deletes the highest pod of an older revision, if those above it are well again. */
+    /** Deletes the pod with the highest ordinal that has an old revision, once those above it are healthy. */
     private void roll() {
         for (int ordinal = end - 1; ordinal >= first + partition(); ordinal--) {
             Pod pod = pods.get(ordinal);

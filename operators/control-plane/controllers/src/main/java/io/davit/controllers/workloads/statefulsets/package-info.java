@@ -1,4 +1,4 @@
-/** Keeps numbered pods, each with volumes of its own. */
+/** The StatefulSet controller. */
 @NullMarked
 package io.davit.controllers.workloads.statefulsets;
 

@@ -20,19 +20,19 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 
-/** Serves one connection to a simulated server, which speaks HTTP/1.1 and nothing else. */
+/** Serves one connection to a simulated server. Only HTTP/1.1 is supported. */
 public final class HttpPort {
 
     private static final int LARGEST_BODY = 1 << 20;
 
-    /** Answers a request for a path. */
+    /** Responds to a request for a path. */
     public interface Pages {
         Page get(String path) throws IOException;
     }
 
     private HttpPort() {}
 
-    /** Until the client has gone, or has said that it will ask for nothing more. */
+    /** Serves requests until the client disconnects or asks to close the connection. */
     public static void serve(InputStream in, OutputStream out, Pages pages) throws IOException {
         EmbeddedChannel connection = new EmbeddedChannel(
                 new HttpServerCodec(),
@@ -65,7 +65,7 @@ public final class HttpPort {
         }
 
         @Override
-        @SuppressWarnings("FutureReturnValueIgnored") // it is read at once
+        @SuppressWarnings("FutureReturnValueIgnored") // The response is read back immediately.
         protected void channelRead0(ChannelHandlerContext context, FullHttpRequest request) throws IOException {
             Page page = pages.get(request.uri());
             DefaultFullHttpResponse response = new DefaultFullHttpResponse(

@@ -1,4 +1,4 @@
-/** HTTP as simulated servers speak it. */
+/** The HTTP protocol handling of simulated servers. */
 @NullMarked
 package io.davit.node.simulation.http;
 

@@ -16,9 +16,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * {@code tar}, which is what {@code kubectl cp} runs in a container.
+ * Implements {@code tar}, which {@code kubectl cp} runs in the container.
  *
- * @see <a href="https://pubs.opengroup.org/onlinepubs/9799919799/utilities/pax.html">pax, with the formats ustar and pax</a>
+ * @see <a href="https://pubs.opengroup.org/onlinepubs/9799919799/utilities/pax.html">pax, with the formats ustar and
+ *     pax</a>
  */
 final class Archives {
 
@@ -48,7 +49,7 @@ final class Archives {
             }
         }
         if (options.contains("z") || options.contains("j")) {
-            throw new FileProblem("archives are not compressed here");
+            throw new FileProblem("compression is not supported");
         }
         if (options.contains("c")) {
             create(shell, directory, file, names, io);

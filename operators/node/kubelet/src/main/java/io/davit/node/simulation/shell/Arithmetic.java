@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** What is between {@code $((} and {@code ))}: whole numbers, variables, brackets and the usual operators. */
+/** Evaluates arithmetic expansion, {@code $((…))}: integers, variables, parentheses and the common operators. */
 final class Arithmetic {
 
     private static final Pattern TOKEN =

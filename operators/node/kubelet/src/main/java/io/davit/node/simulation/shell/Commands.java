@@ -20,7 +20,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** The programs of simulated containers, each as far as people use it to look around. */
+/** The commands of simulated containers, each with the subset of features that is commonly used for debugging. */
 final class Commands {
 
     private static final Pattern SHELL = Pattern.compile("(/(usr/)?bin/)?(ba|a|da)?sh");
@@ -32,7 +32,7 @@ final class Commands {
             .withZone(ZoneOffset.UTC);
     private static final Map<String, Program> ALL = new TreeMap<>();
 
-    /** Takes its arguments without its name, and returns its exit code. */
+    /** A command, which receives its arguments without its name and returns its exit code. */
     interface Program {
         int run(Shell shell, List<String> arguments, Io io) throws IOException, InterruptedException;
     }
@@ -115,12 +115,12 @@ final class Commands {
         return ALL.keySet().stream().filter(name -> !isPartOfShell(name)).toList();
     }
 
-    /** The shell does it itself, so there is no such program. */
+    /** Returns whether a command is a shell builtin, which has no executable. */
     static boolean isPartOfShell(String name) {
         return OF_SHELL.contains(name);
     }
 
-    /** What a command has a shell run; empty if it is another one. */
+    /** Returns the script that a command passes to a shell; empty for any other command. */
     static String script(List<String> command) {
         boolean shell = SHELL.matcher(command.getFirst()).matches();
         return shell && command.size() > 2 && command.get(1).matches("-[a-z]*c") ? command.get(2) : "";
@@ -169,7 +169,7 @@ final class Commands {
         }
     }
 
-    /** Runs each line when it is complete. */
+    /** Runs an interactive shell, which executes each line once it is complete. */
     private static int interactive(Shell shell, Io io) throws IOException, InterruptedException {
         boolean terminal = shell.terminal().terminal();
         Typed typed = new Typed(shell.terminal());
@@ -200,7 +200,7 @@ final class Commands {
         }
     }
 
-    /** Files that are named, else the standard input. */
+    /** Reads the named files, or standard input if there are none. */
     static byte[] input(Shell shell, List<String> arguments, Io io) throws IOException {
         ByteArrayOutputStream all = new ByteArrayOutputStream();
         List<String> files =

@@ -9,10 +9,10 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** The files of one volume, or a single file. Their paths begin with a slash; the volume's own is empty. */
+/** The in-memory contents of one volume, or of a single file. Paths start with a slash; the root's path is empty. */
 public final class Disk {
 
-    /** What all disks of this process may hold together. */
+    /** The total capacity of all disks in this process. */
     private static final long MOST = 64L << 20;
 
     private static final int ENTRY = 200;
@@ -24,7 +24,7 @@ public final class Disk {
     /**
      * A file or a directory.
      *
-     * @param content null of a directory
+     * @param content null for a directory
      */
     record Entry(@Nullable Supplier<byte[]> content, int mode, Instant time, long size) {
 
@@ -45,12 +45,12 @@ public final class Disk {
         return new Disk(false);
     }
 
-    /** It gets its files by {@link #fill}. */
+    /** Returns a read-only disk, to be populated with {@link #fill}. */
     public static Disk readOnly() {
         return new Disk(true);
     }
 
-    /** Puts a file there with the directories above it, also where nobody may write. Its bytes are made when they are read. */
+    /** Adds a file and its parent directories, even to a read-only disk. The content is produced when it is read. */
     public Disk fill(String path, int mode, Instant time, Supplier<byte[]> content) {
         for (int slash = path.indexOf('/', 1); slash > 0; slash = path.indexOf('/', slash + 1)) {
             entries.putIfAbsent(path.substring(0, slash), new Entry(null, 0755, time, 0));
@@ -59,7 +59,7 @@ public final class Disk {
         return this;
     }
 
-    /** Puts an empty directory there, also where nobody may write. */
+    /** Adds an empty directory, even to a read-only disk. */
     public void addDirectory(String path, Instant time) {
         entries.putIfAbsent(path, new Entry(null, 0755, time, 0));
     }
@@ -71,7 +71,7 @@ public final class Disk {
                 : Optional.ofNullable(entry);
     }
 
-    /** The names right below a directory. */
+    /** Returns the names of a directory's direct children. */
     List<String> names(String directory) {
         String prefix = directory + "/";
         return entries.tailMap(prefix, false).keySet().stream()
@@ -101,7 +101,7 @@ public final class Disk {
         USED.addAndGet(old == null ? 0 : -old.size());
     }
 
-    /** With all that is below it. */
+    /** Removes a path recursively. */
     void remove(String path) throws FileProblem {
         if (readOnly) {
             throw new FileProblem(FileProblem.READ_ONLY);
@@ -113,7 +113,7 @@ public final class Disk {
         });
     }
 
-    /** Gives its room to others. */
+    /** Deletes all files and releases their space. */
     public void clear() {
         entries.values().removeIf(entry -> {
             USED.addAndGet(-entry.size());

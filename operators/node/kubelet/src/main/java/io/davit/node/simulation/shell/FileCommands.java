@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.IntStream;
 
-/** Programs for files and directories. */
+/** Commands for files and directories. */
 final class FileCommands {
 
     private FileCommands() {}
@@ -96,7 +96,7 @@ final class FileCommands {
         return 0;
     }
 
-    /** The directory and all above it, as far as they are not there. */
+    /** Creates a directory and any missing parents. */
     static void makeAll(Shell shell, String path) throws FileProblem {
         for (int slash = path.indexOf('/', 1); slash > 0; slash = path.indexOf('/', slash + 1)) {
             make(shell, path.substring(0, slash));

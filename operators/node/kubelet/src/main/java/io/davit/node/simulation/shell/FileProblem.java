@@ -2,7 +2,7 @@ package io.davit.node.simulation.shell;
 
 import java.io.IOException;
 
-/** Why something cannot be done with a file, in a C library's words. */
+/** A file error, with the C library's message. */
 public final class FileProblem extends IOException {
 
     private static final long serialVersionUID = 1;
@@ -17,7 +17,7 @@ public final class FileProblem extends IOException {
         super(message);
     }
 
-    /** For people. */
+    /** Returns the message for users. */
     String text() {
         return String.valueOf(getMessage());
     }

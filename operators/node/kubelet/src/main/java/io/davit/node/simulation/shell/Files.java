@@ -10,13 +10,15 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
 
-/** The files that a container sees: its own disk, and others mounted in it. */
+/** The file system of a container: its root disk and the disks mounted in it. */
 public final class Files {
 
     private final Disk own;
     private final Map<String, Disk> mounted;
 
-    /** @param mounted by the path of its directory */
+    /**
+     * @param mounted the disks by mount path
+     */
     public Files(Disk own, Map<String, Disk> mounted) {
         this.own = own;
         this.mounted = Map.copyOf(mounted);
@@ -37,7 +39,7 @@ public final class Files {
                 : new Place(disk, path.substring(nearest.length()));
     }
 
-    /** An absolute path without dots. */
+    /** Resolves a path to a normalized absolute one. */
     static String absolute(String directory, String path) {
         Deque<String> parts = new ArrayDeque<>();
         for (String part : (path.startsWith("/") ? path : directory + "/" + path).split("/")) {
@@ -61,7 +63,7 @@ public final class Files {
         return find(path).filter(Entry::isDirectory).isPresent();
     }
 
-    /** The names in a directory, sorted. */
+    /** Returns the sorted names in a directory. */
     List<String> names(String directory) {
         Place place = place(directory);
         TreeSet<String> names = new TreeSet<>(place.disk().names(place.path()));
@@ -111,7 +113,7 @@ public final class Files {
         place.disk().remove(place.path());
     }
 
-    /** The text of a small file; empty if it is not there. */
+    /** Returns the content of a small file; empty if it does not exist. */
     String text(String path) {
         try {
             return new String(read(path), StandardCharsets.UTF_8).strip();

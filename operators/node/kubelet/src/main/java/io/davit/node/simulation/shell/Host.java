@@ -5,23 +5,25 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 
-/** What a process has of the world outside of its container. */
+/** A process's access to the clock and the network. */
 public interface Host {
 
     Instant now();
 
     void sleep(Duration time) throws InterruptedException;
 
-    /** The addresses of a name; none if nobody knows it. */
+    /** Resolves a host name; empty if it is unknown. */
     List<String> resolve(String name);
 
     /**
-     * The answer to a GET.
+     * Sends a GET request and returns the response.
      *
-     * @throws IOException with a C library's words if nobody answers
+     * @throws IOException with the C library's message if the connection fails
      */
     Page get(String host, int port, String path) throws IOException;
 
-    /** @param body the text of the page */
+    /**
+     * @param body the response body
+     */
     record Page(int code, String body) {}
 }

@@ -14,7 +14,10 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Reads what a POSIX shell reads, as far as people type it: lists, pipes, redirections, {@code if}, {@code for}, {@code while}. */
+/**
+ * Parses the commonly used subset of the POSIX shell language: lists, pipes, redirections, {@code if}, {@code for} and
+ * {@code while}.
+ */
 final class Parser {
 
     private static final Pattern OPERATOR = Pattern.compile("&&|\\|\\||;|\\||&(?!\\d)|\\(|\\)|\n");
@@ -28,7 +31,7 @@ final class Parser {
         this.tokens = tokens;
     }
 
-    /** The script is not complete, or nothing that a shell reads. */
+    /** Thrown when a script is incomplete or has a syntax error. */
     static final class Unreadable extends RuntimeException {
 
         private static final long serialVersionUID = 1;
@@ -80,7 +83,10 @@ final class Parser {
         return tokens;
     }
 
-    /** Behind a word that begins here. Blanks in quotes and in {@code $(…)} are part of it. */
+    /**
+     * Returns the index after the word that starts at {@code from}. Blanks within quotes and {@code $(…)} are part of
+     * the word.
+     */
     private static int wordEnd(String script, int from) {
         int i = from;
         while (i < script.length()) {

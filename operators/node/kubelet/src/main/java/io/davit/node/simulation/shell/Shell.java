@@ -25,7 +25,7 @@ public final class Shell {
     private static final Pattern ASSIGNMENT = Pattern.compile("(?s)([A-Za-z_][A-Za-z0-9_]*)=(.*)");
     private static final Pattern NAME = Pattern.compile("(/(usr/)?(local/)?s?bin/)?([^/]+)");
 
-    /** Loops that never wait must not take a processor for themselves. */
+    /** The number of steps between pauses, so that a busy loop does not monopolize a CPU. */
     private static final int STEPS_AT_ONCE = 1_000;
 
     private static final int DEEPEST = 50;
@@ -41,9 +41,9 @@ public final class Shell {
     private int depth;
 
     /**
-     * @param environment of the container
-     * @param directory in which commands run first
-     * @param terminal where its user is
+     * @param environment the container's environment
+     * @param directory the initial working directory
+     * @param terminal the user's streams
      */
     public Shell(Map<String, String> environment, String directory, Files files, Host host, Streams terminal) {
         this.variables = new LinkedHashMap<>(environment);
@@ -69,7 +69,7 @@ public final class Shell {
         }
     }
 
-    /** The shell is to end. */
+    /** Thrown to exit the shell. */
     static final class Exit extends RuntimeException {
 
         private static final long serialVersionUID = 1;
@@ -86,12 +86,12 @@ public final class Shell {
         }
     }
 
-    /** What there is to run, for a directory of programs. */
+    /** Returns the names of the available commands, for listing a {@code bin} directory. */
     public static List<String> programs() {
         return Commands.names();
     }
 
-    /** Whether a container's command is one that can be run here, all of it. */
+    /** Returns whether this shell supports every part of a container's command. */
     public static boolean knows(List<String> command) {
         if (command.isEmpty()) {
             return false;
@@ -110,13 +110,13 @@ public final class Shell {
         return Commands.find(name(command)) != null;
     }
 
-    /** Without the directories in which commands are. */
+    /** Returns a command's name without its directory. */
     private static String name(String command) {
         Matcher name = NAME.matcher(command);
         return name.matches() ? name.group(4) : command;
     }
 
-    /** Runs a program as a container runtime does, which says in its own words that there is none. */
+    /** Runs a command as a container runtime does, including the runtime's error for a missing executable. */
     public int exec(List<String> command) throws IOException, InterruptedException {
         Io io = new Io(terminal.in(), terminal.out(), terminal.err());
         String program = command.getFirst();
@@ -137,10 +137,10 @@ public final class Shell {
         }
     }
 
-    /** Runs a script to its end, or to its {@code exit}. */
+    /** Runs a script until its end or an {@code exit}. */
     int script(String script, Io io) throws IOException, InterruptedException {
         if (++depth > DEEPEST) {
-            io.complain("sh: too many shells in each other");
+            io.complain("sh: shells are nested too deeply");
             return 2;
         }
         try {
@@ -196,7 +196,7 @@ public final class Shell {
         }
     }
 
-    /** One after the other: what a command prints is the next one's input. */
+    /** Runs the commands sequentially, passing each one's output to the next. */
     private int pipeline(Syntax.Pipeline pipeline, Io io) throws IOException, InterruptedException {
         InputStream in = io.in();
         int last = 0;
@@ -209,7 +209,7 @@ public final class Shell {
         return pipeline.not() ? (last == 0 ? 1 : 0) : last;
     }
 
-    /** Keeps what fits. */
+    /** A buffer that discards output beyond its capacity. */
     private static final class Limited extends ByteArrayOutputStream {
 
         @Override
@@ -261,7 +261,7 @@ public final class Shell {
         }
     }
 
-    /** The streams of a command whose output goes elsewhere. Files are written when it has ended. */
+    /** The streams of a command with redirections. Files are written once it has exited. */
     private final class Redirected implements AutoCloseable {
 
         private final Map<String, ByteArrayOutputStream> written = new LinkedHashMap<>();
@@ -300,14 +300,14 @@ public final class Shell {
         }
     }
 
-    /** What a script prints, without the last ends of lines. */
+    /** Returns a script's output without trailing newlines. */
     String output(String script) throws IOException, InterruptedException {
         ByteArrayOutputStream out = new Limited();
         script(script, new Io(InputStream.nullInputStream(), out, terminal.err()));
         return out.toString(StandardCharsets.UTF_8).replaceAll("\n+$", "");
     }
 
-    /** Empty if there is none. */
+    /** Returns a variable's value; empty if it is unset. */
     String variable(String name) {
         return switch (name) {
             case "?" -> Integer.toString(status);
@@ -358,7 +358,7 @@ public final class Shell {
         return Files.absolute(directory, typed);
     }
 
-    /** The files that fit a pattern whose last part has the stars. */
+    /** Returns the files that match a glob with wildcards in its last segment. */
     List<String> matching(String typed) {
         int slash = typed.lastIndexOf('/');
         String shown = typed.substring(0, slash + 1);

@@ -3,13 +3,15 @@ package io.davit.node.simulation.shell;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** What a script says. Words are as they were typed, with their quotes and dollars. */
+/** The syntax tree of a script. Words are unexpanded, with their quotes and dollar signs. */
 sealed interface Syntax {
 
-    /** The commands that it names, where it names them plainly. */
+    /** Returns the command names that appear literally in the script. */
     Stream<String> commands();
 
-    /** @param to a file, or {@code &1} for where another stream goes */
+    /**
+     * @param to a file, or {@code &1} to duplicate another stream
+     */
     record Redirect(int stream, String operator, String to) {}
 
     record Command(List<String> words, List<Redirect> redirects) implements Syntax {
@@ -28,7 +30,9 @@ sealed interface Syntax {
         }
     }
 
-    /** @param and whether the right one runs if the left one succeeds, or if it fails */
+    /**
+     * @param and true for {@code &&}, false for {@code ||}
+     */
     record Either(Syntax left, boolean and, Syntax right) implements Syntax {
         @Override
         public Stream<String> commands() {

@@ -2,7 +2,7 @@ package io.davit.node.simulation.shell;
 
 import java.util.List;
 
-/** What {@code test} and {@code [} say. */
+/** Implements {@code test} and {@code [}. */
 final class TestCommand {
 
     private TestCommand() {}

@@ -8,7 +8,7 @@ import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Programs that write texts or choose from them. */
+/** Commands that print or filter text. */
 final class TextCommands {
 
     private static final Pattern COUNT = Pattern.compile("-(n|c)?\\s?\\+?(\\d{1,9})(\\s|$)");
@@ -56,7 +56,7 @@ final class TextCommands {
         return 0;
     }
 
-    /** The first or the last lines or bytes. */
+    /** Implements {@code head} and {@code tail}. */
     static int some(Shell shell, List<String> arguments, Io io, boolean first) throws IOException {
         Matcher wanted = COUNT.matcher(String.join(" ", arguments) + " ");
         boolean given = wanted.find();
@@ -108,7 +108,10 @@ final class TextCommands {
         return found.isEmpty() ? 1 : 0;
     }
 
-    /** Of regular expressions only the ends of a line are known, {@code ^} or {@code $}. */
+    /**
+     * Returns whether a line matches. The only supported regular expression features are the anchors {@code ^} and
+     * {@code $}.
+     */
     private static boolean has(String line, String word) {
         if (word.startsWith("^")) {
             return line.startsWith(word.substring(1));

@@ -9,7 +9,7 @@ import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
-/** Lines that a person types at a terminal, which shows her what she types, or that another program sends. */
+/** Reads lines from a terminal, with echo, or from a pipe. */
 final class Typed {
 
     private static final int INTERRUPT = 3;
@@ -27,7 +27,7 @@ final class Typed {
         this.echo = streams.terminal() ? streams.out() : OutputStream.nullOutputStream();
     }
 
-    /** The next line without its end; null at the end of all. */
+    /** Returns the next line without its terminator; null at the end of input. */
     @Nullable
     String line() throws IOException {
         ByteArrayOutputStream line = new ByteArrayOutputStream();
@@ -60,7 +60,7 @@ final class Typed {
                 }
             }
             case ESCAPE -> {
-                // an arrow: two more follow, and there is no history to show
+                // An arrow key: skip its two remaining bytes, because there is no history.
                 in.read();
                 in.read();
             }
@@ -71,13 +71,13 @@ final class Typed {
         }
     }
 
-    /** The same streams with ends of lines as a terminal wants them. */
+    /** Wraps the streams to translate line endings for a terminal. */
     static Streams atTerminal(Streams streams) {
         OutputStream out = toTerminal(streams.out());
         return new Streams(streams.in(), out, out, true, streams.size());
     }
 
-    /** A terminal goes to the left edge of the next line only when it is told so. */
+    /** Translates LF to CRLF, because a terminal needs an explicit carriage return. */
     private static OutputStream toTerminal(OutputStream out) {
         return new FilterOutputStream(out) {
             @Override

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Programs that ask others on the network. */
+/** Network client commands. */
 final class Web {
 
     private static final Pattern URL = Pattern.compile("(?:http://)?([^/:]+)(?::(\\d{1,5}))?(/.*)?");
@@ -31,7 +31,7 @@ final class Web {
                         url.group(3) == null ? "/" : url.group(3));
             }
         }
-        throw new FileProblem("http:// and a host are needed");
+        throw new FileProblem("the URL must have the scheme http and a host");
     }
 
     static int wget(Shell shell, List<String> arguments, Io io) throws IOException {

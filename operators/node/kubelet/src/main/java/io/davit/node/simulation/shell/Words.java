@@ -6,7 +6,9 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Makes the arguments of a command from its words: quotes, variables, {@code $(…)}, {@code $((…))}, {@code ~} and {@code *}. */
+/**
+ * Expands a command's words into arguments: quotes, variables, {@code $(…)}, {@code $((…))}, {@code ~} and {@code *}.
+ */
 final class Words {
 
     private static final Pattern VARIABLE = Pattern.compile("[A-Za-z_][A-Za-z0-9_]*|[0-9?$#@*!]");
@@ -34,7 +36,7 @@ final class Words {
         return all;
     }
 
-    /** One argument, whatever blanks it has. */
+    /** Expands a word into a single argument, without field splitting. */
     static String text(Shell shell, String word) throws IOException, InterruptedException {
         Words expansion = new Words(shell);
         expansion.read(word, true);
@@ -62,7 +64,7 @@ final class Words {
         begun = true;
     }
 
-    /** What a variable or a command gives: outside of quotes its blanks end arguments. */
+    /** Appends the result of an expansion. Outside quotes, blanks split it into separate arguments. */
     private void addSplit(String text, boolean whole) {
         if (whole) {
             add(text);
@@ -122,7 +124,7 @@ final class Words {
         }
     }
 
-    /** Returns where the text goes on. */
+    /** Expands a {@code $} expression, and returns the index after it. */
     private int dollar(String text, int from, boolean whole) throws IOException, InterruptedException {
         if (text.charAt(from) == '`') {
             int end = Parser.behind(text, from, '`');
@@ -173,7 +175,7 @@ final class Words {
         };
     }
 
-    /** Behind the double quote that ends what another one begins. */
+    /** Returns the index after the matching closing double quote. */
     static int quoteEnd(String text, int quote) {
         int i = quote + 1;
         while (i < text.length()) {
@@ -186,7 +188,7 @@ final class Words {
         throw new Parser.Unreadable("syntax error: unterminated quoted string");
     }
 
-    /** Behind the bracket that closes this one. */
+    /** Returns the index after the matching closing parenthesis. */
     static int bracketEnd(String text, int bracket) {
         int depth = 0;
         int i = bracket;

@@ -1,4 +1,4 @@
-/** A small shell, with the commands that people type in containers, on files that exist in memory alone. */
+/** A minimal shell with common commands, on an in-memory file system. */
 @NullMarked
 package io.davit.node.simulation.shell;
 
