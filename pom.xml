@@ -68,6 +68,7 @@
     <module>operators/node/cri</module>
     <module>operators/hpa</module>
     <module>operators/devtools/operator-test</module>
+    <module>operators/devtools/cluster-tests</module>
     <module>operators/devtools/bench</module>
     <module>operators/devtools/development</module>
     <module>operators/backup-support/repository</module>

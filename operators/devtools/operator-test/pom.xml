@@ -41,27 +41,6 @@
       <groupId>org.springframework</groupId>
       <artifactId>spring-test</artifactId>
     </dependency>
-
-    <dependency>
-      <groupId>io.davit</groupId>
-      <artifactId>davit-balancer</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <!-- recorded responses from clusters with controllers -->
-    <dependency>
-      <groupId>io.davit</groupId>
-      <artifactId>davit-conformance</artifactId>
-      <version>${project.version}</version>
-      <type>test-jar</type>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.davit</groupId>
-      <artifactId>davit-model</artifactId>
-      <version>${project.version}</version>
-      <type>test-jar</type>
-      <scope>test</scope>
-    </dependency>
   </dependencies>
 
   <build>
@@ -74,9 +53,6 @@
             <davit.test.nodes>1</davit.test.nodes>
             <davit.test.timeout>60s</davit.test.timeout>
           </systemPropertyVariables>
-          <dependenciesToScan>
-            <dependency>io.davit:davit-test:test-jar</dependency>
-          </dependenciesToScan>
         </configuration>
       </plugin>
     </plugins>
