@@ -10,7 +10,6 @@ import io.davit.network.ingress.Ingresses;
 import io.davit.network.ingress.Request;
 import io.davit.network.ingress.Route;
 import io.davit.network.ingress.Tls;
-import io.davit.network.service.Backend;
 import io.davit.network.state.Addresses;
 import io.davit.network.state.LiveNetwork;
 import io.davit.network.state.NetworkState;
