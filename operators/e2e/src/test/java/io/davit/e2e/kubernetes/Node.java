@@ -44,6 +44,12 @@ final class Node {
         start(version);
     }
 
+    /** Starts only containerd, and a kubelet that waits for {@code bootstrap.conf} in the node's directory. */
+    void startWithoutControlPlane(String version) throws IOException, InterruptedException {
+        terminal.run("export CONTROL_PLANE=none");
+        start(version);
+    }
+
     void stop() throws IOException, InterruptedException {
         terminal.run(cluster("down"));
     }

@@ -1,0 +1,71 @@
+package io.davit.e2e.kubernetes;
+
+import static io.davit.e2e.Terminal.quote;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.davit.e2e.Checkout;
+import io.davit.e2e.Guide;
+import io.davit.e2e.Started;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Kubernetes' own kubelet joins {@code davit up} with the guide's commands, and runs a pod. */
+@Tag("e2e")
+class KubeletJoinIT {
+
+    private static final String SERVER = Node.ADDRESS + ":6443";
+
+    @Test
+    void aKubeletJoinsWithABootstrapToken(@TempDir Path temp) throws Exception {
+        Node node = new Node(temp);
+        try {
+            node.startWithoutControlPlane(System.getProperty("kubernetes.newest"));
+            try (Started davit =
+                    node.spawn("exec %s up --runtime none --bind-address 0.0.0.0 --data %s --kubeconfig \"$KUBECONFIG\""
+                            .formatted(Checkout.DAVIT, quote(temp.resolve("davit"))))) {
+                davit.awaitLine("Davit is ready");
+                String join = node.run(Checkout.DAVIT + " node token").strip();
+                List<String> token =
+                        List.of(join.substring(join.lastIndexOf(' ') + 1).split("@"));
+
+                writeBootstrapKubeconfig(node, token.getFirst());
+                assertKubeadmDiscoversTheCluster(node, token.getFirst(), token.getLast());
+
+                node.run("kubectl run hello --image busybox:1.37 -- sh -c 'echo hello from $HOSTNAME; sleep 600'");
+                node.awaitCondition("pod/hello", "Ready");
+                Node.eventually(() -> assertThat(node.run("kubectl logs hello")).contains("hello from hello"));
+                assertThat(node.run(
+                                "kubectl exec hello -- cat /var/run/secrets/kubernetes.io/serviceaccount/namespace"))
+                        .isEqualTo("default");
+                assertThat(node.get("node/node")
+                                .at("/status/nodeInfo/containerRuntimeVersion")
+                                .asString())
+                        .startsWith("containerd://");
+            }
+        } finally {
+            node.stop();
+        }
+    }
+
+    /** The node starts its kubelet as soon as the file is complete. */
+    private static void writeBootstrapKubeconfig(Node node, String token) throws Exception {
+        List<String> commands = Guide.page("containers.md").commands().stream()
+                .filter(command -> command.startsWith("kubectl --kubeconfig bootstrap.conf"))
+                .toList();
+        assertThat(commands).isNotEmpty();
+        node.run("cd %s; mkdir pki; cp davit/pki/ca.crt pki; SERVER=https://%s TOKEN=%s; %s"
+                .formatted(quote(node.directory()), SERVER, token, String.join("; ", commands)));
+    }
+
+    /** After the discovery, kubeadm fails for lack of its own ConfigMaps. */
+    private static void assertKubeadmDiscoversTheCluster(Node node, String token, String hash) throws Exception {
+        assertThat(node.run(
+                        "kubeadm join phase preflight %s --ignore-preflight-errors all --node-name other --token %s --discovery-token-ca-cert-hash %s -v 1 || true"
+                                .formatted(SERVER, token, hash)))
+                .contains(
+                        "Cluster info signature and contents are valid and TLS certificate validates against pinned roots");
+    }
+}
