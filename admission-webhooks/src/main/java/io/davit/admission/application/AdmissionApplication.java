@@ -4,7 +4,7 @@ import io.davit.admission.cluster.AccessReviews;
 import io.davit.admission.cluster.ClusterReader;
 import io.davit.admission.cluster.ClusterTypes;
 import io.davit.admission.cluster.WatchedObjects;
-import io.davit.admission.scan.Reports;
+import io.davit.admission.scan.ScanReports;
 import io.davit.admission.verdict.JavaPolicy;
 import io.davit.admission.verdict.PolicySet;
 import io.davit.admission.webhook.PolicyWebhook;
@@ -92,8 +92,8 @@ public class AdmissionApplication {
     }
 
     @Bean
-    Repeated parameterDiscovery(WatchedObjects watched) {
-        return new Repeated("parameter discovery", DISCOVERY_INTERVAL, watched::start);
+    PeriodicTask parameterDiscovery(WatchedObjects watched) {
+        return new PeriodicTask("parameter discovery", DISCOVERY_INTERVAL, watched::start);
     }
 
     @Bean
@@ -119,14 +119,14 @@ public class AdmissionApplication {
 
     @Bean
     BackgroundScan scan(PolicySet policies, ApiClient api, AdmissionProperties properties, MeterRegistry meters) {
-        Reports.Limits limits = new Reports.Limits(
+        ScanReports.Limits limits = new ScanReports.Limits(
                 properties.scan().maxResultsPerNamespace(), properties.scan().maxResults());
         return new BackgroundScan(policies, WatchedObjects.reader(api), limits, Clock.systemUTC(), meters);
     }
 
     @Bean
     @ConditionalOnBooleanProperty(name = "davit.admission.scan.enabled", matchIfMissing = true)
-    Repeated scanning(BackgroundScan scan, AdmissionProperties properties) {
-        return new Repeated("scan", properties.scan().interval(), scan);
+    PeriodicTask scanning(BackgroundScan scan, AdmissionProperties properties) {
+        return new PeriodicTask("scan", properties.scan().interval(), scan);
     }
 }

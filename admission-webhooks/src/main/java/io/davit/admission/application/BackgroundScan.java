@@ -1,8 +1,8 @@
 package io.davit.admission.application;
 
 import io.davit.admission.cluster.ClusterReader;
-import io.davit.admission.scan.Reports;
-import io.davit.admission.scan.Scan;
+import io.davit.admission.scan.ClusterScan;
+import io.davit.admission.scan.ScanReports;
 import io.davit.admission.verdict.PolicySet;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -22,14 +22,14 @@ final class BackgroundScan implements Runnable {
 
     private final PolicySet policies;
     private final ClusterReader cluster;
-    private final Reports.Limits limits;
+    private final ScanReports.Limits limits;
     private final Clock clock;
     private final MultiGauge results;
-    private volatile @Nullable Reports last;
-    private volatile Map<Reports.Tally, Long> tallies = Map.of();
+    private volatile @Nullable ScanReports last;
+    private volatile Map<ScanReports.Tally, Long> tallies = Map.of();
 
     BackgroundScan(
-            PolicySet policies, ClusterReader cluster, Reports.Limits limits, Clock clock, MeterRegistry meters) {
+            PolicySet policies, ClusterReader cluster, ScanReports.Limits limits, Clock clock, MeterRegistry meters) {
         this.policies = policies;
         this.cluster = cluster;
         this.limits = limits;
@@ -50,14 +50,14 @@ final class BackgroundScan implements Runnable {
                 .register(meters);
     }
 
-    Optional<Reports> last() {
+    Optional<ScanReports> last() {
         return Optional.ofNullable(last);
     }
 
     @Override
     public void run() {
-        Reports reports = new Reports(limits, clock.instant());
-        Scan.run(policies, cluster, reports);
+        ScanReports reports = new ScanReports(limits, clock.instant());
+        ClusterScan.run(policies, cluster, reports);
         last = reports;
         tallies = reports.tallies();
         // Reuse gauges across scans: a scrape during a replacement would see a duplicate and fail.

@@ -1,6 +1,6 @@
 package io.davit.admission.application;
 
-import io.davit.admission.library.ReadyPolicies;
+import io.davit.admission.library.BuiltInPolicies;
 import io.davit.admission.manifest.Manifest;
 import io.davit.admission.manifest.Manifests;
 import io.davit.admission.manifest.UnreadableManifestException;
@@ -31,7 +31,7 @@ final class ConfiguredPolicies {
     static PolicySet read(AdmissionProperties properties, List<JavaPolicy> beans, Clock clock) {
         try {
             List<Manifest> manifests =
-                    new ArrayList<>(ReadyPolicies.chosen(ready(properties), properties.parameters()));
+                    new ArrayList<>(BuiltInPolicies.chosen(ready(properties), properties.parameters()));
             if (properties.directory() != null) {
                 manifests.addAll(files(properties.directory()));
             }
@@ -48,7 +48,7 @@ final class ConfiguredPolicies {
                 }
             }
             List<JavaPolicy> java =
-                    Stream.concat(ReadyPolicies.JAVA.stream(), beans.stream()).toList();
+                    Stream.concat(BuiltInPolicies.JAVA.stream(), beans.stream()).toList();
             return new PolicySet(
                     PolicyFiles.validated(PolicyObjects.allBound(manifests, properties.action()), java), java, clock);
         } catch (UnreadableManifestException e) {
@@ -65,7 +65,7 @@ final class ConfiguredPolicies {
                 return;
             }
             actions.put(name, value.equals("true") ? properties.action() : action(name, value));
-            ReadyPolicies.parameter(name)
+            BuiltInPolicies.parameter(name)
                     .filter(parameter -> !properties.parameters().containsKey(parameter))
                     .ifPresent(parameter -> {
                         throw new UnreadableManifestException(name, "requires the parameter " + parameter);

@@ -25,7 +25,7 @@ final class WatchdogApplication {
     }
 
     @Bean
-    Repeated watchdog(KubernetesClient client, WebhookProperties webhooks, AdmissionProperties properties) {
+    PeriodicTask watchdog(KubernetesClient client, WebhookProperties webhooks, AdmissionProperties properties) {
         if (webhooks.name() == null) {
             throw new StartFailure("No webhook is configured for the watchdog to monitor.", "Set davit.webhook.name.");
         }
@@ -35,6 +35,6 @@ final class WatchdogApplication {
                 Objects.requireNonNullElse(client.getNamespace(), "default"),
                 properties.watchdog().patience(),
                 Clock.systemUTC());
-        return new Repeated("watchdog", properties.watchdog().interval(), watchdog::look);
+        return new PeriodicTask("watchdog", properties.watchdog().interval(), watchdog::look);
     }
 }

@@ -1,9 +1,9 @@
 package io.davit.admission.check;
 
-import io.davit.admission.check.ApiLayer.Answer;
-import io.davit.admission.check.ApiLayer.Resource;
+import io.davit.admission.check.DryRunApiServer.Answer;
+import io.davit.admission.check.DryRunApiServer.Resource;
 import io.davit.admission.known.KnownObjects;
-import io.davit.admission.library.ReadyPolicies;
+import io.davit.admission.library.BuiltInPolicies;
 import io.davit.admission.manifest.Manifest;
 import io.davit.admission.verdict.Action;
 import io.davit.admission.verdict.PolicyException;
@@ -32,7 +32,7 @@ public final class ManifestCheck implements AutoCloseable {
     private static final GroupVersionKind DEFINITION =
             new GroupVersionKind("apiextensions.k8s.io", "v1", "CustomResourceDefinition");
 
-    private final ApiLayer api = new ApiLayer();
+    private final DryRunApiServer api = new DryRunApiServer();
 
     /**
      * Checks manifests.
@@ -40,7 +40,7 @@ public final class ManifestCheck implements AutoCloseable {
      * @param policies policies, bindings and parameters, in addition to those among the manifests
      * @throws io.davit.admission.manifest.UnreadableManifestException if one of the policies is invalid
      */
-    public List<Checked> check(Collection<Manifest> policies, Collection<Manifest> manifests) {
+    public List<CheckedManifest> check(Collection<Manifest> policies, Collection<Manifest> manifests) {
         Map<Manifest, Answer> applied = new IdentityHashMap<>();
         manifests.stream().filter(each -> comesFirst(each.kind())).forEach(each -> applied.put(each, apply(each)));
         List<Manifest> judging = new ArrayList<>();
@@ -60,11 +60,11 @@ public final class ManifestCheck implements AutoCloseable {
                         each.answer().body()))
                 .toList();
         judging.addAll(accepted);
-        PolicySet set = new PolicySet(judging, ReadyPolicies.JAVA, Clock.systemUTC());
+        PolicySet set = new PolicySet(judging, BuiltInPolicies.JAVA, Clock.systemUTC());
         KnownObjects known =
                 KnownObjects.of(accepted.stream().map(Manifest::object).toList());
         return rehearsed.stream()
-                .map(each -> new Checked(each.manifest(), findings(each.manifest(), each.answer(), set, known)))
+                .map(each -> new CheckedManifest(each.manifest(), findings(each.manifest(), each.answer(), set, known)))
                 .toList();
     }
 

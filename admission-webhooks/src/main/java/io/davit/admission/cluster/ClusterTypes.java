@@ -1,6 +1,6 @@
 package io.davit.admission.cluster;
 
-import io.davit.admission.mutation.Mutations;
+import io.davit.admission.mutation.MutatingPolicyChain;
 import io.davit.kinds.codec.KindCodec;
 import io.davit.kinds.type.BuiltInSchemas;
 import io.davit.model.GroupVersionKind;
@@ -21,7 +21,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Provides the schemas of built-in kinds and of a cluster's CRDs, which are cached for up to a minute. */
-public final class ClusterTypes implements Mutations.Types {
+public final class ClusterTypes implements MutatingPolicyChain.Types {
 
     private static final Duration KEPT = Duration.ofMinutes(1);
     private static final Schema METADATA =

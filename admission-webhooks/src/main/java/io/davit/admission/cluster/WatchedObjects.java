@@ -1,14 +1,14 @@
 package io.davit.admission.cluster;
 
 import io.davit.admission.known.KnownObjects;
-import io.davit.admission.known.Needed;
+import io.davit.admission.known.RequiredObjects;
 import io.davit.model.GroupResource;
 import io.davit.model.error.ApiException;
 import io.davit.model.json.Json;
 import io.davit.model.name.Names;
 import io.davit.operator.RbacRule;
 import io.davit.operator.runtime.api.ApiClient;
-import io.davit.operator.runtime.watch.Reflector;
+import io.davit.operator.runtime.informer.Reflector;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.nio.charset.StandardCharsets;
@@ -35,10 +35,10 @@ public final class WatchedObjects implements AutoCloseable {
     private final ApiClient api;
     private final ClusterReader cluster;
     private final KnownObjects known = new KnownObjects();
-    private final Set<Needed> unserved;
+    private final Set<RequiredObjects> unserved;
     private final List<Reflector<GenericKubernetesResource>> watches = new ArrayList<>();
 
-    public WatchedObjects(ApiClient api, Set<Needed> needed) {
+    public WatchedObjects(ApiClient api, Set<RequiredObjects> needed) {
         this.api = api;
         this.cluster = reader(api);
         this.unserved = new LinkedHashSet<>(needed);
@@ -69,16 +69,16 @@ public final class WatchedObjects implements AutoCloseable {
             return;
         }
         List<ServedResource> served = ServedResource.discover(cluster);
-        for (Needed needed : List.copyOf(unserved)) {
-            ServedResource.of(needed.kind(), served)
+        for (RequiredObjects requiredObjects : List.copyOf(unserved)) {
+            ServedResource.of(requiredObjects.kind(), served)
                     .ifPresentOrElse(
                             resource -> {
-                                watch(resource, needed.namespace());
-                                unserved.remove(needed);
+                                watch(resource, requiredObjects.namespace());
+                                unserved.remove(requiredObjects);
                             },
                             () -> LOG.warn(
                                     "Policy parameters of kind {} are unavailable, because the cluster does not serve it",
-                                    needed.kind()));
+                                    requiredObjects.kind()));
         }
     }
 

@@ -64,7 +64,7 @@ public final class Manifests {
                 }
             }
             return all;
-        } catch (YamlBody.Unreadable e) {
+        } catch (YamlBody.InvalidYamlException e) {
             throw new UnreadableManifestException(name, "is no YAML: " + e.message());
         }
     }

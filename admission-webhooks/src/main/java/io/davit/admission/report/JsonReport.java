@@ -1,6 +1,6 @@
 package io.davit.admission.report;
 
-import io.davit.admission.check.Checked;
+import io.davit.admission.check.CheckedManifest;
 import io.davit.model.json.Json;
 import io.davit.model.meta.Meta;
 import java.util.List;
@@ -12,10 +12,10 @@ final class JsonReport {
 
     private JsonReport() {}
 
-    static String of(List<Checked> checked) {
+    static String of(List<CheckedManifest> checked) {
         ObjectNode report = Json.object();
         ArrayNode objects = report.putArray("objects");
-        for (Checked each : checked) {
+        for (CheckedManifest each : checked) {
             Meta meta = Meta.of(each.manifest().object());
             ObjectNode object = objects.addObject()
                     .put("file", each.manifest().file())

@@ -1,6 +1,6 @@
 package io.davit.admission.report;
 
-import io.davit.admission.check.Checked;
+import io.davit.admission.check.CheckedManifest;
 import io.davit.admission.check.Finding;
 import java.io.StringWriter;
 import java.util.LinkedHashMap;
@@ -16,8 +16,8 @@ final class JunitReport {
 
     private JunitReport() {}
 
-    static String of(List<Checked> checked) {
-        Map<String, List<Checked>> files = checked.stream()
+    static String of(List<CheckedManifest> checked) {
+        Map<String, List<CheckedManifest>> files = checked.stream()
                 .collect(
                         Collectors.groupingBy(each -> each.manifest().file(), LinkedHashMap::new, Collectors.toList()));
         StringWriter text = new StringWriter();
@@ -25,7 +25,7 @@ final class JunitReport {
             XMLStreamWriter xml = XMLOutputFactory.newInstance().createXMLStreamWriter(text);
             xml.writeStartDocument("UTF-8", "1.0");
             xml.writeStartElement("testsuites");
-            for (Map.Entry<String, List<Checked>> file : files.entrySet()) {
+            for (Map.Entry<String, List<CheckedManifest>> file : files.entrySet()) {
                 suite(xml, file.getKey(), file.getValue());
             }
             xml.writeEndElement();
@@ -37,15 +37,17 @@ final class JunitReport {
         return text + "\n";
     }
 
-    private static void suite(XMLStreamWriter xml, String file, List<Checked> objects) throws XMLStreamException {
+    private static void suite(XMLStreamWriter xml, String file, List<CheckedManifest> objects)
+            throws XMLStreamException {
         xml.writeStartElement("testsuite");
         attribute(xml, "name", file);
         attribute(xml, "tests", Integer.toString(objects.size()));
         attribute(
                 xml,
                 "failures",
-                Long.toString(objects.stream().filter(Checked::isRefused).count()));
-        for (Checked each : objects) {
+                Long.toString(
+                        objects.stream().filter(CheckedManifest::isRefused).count()));
+        for (CheckedManifest each : objects) {
             xml.writeStartElement("testcase");
             attribute(xml, "classname", file);
             attribute(xml, "name", each.manifest().title());

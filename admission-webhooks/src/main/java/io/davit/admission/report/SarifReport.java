@@ -1,6 +1,6 @@
 package io.davit.admission.report;
 
-import io.davit.admission.check.Checked;
+import io.davit.admission.check.CheckedManifest;
 import io.davit.admission.check.Finding;
 import io.davit.model.json.Json;
 import java.net.URLEncoder;
@@ -31,7 +31,7 @@ public final class SarifReport {
     }
 
     /** Reports the findings of a policy check. */
-    static String of(List<Checked> checked) {
+    static String of(List<CheckedManifest> checked) {
         SarifReport report = new SarifReport();
         checked.stream()
                 .flatMap(each -> each.findings().stream())
@@ -39,7 +39,7 @@ public final class SarifReport {
                 .distinct()
                 .sorted()
                 .forEach(report::addRule);
-        for (Checked each : checked) {
+        for (CheckedManifest each : checked) {
             for (Finding finding : each.findings()) {
                 String message = (each.manifest().title() + " " + finding.message()).strip();
                 Stream<String> path =

@@ -1,6 +1,6 @@
 package io.davit.admission.report;
 
-import io.davit.admission.check.Checked;
+import io.davit.admission.check.CheckedManifest;
 import io.davit.admission.check.Finding;
 import io.davit.admission.manifest.Manifest;
 import java.util.List;
@@ -10,12 +10,12 @@ final class TextReport {
 
     private TextReport() {}
 
-    static String of(List<Checked> checked) {
+    static String of(List<CheckedManifest> checked) {
         StringBuilder text = new StringBuilder();
-        for (Checked each : checked) {
+        for (CheckedManifest each : checked) {
             each.findings().forEach(finding -> text.append(line(each.manifest(), finding)));
         }
-        long refused = checked.stream().filter(Checked::isRefused).count();
+        long refused = checked.stream().filter(CheckedManifest::isRefused).count();
         return text.append(checked.size() == 1 ? "1 object" : checked.size() + " objects")
                 .append(refused == 0 ? ", none refused" : ", " + refused + " refused")
                 .append('\n')

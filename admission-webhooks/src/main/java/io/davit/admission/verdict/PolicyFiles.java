@@ -1,6 +1,6 @@
 package io.davit.admission.verdict;
 
-import io.davit.admission.builtin.BuiltIn;
+import io.davit.admission.builtin.CheckableKind;
 import io.davit.admission.manifest.Manifest;
 import io.davit.model.GroupVersionKind;
 import io.davit.model.error.ApiException;
@@ -52,7 +52,7 @@ public final class PolicyFiles {
 
     private static Manifest validated(Manifest manifest) {
         GroupVersionKind kind = manifest.kind();
-        Optional<BuiltIn> builtIn = BuiltIn.of(kind);
+        Optional<CheckableKind> builtIn = CheckableKind.of(kind);
         if (builtIn.isEmpty()) {
             refuseMisspelled(manifest);
             return manifest;

@@ -1,12 +1,11 @@
 package io.davit.admission.verdict;
 
 import io.davit.admission.known.KnownObjects;
-import io.davit.admission.known.KnownParams;
-import io.davit.admission.known.Needed;
+import io.davit.admission.known.ParamResolver;
+import io.davit.admission.known.RequiredObjects;
 import io.davit.admission.manifest.Manifest;
 import io.davit.model.GroupResource;
 import io.davit.model.meta.Meta;
-import io.davit.policy.Binding;
 import io.davit.policy.BoundPolicy;
 import io.davit.policy.MatchConstraints;
 import io.davit.policy.MutatingPolicy;
@@ -14,6 +13,7 @@ import io.davit.policy.ParamKind;
 import io.davit.policy.ParamReference;
 import io.davit.policy.PoliciesByResource;
 import io.davit.policy.Policy;
+import io.davit.policy.PolicyBinding;
 import io.davit.policy.PolicyRequest;
 import io.davit.policy.ValidatingPolicy;
 import java.time.Clock;
@@ -55,11 +55,11 @@ public final class PolicySet {
         List<ObjectNode> objects = manifests.stream().map(Manifest::object).toList();
         List<BoundPolicy<ValidatingPolicy>> inCel = bound(objects, PolicyObjects.VALIDATING, ValidatingPolicy::of);
         inCel.forEach(each -> validators.add(new Validator.InCel(each)));
-        Map<String, List<Binding>> bindings = bindings(objects, PolicyObjects.VALIDATING);
+        Map<String, List<PolicyBinding>> bindings = bindings(objects, PolicyObjects.VALIDATING);
         // A CEL policy overrides a Java policy of the same name.
         inCel.forEach(each -> bindings.remove(each.policy().name()));
         for (JavaPolicy each : java) {
-            List<Binding> own = bindings.get(each.name());
+            List<PolicyBinding> own = bindings.get(each.name());
             if (own != null) {
                 validators.add(Validator.InJava.of(each, own));
             }
@@ -84,7 +84,7 @@ public final class PolicySet {
     /** Returns the bound policies sorted by name, which is the API server's evaluation order. */
     private static <P extends Policy> List<BoundPolicy<P>> bound(
             List<ObjectNode> objects, String kind, Function<ObjectNode, P> reader) {
-        Map<String, List<Binding>> bindings = bindings(objects, kind);
+        Map<String, List<PolicyBinding>> bindings = bindings(objects, kind);
         return objects.stream()
                 .filter(each -> PolicyObjects.is(each, kind)
                         && bindings.containsKey(Meta.of(each).name()))
@@ -94,12 +94,12 @@ public final class PolicySet {
                 .toList();
     }
 
-    private static Map<String, List<Binding>> bindings(List<ObjectNode> objects, String kind) {
+    private static Map<String, List<PolicyBinding>> bindings(List<ObjectNode> objects, String kind) {
         return objects.stream()
                 .filter(each -> PolicyObjects.is(each, kind + PolicyObjects.BINDING))
-                .map(Binding::of)
-                .sorted(Comparator.comparing(Binding::name))
-                .collect(Collectors.groupingBy(Binding::policy, HashMap::new, Collectors.toList()));
+                .map(PolicyBinding::of)
+                .sorted(Comparator.comparing(PolicyBinding::name))
+                .collect(Collectors.groupingBy(PolicyBinding::policy, HashMap::new, Collectors.toList()));
     }
 
     /** Evaluates the validating policies that match a request, in order of name. */
@@ -109,7 +109,7 @@ public final class PolicySet {
 
     /** Evaluates only the policies whose match constraints satisfy the predicate. */
     public List<Result> judge(PolicyRequest request, KnownObjects known, Predicate<MatchConstraints> chosen) {
-        KnownParams params = params(known);
+        ParamResolver params = params(known);
         List<Result> results = new ArrayList<>();
         for (Validator validator :
                 validatorsByResource.of(request.itself().resource().groupResource())) {
@@ -146,8 +146,8 @@ public final class PolicySet {
         return mutatorsByResource.of(resource);
     }
 
-    public KnownParams params(KnownObjects known) {
-        return new KnownParams(given, known);
+    public ParamResolver params(KnownObjects known) {
+        return new ParamResolver(given, known);
     }
 
     /** Returns the match constraints of the validating policies, by name. */
@@ -167,26 +167,27 @@ public final class PolicySet {
     }
 
     /** Returns the disjoint sets of additional cluster objects that the policies read. */
-    public Set<Needed> needed() {
-        Set<Needed> needed = new LinkedHashSet<>(List.of(new Needed(KnownObjects.NAMESPACE, "")));
+    public Set<RequiredObjects> needed() {
+        Set<RequiredObjects> needed = new LinkedHashSet<>(List.of(new RequiredObjects(KnownObjects.NAMESPACE, "")));
         for (Validator validator : validators) {
             switch (validator) {
                 case Validator.InCel(BoundPolicy<ValidatingPolicy> bound) -> addParams(bound, needed);
-                case Validator.InJava java -> java.policy().reads().forEach(kind -> needed.add(new Needed(kind, "")));
+                case Validator.InJava java ->
+                    java.policy().reads().forEach(kind -> needed.add(new RequiredObjects(kind, "")));
             }
         }
         mutators.forEach(bound -> addParams(bound, needed));
-        Set<Needed> all = Set.copyOf(needed);
-        needed.removeIf(each -> !each.namespace().isEmpty() && all.contains(new Needed(each.kind(), "")));
+        Set<RequiredObjects> all = Set.copyOf(needed);
+        needed.removeIf(each -> !each.namespace().isEmpty() && all.contains(new RequiredObjects(each.kind(), "")));
         return needed;
     }
 
-    private void addParams(BoundPolicy<?> bound, Set<Needed> needed) {
+    private void addParams(BoundPolicy<?> bound, Set<RequiredObjects> needed) {
         ParamKind kind = bound.policy().params();
-        for (Binding binding : bound.bindings()) {
+        for (PolicyBinding binding : bound.bindings()) {
             ParamReference reference = binding.params();
-            if (kind != null && reference != null && !KnownParams.isGiven(given, kind.kind(), reference)) {
-                needed.add(new Needed(kind.kind(), reference.namespace()));
+            if (kind != null && reference != null && !ParamResolver.isGiven(given, kind.kind(), reference)) {
+                needed.add(new RequiredObjects(kind.kind(), reference.namespace()));
             }
         }
     }

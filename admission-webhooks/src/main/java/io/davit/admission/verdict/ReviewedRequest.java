@@ -77,7 +77,7 @@ public final class ReviewedRequest implements PolicyRequest {
                 .putArray("groups")
                 .add("system:serviceaccounts")
                 .add("system:authenticated");
-        return new ReviewedRequest(request, namespaces, any -> new NoRights());
+        return new ReviewedRequest(request, namespaces, any -> new DenyAllAuthorizer());
     }
 
     /** Returns the request fields that identify an object. */

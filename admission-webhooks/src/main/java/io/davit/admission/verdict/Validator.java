@@ -1,18 +1,18 @@
 package io.davit.admission.verdict;
 
-import io.davit.admission.known.KnownParams;
+import io.davit.admission.known.ParamResolver;
 import io.davit.admission.verdict.Result.Violation;
 import io.davit.model.GroupVersionResource;
 import io.davit.model.error.Reason;
 import io.davit.model.selector.LabelSelector;
-import io.davit.policy.Binding;
 import io.davit.policy.BoundPolicy;
-import io.davit.policy.Findings;
 import io.davit.policy.MatchConstraints;
 import io.davit.policy.MatchedVersion;
+import io.davit.policy.PolicyBinding;
 import io.davit.policy.PolicyRequest;
-import io.davit.policy.Rule;
+import io.davit.policy.ResourceRule;
 import io.davit.policy.ValidatingPolicy;
+import io.davit.policy.ValidationResults;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -29,7 +29,7 @@ sealed interface Validator {
 
     /** Returns null if the policy does not match the request. */
     @Nullable
-    Said evaluate(PolicyRequest request, KnownParams known);
+    Said evaluate(PolicyRequest request, ParamResolver known);
 
     /** A {@link Result} before exceptions are applied. */
     record Said(List<Violation> violations, Map<String, String> annotations) {
@@ -50,8 +50,8 @@ sealed interface Validator {
         }
 
         @Override
-        public @Nullable Said evaluate(PolicyRequest request, KnownParams known) {
-            Findings found = Findings.of(List.of(bound), request, known);
+        public @Nullable Said evaluate(PolicyRequest request, ParamResolver known) {
+            ValidationResults found = ValidationResults.of(List.of(bound), request, known);
             if (found.refusals().isEmpty()
                     && found.warnings().isEmpty()
                     && found.annotations().isEmpty()) {
@@ -63,16 +63,16 @@ sealed interface Validator {
             found.audited().forEach(each -> violations.add(new Violation(Action.Audit, each.why(), Reason.INVALID)));
             Map<String, String> annotations = new LinkedHashMap<>();
             found.annotations().forEach(each -> annotations.put(each.key(), each.value()));
-            annotations.remove(Findings.FAILURE);
+            annotations.remove(ValidationResults.FAILURE);
             return new Said(violations, annotations);
         }
     }
 
-    record InJava(JavaPolicy policy, MatchConstraints constraints, List<Binding> bindings) implements Validator {
+    record InJava(JavaPolicy policy, MatchConstraints constraints, List<PolicyBinding> bindings) implements Validator {
 
-        static InJava of(JavaPolicy policy, List<Binding> bindings) {
+        static InJava of(JavaPolicy policy, List<PolicyBinding> bindings) {
             GroupVersionResource resource = policy.resource();
-            Rule rule = new Rule(
+            ResourceRule rule = new ResourceRule(
                     List.of("CREATE", "UPDATE"),
                     List.of(resource.group()),
                     List.of(resource.version()),
@@ -89,7 +89,7 @@ sealed interface Validator {
         }
 
         @Override
-        public @Nullable Said evaluate(PolicyRequest request, KnownParams known) {
+        public @Nullable Said evaluate(PolicyRequest request, ParamResolver known) {
             MatchedVersion as = constraints.match(request);
             ObjectNode object = as == null ? null : request.object(as);
             if (as == null || object == null) {

@@ -1,8 +1,8 @@
 package io.davit.admission.webhook;
 
 import io.davit.admission.known.KnownObjects;
-import io.davit.admission.mutation.Difference;
-import io.davit.admission.mutation.Mutations;
+import io.davit.admission.mutation.JsonPatchDiff;
+import io.davit.admission.mutation.MutatingPolicyChain;
 import io.davit.admission.verdict.PolicySet;
 import io.davit.admission.verdict.Result;
 import io.davit.admission.verdict.ReviewedRequest;
@@ -36,7 +36,7 @@ public final class PolicyWebhook implements ReviewEndpoint {
             KnownObjects known,
             Function<String, ObjectNode> namespaces,
             Function<ObjectNode, Authorizer> authorizers,
-            Mutations.Types types) {}
+            MutatingPolicyChain.Types types) {}
 
     private PolicyWebhook(
             boolean mutates,
@@ -67,7 +67,7 @@ public final class PolicyWebhook implements ReviewEndpoint {
                 true,
                 WebhookRules.of(policies.mutating(), failurePolicy),
                 lookups,
-                request -> Mutations.apply(policies, request, lookups.known(), lookups.types()),
+                request -> MutatingPolicyChain.apply(policies, request, lookups.known(), lookups.types()),
                 registry);
     }
 
@@ -102,7 +102,7 @@ public final class PolicyWebhook implements ReviewEndpoint {
         }
         ObjectNode after = request.object(request.sent());
         if (mutates && before != null && after != null) {
-            response.patch(Difference.between(before, after));
+            response.patch(JsonPatchDiff.between(before, after));
         }
         return response.answer();
     }

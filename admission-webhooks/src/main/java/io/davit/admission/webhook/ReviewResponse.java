@@ -4,7 +4,7 @@ import io.davit.admission.verdict.Result;
 import io.davit.model.error.Reason;
 import io.davit.model.json.Json;
 import io.davit.webhook.review.AdmissionReviews;
-import io.davit.webhook.review.BadReview;
+import io.davit.webhook.review.MalformedReviewException;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.LinkedHashSet;
@@ -36,22 +36,22 @@ final class ReviewResponse {
     }
 
     /**
-     * @throws BadReview if the body is not an AdmissionReview
+     * @throws MalformedReviewException if the body is not an AdmissionReview
      */
     static ObjectNode request(byte[] body) {
         JsonNode review;
         try {
             review = Json.mapper().readTree(body);
         } catch (JacksonException e) {
-            throw new BadReview("not JSON: " + e.getOriginalMessage());
+            throw new MalformedReviewException("not JSON: " + e.getOriginalMessage());
         }
         if (!review.path("apiVersion").asString("").equals(VERSION)
                 || !review.path("kind").asString("").equals(KIND)) {
-            throw new BadReview("the body is not an " + KIND + " of " + VERSION);
+            throw new MalformedReviewException("the body is not an " + KIND + " of " + VERSION);
         }
         for (String field : List.of("uid", "operation", "resource", "kind")) {
             if (!review.path("request").hasNonNull(field)) {
-                throw new BadReview("the " + KIND + " has no request." + field);
+                throw new MalformedReviewException("the " + KIND + " has no request." + field);
             }
         }
         return (ObjectNode) review.get("request");

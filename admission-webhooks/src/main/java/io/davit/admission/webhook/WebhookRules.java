@@ -4,7 +4,7 @@ import io.davit.model.GroupResource;
 import io.davit.operator.Webhook.FailurePolicy;
 import io.davit.policy.ExemptResources;
 import io.davit.policy.MatchConstraints;
-import io.davit.policy.Rule;
+import io.davit.policy.ResourceRule;
 import io.fabric8.kubernetes.api.model.admissionregistration.v1.MatchCondition;
 import io.fabric8.kubernetes.api.model.admissionregistration.v1.RuleWithOperations;
 import io.fabric8.kubernetes.api.model.admissionregistration.v1.RuleWithOperationsBuilder;
@@ -47,7 +47,7 @@ final class WebhookRules {
         Set<RuleWithOperations> exact = new LinkedHashSet<>();
         Map<String, Set<RuleWithOperations>> converted = new TreeMap<>();
         for (MatchConstraints policy : policies) {
-            for (Rule rule : policy.rules()) {
+            for (ResourceRule rule : policy.rules()) {
                 exact.add(rule(rule, rule.versions()));
                 if (policy.equivalent() && !rule.versions().contains(ANY)) {
                     rule.versions()
@@ -89,7 +89,7 @@ final class WebhookRules {
                         ", ", "!(request.resource.group + '/' + request.resource.resource in [", "])"));
     }
 
-    private static RuleWithOperations rule(Rule rule, List<String> versions) {
+    private static RuleWithOperations rule(ResourceRule rule, List<String> versions) {
         return new RuleWithOperationsBuilder()
                 .withOperations(rule.operations())
                 .withApiGroups(rule.groups())

@@ -2,7 +2,7 @@ package io.davit.admission.application;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.davit.admission.library.ReadyPolicies;
+import io.davit.admission.library.BuiltInPolicies;
 import io.davit.admission.verdict.Action;
 import io.davit.generator.build.ChartContract;
 import io.davit.kinds.codec.YamlBody;
@@ -24,21 +24,21 @@ class ChartTest extends ChartContract {
     @Test
     void offersTheReadyMadePolicies() throws Exception {
         JsonNode ready = read("values.yaml").at("/policies/ready");
-        assertThat(ready.propertyNames()).containsExactlyElementsOf(ReadyPolicies.names());
+        assertThat(ready.propertyNames()).containsExactlyElementsOf(BuiltInPolicies.names());
         assertThat(ready.propertyNames().stream()
                         .filter(name -> ready.path(name).asBoolean()))
-                .containsExactlyElementsOf(ReadyPolicies.USUAL);
+                .containsExactlyElementsOf(BuiltInPolicies.USUAL);
         assertThat(read("values.schema.json")
                         .at("/properties/policies/properties/ready/propertyNames/enum")
                         .valueStream()
                         .map(JsonNode::asString))
-                .containsExactlyElementsOf(ReadyPolicies.names());
+                .containsExactlyElementsOf(BuiltInPolicies.names());
     }
 
     @Test
     void knowsWhatTheScanListsForEach() throws Exception {
         JsonNode scanned = read("files/scanned.yaml");
-        Examples.compiled(Examples.policies(ReadyPolicies.names(), Action.Warn, Map.of(), ""))
+        Examples.compiled(Examples.policies(BuiltInPolicies.names(), Action.Warn, Map.of(), ""))
                 .validating()
                 .forEach((name, constraints) -> assertThat(
                                 scanned.path(name).valueStream().map(JsonNode::asString))

@@ -1,6 +1,6 @@
 package io.davit.admission.application;
 
-import io.davit.admission.library.ReadyPolicies;
+import io.davit.admission.library.BuiltInPolicies;
 import io.davit.admission.manifest.Manifest;
 import io.davit.admission.verdict.Action;
 import io.davit.admission.verdict.PolicyFiles;
@@ -141,7 +141,7 @@ final class Examples {
     /** Built-in policies with one action, and further manifests. */
     static List<Manifest> policies(
             Collection<String> ready, Action action, Map<String, String> parameters, String more) {
-        List<Manifest> all = new ArrayList<>(ReadyPolicies.chosen(
+        List<Manifest> all = new ArrayList<>(BuiltInPolicies.chosen(
                 ready.stream().collect(Collectors.toMap(name -> name, name -> action)), parameters));
         all.addAll(Cluster.manifests(more));
         return PolicyObjects.allBound(all, action);
@@ -149,6 +149,6 @@ final class Examples {
 
     static PolicySet compiled(List<Manifest> policies) {
         return new PolicySet(
-                PolicyFiles.validated(policies, ReadyPolicies.JAVA), ReadyPolicies.JAVA, Clock.systemUTC());
+                PolicyFiles.validated(policies, BuiltInPolicies.JAVA), BuiltInPolicies.JAVA, Clock.systemUTC());
     }
 }

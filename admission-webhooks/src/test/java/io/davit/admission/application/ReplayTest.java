@@ -2,8 +2,8 @@ package io.davit.admission.application;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.davit.admission.replay.Refusals;
-import io.davit.admission.replay.Replay;
+import io.davit.admission.replay.AuditLogReplay;
+import io.davit.admission.replay.DenialSummary;
 import io.davit.admission.verdict.Action;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -53,8 +53,8 @@ class ReplayTest {
         assertThat(replay(events, Instant.MIN).lacksObjects()).isTrue();
     }
 
-    private static Refusals replay(List<ObjectNode> events, Instant since) {
-        Replay replay = new Replay(
+    private static DenialSummary replay(List<ObjectNode> events, Instant since) {
+        AuditLogReplay replay = new AuditLogReplay(
                 Examples.compiled(Examples.policies(List.of("image-tags"), Action.Warn, Map.of(), "")), since);
         events.forEach(replay::add);
         return replay.refusals();

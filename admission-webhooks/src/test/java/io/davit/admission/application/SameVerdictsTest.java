@@ -5,12 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.davit.admission.application.Cluster.Answer;
 import io.davit.admission.check.ManifestCheck;
 import io.davit.admission.known.KnownObjects;
-import io.davit.admission.library.ReadyPolicies;
+import io.davit.admission.library.BuiltInPolicies;
 import io.davit.admission.manifest.Manifest;
-import io.davit.admission.scan.Reports;
-import io.davit.admission.scan.Scan;
+import io.davit.admission.scan.ClusterScan;
+import io.davit.admission.scan.ScanReports;
 import io.davit.admission.verdict.Action;
-import io.davit.admission.verdict.Export;
+import io.davit.admission.verdict.PolicyExport;
 import io.davit.admission.verdict.PolicySet;
 import io.davit.admission.verdict.ReviewedRequest;
 import io.davit.model.GroupVersionResource;
@@ -57,7 +57,7 @@ class SameVerdictsTest {
 
     @Test
     void inAnApiServerAWebhookAScanAndFiles(@TempDir Path directory) throws IOException {
-        List<String> names = ReadyPolicies.names().stream()
+        List<String> names = BuiltInPolicies.names().stream()
                 .filter(name -> !name.equals("ingress-hosts"))
                 .toList();
         List<Manifest> policies = Examples.policies(names, Action.Warn, PARAMETERS, EXCEPTIONS);
@@ -75,7 +75,7 @@ class SameVerdictsTest {
                 ManifestCheck check = new ManifestCheck()) {
             NAMESPACES.forEach(evaluating::addNamespace);
             NAMESPACES.forEach(asking::addNamespace);
-            Export.of(policies, ReadyPolicies.JAVA, Clock.systemUTC()).forEach(evaluating::add);
+            PolicyExport.of(policies, BuiltInPolicies.JAVA, Clock.systemUTC()).forEach(evaluating::add);
             installation.start(arguments.toArray(String[]::new));
             for (ObjectNode object : objects(names)) {
                 Answer answer = asking.create(object);
@@ -112,7 +112,7 @@ class SameVerdictsTest {
     private static List<ObjectNode> objects(List<String> policies) {
         List<ObjectNode> objects = new ArrayList<>();
         policies.stream()
-                .map(ReadyPolicies::tested)
+                .map(BuiltInPolicies::tested)
                 .flatMap(policy -> Stream.concat(policy.good().stream(), policy.bad().stream()))
                 .forEach(example -> {
                     Meta.of(example.object()).name("example-" + objects.size());
@@ -145,17 +145,17 @@ class SameVerdictsTest {
     }
 
     private static void assertScanned(Cluster cluster, PolicySet policies, Map<String, Set<String>> expected) {
-        Reports reports = new Reports(Reports.Limits.NONE, Instant.EPOCH);
-        Scan.run(policies, cluster.reader(), reports);
+        ScanReports reports = new ScanReports(ScanReports.Limits.NONE, Instant.EPOCH);
+        ClusterScan.run(policies, cluster.reader(), reports);
         Map<String, Set<String>> scanned = new TreeMap<>();
         reports.listed().stream()
-                .filter(each -> each.status() != Reports.Status.skip)
+                .filter(each -> each.status() != ScanReports.Status.skip)
                 .forEach(each -> Stream.of(each.message().split("; "))
                         .forEach(message -> scanned.computeIfAbsent(
                                         Manifest.titleOf(each.object()), any -> new HashSet<>())
                                 .add(said(message, each.policy()))));
         assertThat(reports.missed()).isEmpty();
-        assertThat(reports.listed()).anyMatch(each -> each.status() == Reports.Status.skip);
+        assertThat(reports.listed()).anyMatch(each -> each.status() == ScanReports.Status.skip);
         assertSame(scanned, expected);
     }
 
@@ -178,7 +178,7 @@ class SameVerdictsTest {
                                 .map(each -> "pod-security-" + each)
                                 .toList(),
                         Action.Deny,
-                        Map.of(ReadyPolicies.POD_SECURITY_VERSION, version),
+                        Map.of(BuiltInPolicies.POD_SECURITY_VERSION, version),
                         ""));
                 KnownObjects known = new KnownObjects();
                 RandomWorkloads random = new RandomWorkloads(version.hashCode());
@@ -203,7 +203,7 @@ class SameVerdictsTest {
         String exception = Examples.exception("over", "image-tags", "default", "", "2020-01-01");
         Clock exportedAt = Clock.fixed(Instant.parse("2019-12-01T00:00:00Z"), ZoneOffset.UTC);
         try (Cluster cluster = Cluster.start()) {
-            List<ObjectNode> exported = Export.of(
+            List<ObjectNode> exported = PolicyExport.of(
                     Examples.policies(List.of("image-tags"), Action.Deny, Map.of(), exception), List.of(), exportedAt);
             assertThat(exported.getFirst().at("/spec/matchConditions").toString())
                     .contains("exception.davit.io/over");

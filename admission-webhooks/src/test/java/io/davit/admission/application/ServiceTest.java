@@ -15,7 +15,7 @@ import io.davit.model.GroupVersionResource;
 import io.davit.model.json.Json;
 import io.davit.model.meta.Meta;
 import io.davit.patch.JsonPatch;
-import io.davit.webhook.review.BadReview;
+import io.davit.webhook.review.MalformedReviewException;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -308,7 +308,7 @@ class ServiceTest {
     void saysWhatIsNoReview() {
         PolicyWebhook webhook = replica.context().getBean("validatingPolicies", PolicyWebhook.class);
         assertThatThrownBy(() -> webhook.answer("{".getBytes(StandardCharsets.UTF_8)))
-                .isInstanceOf(BadReview.class)
+                .isInstanceOf(MalformedReviewException.class)
                 .hasMessageStartingWith("not JSON");
         assertThatThrownBy(() -> webhook.answer(
                         "{\"apiVersion\":\"admission.k8s.io/v1\",\"kind\":\"AdmissionReview\",\"request\":[]}"

@@ -2,7 +2,7 @@ package io.davit.admission.check;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.davit.admission.library.ReadyPolicies;
+import io.davit.admission.library.BuiltInPolicies;
 import io.davit.admission.library.TestedPolicy;
 import io.davit.admission.manifest.Manifest;
 import io.davit.admission.verdict.Action;
@@ -23,12 +23,12 @@ class ReadyPoliciesTest {
     private final ManifestCheck check = new ManifestCheck();
 
     static List<String> names() {
-        return ReadyPolicies.names();
+        return BuiltInPolicies.names();
     }
 
     static List<String> inCel() {
         return names().stream()
-                .filter(name -> ReadyPolicies.JAVA.stream()
+                .filter(name -> BuiltInPolicies.JAVA.stream()
                         .noneMatch(java -> java.name().equals(name)))
                 .toList();
     }
@@ -41,7 +41,7 @@ class ReadyPoliciesTest {
     @ParameterizedTest
     @MethodSource("names")
     void tellGoodObjectsFromBadOnes(String name) {
-        TestedPolicy policy = ReadyPolicies.tested(name);
+        TestedPolicy policy = BuiltInPolicies.tested(name);
         assertThat(check.check(policy.manifests(), policy.good()))
                 .isNotEmpty()
                 .allSatisfy(each -> assertThat(each.findings()).isEmpty());
@@ -55,12 +55,12 @@ class ReadyPoliciesTest {
     @ParameterizedTest
     @MethodSource("names")
     void haveABadExampleForEachOfTheirRules(String name) {
-        TestedPolicy policy = ReadyPolicies.tested(name);
+        TestedPolicy policy = BuiltInPolicies.tested(name);
         long rules =
                 policy.manifests().getFirst().object().at("/spec/validations").size();
         // Some rules hold only in older versions of the Pod Security Standards.
-        List<Manifest> oldest =
-                ReadyPolicies.chosen(Map.of(name, Action.Deny), Map.of(ReadyPolicies.POD_SECURITY_VERSION, "v1.25"));
+        List<Manifest> oldest = BuiltInPolicies.chosen(
+                Map.of(name, Action.Deny), Map.of(BuiltInPolicies.POD_SECURITY_VERSION, "v1.25"));
         assertThat(Stream.concat(
                                 check.check(policy.manifests(), policy.bad()).stream(),
                                 check.check(oldest, policy.good()).stream())
@@ -74,8 +74,8 @@ class ReadyPoliciesTest {
     @ParameterizedTest
     @MethodSource("inCel")
     void getTheSameVerdictFromAnApiServer(String name) {
-        TestedPolicy policy = ReadyPolicies.tested(name);
-        try (ApiLayer api = new ApiLayer()) {
+        TestedPolicy policy = BuiltInPolicies.tested(name);
+        try (DryRunApiServer api = new DryRunApiServer()) {
             policy.manifests().forEach(each -> create(api, each.object()));
             for (Manifest good : policy.good()) {
                 assertThat(rehearse(api, good).isOk()).as(good.title()).isTrue();
@@ -89,16 +89,16 @@ class ReadyPoliciesTest {
         }
     }
 
-    private static ApiLayer.Answer rehearse(ApiLayer api, Manifest manifest) {
+    private static DryRunApiServer.Answer rehearse(DryRunApiServer api, Manifest manifest) {
         return api.rehearse(path(api, manifest.object()), manifest.object());
     }
 
-    private static void create(ApiLayer api, ObjectNode object) {
-        ApiLayer.Answer answer = api.apply(path(api, object), object);
+    private static void create(DryRunApiServer api, ObjectNode object) {
+        DryRunApiServer.Answer answer = api.apply(path(api, object), object);
         assertThat(answer.isOk()).as(answer.message()).isTrue();
     }
 
-    private static String path(ApiLayer api, ObjectNode object) {
+    private static String path(DryRunApiServer api, ObjectNode object) {
         return Objects.requireNonNull(api.resource(new Manifest("", 1, object).kind()))
                 .path("default");
     }

@@ -2,15 +2,15 @@ package io.davit.backup;
 
 import io.davit.backup.git.GitLocations;
 import io.davit.copies.command.DataMover;
-import io.davit.copies.location.Home;
-import io.davit.copies.location.Locations;
+import io.davit.copies.location.DefaultLocation;
+import io.davit.copies.location.LocationResolver;
 import io.davit.operator.plan.OperatorPlan;
 import io.davit.operator.runtime.api.ApiClient;
 import io.davit.operator.runtime.api.KubernetesJson;
 import io.davit.operator.runtime.event.EventRecorder;
 import io.davit.operator.runtime.schedule.OperatorClock;
-import io.davit.repository.blobstore.DirectoryPlace;
-import io.davit.repository.blobstore.Place;
+import io.davit.repository.blobstore.BlobStore;
+import io.davit.repository.blobstore.FileBlobStore;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -24,7 +24,11 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The backup and restore controllers, wired with their shared components. */
-public record BackupOperators(BackupPlans backups, BackupRuns runs, Restores restores, BackupLocations locations) {
+public record BackupOperators(
+        BackupController backups,
+        BackupRunController runs,
+        RestoreController restores,
+        BackupLocationController locations) {
 
     private static final Duration PATIENCE = Duration.ofSeconds(30);
 
@@ -38,7 +42,7 @@ public record BackupOperators(BackupPlans backups, BackupRuns runs, Restores res
     public static BackupOperators of(
             KubernetesClient client,
             KubernetesJson json,
-            Home home,
+            DefaultLocation home,
             int most,
             OperatorClock clock,
             MeterRegistry registry) {
@@ -49,7 +53,7 @@ public record BackupOperators(BackupPlans backups, BackupRuns runs, Restores res
     public static BackupOperators of(
             KubernetesClient client,
             KubernetesJson json,
-            Home home,
+            DefaultLocation home,
             DataMover mover,
             int most,
             OperatorClock clock,
@@ -58,9 +62,9 @@ public record BackupOperators(BackupPlans backups, BackupRuns runs, Restores res
         return of(
                 client,
                 api,
-                new ClusterCopier(client, api, clock, mover),
+                new ClusterBackupEngine(client, api, clock, mover),
                 home,
-                DirectoryPlace::new,
+                FileBlobStore::new,
                 most,
                 clock,
                 registry);
@@ -69,27 +73,29 @@ public record BackupOperators(BackupPlans backups, BackupRuns runs, Restores res
     static BackupOperators of(
             KubernetesClient client,
             ApiClient api,
-            Copier copier,
-            Home home,
-            Function<Path, Place> directories,
+            BackupEngine backupEngine,
+            DefaultLocation home,
+            Function<Path, BlobStore> directories,
             int most,
             OperatorClock clock,
             MeterRegistry registry) {
         String namespace = Objects.requireNonNullElse(client.getNamespace(), "default");
-        Locations locations = new Locations(api, new EventRecorder(api, clock), home, namespace, directories, clock);
+        LocationResolver locations =
+                new LocationResolver(api, new EventRecorder(api, clock), home, namespace, directories, clock);
         GitLocations git = new GitLocations(locations, clock);
-        GarbageCollection garbage =
-                new GarbageCollection(api, namespace, UUID.randomUUID().toString(), clock);
-        Housekeeping housekeeping = new Housekeeping(api, locations, git, garbage, clock);
-        BackupMeters meters = new BackupMeters(registry, clock);
+        LocationGarbageCollector garbage =
+                new LocationGarbageCollector(api, namespace, UUID.randomUUID().toString(), clock);
+        RetentionTask retentionTask = new RetentionTask(api, locations, git, garbage, clock);
+        BackupMetrics meters = new BackupMetrics(registry, clock);
         Gauge.builder("davit.backup.operator", () -> 1)
                 .description("Always 1 while the backup operator is running")
                 .register(registry);
         return new BackupOperators(
-                new BackupPlans(housekeeping, meters),
-                new BackupRuns(new Copying(api, locations, git, copier, housekeeping, clock, most), meters),
-                new Restores(new Restoring(locations, copier, clock)),
-                new BackupLocations(locations, git));
+                new BackupController(retentionTask, meters),
+                new BackupRunController(
+                        new BackupTask(api, locations, git, backupEngine, retentionTask, clock, most), meters),
+                new RestoreController(new RestoreTask(locations, backupEngine, clock)),
+                new BackupLocationController(locations, git));
     }
 
     /** Returns the controllers, keyed by their operator plans. */

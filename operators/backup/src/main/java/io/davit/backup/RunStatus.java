@@ -1,7 +1,7 @@
 package io.davit.backup;
 
 import io.davit.backup.capture.Capture;
-import io.davit.backup.content.Missing;
+import io.davit.backup.content.MissingResources;
 import io.davit.crds.backup.BackupRun;
 import io.davit.crds.backup.BackupRun.Status;
 import io.davit.crds.backup.Failure;
@@ -39,23 +39,25 @@ final class RunStatus {
     /** Returns the final status. */
     static Status of(Run copy) {
         return of(
-                summary(copy) + (copy.isPartial() ? ", " + Missing.summary(Missing.of(copy)) : "") + fileWarnings(copy),
+                summary(copy)
+                        + (copy.isPartial() ? ", " + MissingResources.summary(MissingResources.of(copy)) : "")
+                        + fileWarnings(copy),
                 copy,
                 copy.verification().map(Verification::time).orElse(copy.completed()));
     }
 
     private static Status of(String progress, Run copy, @Nullable Instant ended) {
-        String revision = RunFacts.revision(copy);
+        String revision = RunMetadata.revision(copy);
         Optional<Verification> partial = copy.verification().filter(test -> test.unrestorable() > 0);
         return new Status(
                 progress,
                 seconds(copy.started()),
                 ended == null ? null : seconds(ended),
-                RunFacts.objects(copy),
+                RunMetadata.objects(copy),
                 copy.bytes(),
                 copy.storedBytes(),
                 revision.isEmpty() ? null : revision,
-                RunFacts.skew(copy),
+                RunMetadata.skew(copy),
                 copy.verification().map(RunStatus::of).orElse(null),
                 null,
                 partial.map(Verification::unrestorable).orElse(null),
@@ -64,7 +66,7 @@ final class RunStatus {
                                 .toList())
                         .orElse(null),
                 null,
-                copy.isPartial() ? Missing.of(copy) : null);
+                copy.isPartial() ? MissingResources.of(copy) : null);
     }
 
     private static BackupRun.Verification of(Verification test) {

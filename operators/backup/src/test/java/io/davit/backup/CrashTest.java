@@ -3,24 +3,24 @@ package io.davit.backup;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.davit.await.Await;
-import io.davit.backup.capture.Captured;
-import io.davit.copies.location.Home;
+import io.davit.backup.capture.CaptureResult;
+import io.davit.copies.location.DefaultLocation;
 import io.davit.crds.backup.Backup;
 import io.davit.crds.backup.BackupRun;
 import io.davit.crds.backup.Restore;
 import io.davit.operator.runtime.api.ApiClient;
 import io.davit.operator.runtime.api.ClientVariant;
 import io.davit.operator.runtime.api.KubernetesJson;
-import io.davit.operator.runtime.cluster.Accounts;
-import io.davit.operator.runtime.cluster.Beans;
+import io.davit.operator.runtime.cluster.ControllerTokens;
+import io.davit.operator.runtime.cluster.OperatorBeans;
 import io.davit.operator.runtime.cluster.OperatorCluster;
 import io.davit.operator.runtime.cluster.Settings;
 import io.davit.operator.runtime.metrics.Telemetry;
 import io.davit.operator.runtime.schedule.OperatorClock;
 import io.davit.repository.Repository;
-import io.davit.repository.blobstore.DirectoryPlace;
-import io.davit.repository.blobstore.Place;
-import io.davit.repository.crypto.Key;
+import io.davit.repository.blobstore.BlobStore;
+import io.davit.repository.blobstore.FileBlobStore;
+import io.davit.repository.crypto.KeyEncryptionKey;
 import io.davit.repository.index.Entry;
 import io.davit.repository.run.Run;
 import io.davit.repository.run.RunReader;
@@ -100,7 +100,7 @@ class CrashTest {
         }
     }
 
-    private record MortalPlace(Place place, Life life) implements Place {
+    private record MortalPlace(BlobStore place, Life life) implements BlobStore {
         @Override
         public boolean create(String name, byte[] content) {
             life.use();
@@ -122,7 +122,7 @@ class CrashTest {
         }
 
         @Override
-        public List<Stored> list(String prefix) {
+        public List<BlobInfo> list(String prefix) {
             life.use();
             return place.list(prefix);
         }
@@ -147,14 +147,14 @@ class CrashTest {
     }
 
     /** Copies made-up objects. A test of a copy finds whether all of them are there. */
-    private static class MadeUp implements Copier {
+    private static class MadeUp implements BackupEngine {
         @Override
-        public Captured capture(Backup backup, RunWriter run, Consumer<String> progress) {
+        public CaptureResult capture(Backup backup, RunWriter run, Consumer<String> progress) {
             for (int i = 0; i < ENTRIES; i++) {
                 run.add("objects/" + i, text(i));
                 progress.accept("copies " + i);
             }
-            return new Captured(Optional.of("1"), 0, ENTRIES, JsonNodeFactory.instance.objectNode());
+            return new CaptureResult(Optional.of("1"), 0, ENTRIES, JsonNodeFactory.instance.objectNode());
         }
 
         @Override
@@ -193,15 +193,15 @@ class CrashTest {
     }
 
     private static OperatorCluster operator(
-            TestServer server, Copier copier, Life life, OperatorClock clock, Duration patience) {
+            TestServer server, BackupEngine backupEngine, Life life, OperatorClock clock, Duration patience) {
         KubernetesJson json = new KubernetesJson();
         KubernetesClient client = ClientVariant.of(server.client("admin"), "crash", new MortalRequests(life));
         BackupOperators operators = BackupOperators.of(
                 client,
                 new ApiClient(client, json, patience),
-                copier,
-                new Home(folder, folder.resolve("key")),
-                directory -> new MortalPlace(new DirectoryPlace(directory), life),
+                backupEngine,
+                new DefaultLocation(folder, folder.resolve("key")),
+                directory -> new MortalPlace(new FileBlobStore(directory), life),
                 2,
                 clock,
                 new SimpleMeterRegistry());
@@ -213,7 +213,7 @@ class CrashTest {
                 Duration.ofSeconds(1),
                 new Settings.Retry(Duration.ofMillis(20), Duration.ofMillis(100), 2),
                 Optional.empty(),
-                Accounts.SHARED);
+                ControllerTokens.SHARED);
         return new OperatorCluster(
                 "crash",
                 client,
@@ -221,7 +221,7 @@ class CrashTest {
                 settings,
                 clock,
                 Telemetry.none(),
-                new Beans(operators.plans(), List.of(), List.of()));
+                new OperatorBeans(operators.plans(), List.of(), List.of()));
     }
 
     private static Collection<BackupRun> runs() {
@@ -276,9 +276,9 @@ class CrashTest {
     @Test
     void failsARunThatKeepsStoppingTheOperator() {
         List<String> cleaned = new CopyOnWriteArrayList<>();
-        Copier endless = new MadeUp() {
+        BackupEngine endless = new MadeUp() {
             @Override
-            public Captured capture(Backup backup, RunWriter run, Consumer<String> progress) {
+            public CaptureResult capture(Backup backup, RunWriter run, Consumer<String> progress) {
                 progress.accept("copies the volume data");
                 while (!Thread.currentThread().isInterrupted()) {
                     LockSupport.park();
@@ -339,7 +339,9 @@ class CrashTest {
 
     private static Repository repository(Clock clock) throws IOException {
         return Repository.open(
-                new DirectoryPlace(folder.resolve("own")), Key.of(Files.readAllBytes(folder.resolve("key"))), clock);
+                new FileBlobStore(folder.resolve("own")),
+                KeyEncryptionKey.of(Files.readAllBytes(folder.resolve("key"))),
+                clock);
     }
 
     /** Whoever reads that a run is verified can restore it. */

@@ -3,11 +3,11 @@ package io.davit.backup;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.davit.copies.Permission;
-import io.davit.copies.location.Home;
+import io.davit.copies.AccessChecker;
+import io.davit.copies.location.DefaultLocation;
 import io.davit.operator.runtime.api.KubernetesJson;
-import io.davit.operator.runtime.cluster.Accounts;
-import io.davit.operator.runtime.cluster.Beans;
+import io.davit.operator.runtime.cluster.ControllerTokens;
+import io.davit.operator.runtime.cluster.OperatorBeans;
 import io.davit.operator.runtime.cluster.OperatorCluster;
 import io.davit.operator.runtime.cluster.Settings;
 import io.davit.operator.runtime.metrics.Telemetry;
@@ -105,7 +105,7 @@ class OperatorRightsTest {
     private static OperatorCluster operator(KubernetesClient client, OperatorClock clock) {
         KubernetesJson json = new KubernetesJson();
         BackupOperators operators = BackupOperators.of(
-                client, json, new Home(folder, folder.resolve("key")), 1, clock, new SimpleMeterRegistry());
+                client, json, new DefaultLocation(folder, folder.resolve("key")), 1, clock, new SimpleMeterRegistry());
         Settings settings = new Settings(
                 Set.of(),
                 4,
@@ -114,7 +114,7 @@ class OperatorRightsTest {
                 Duration.ofSeconds(2),
                 new Settings.Retry(Duration.ofMillis(20), Duration.ofMillis(100), 2),
                 Optional.empty(),
-                Accounts.SHARED);
+                ControllerTokens.SHARED);
         return new OperatorCluster(
                 "rights",
                 client,
@@ -122,7 +122,7 @@ class OperatorRightsTest {
                 settings,
                 clock,
                 Telemetry.none(),
-                new Beans(operators.plans(), List.of(), List.of()));
+                new OperatorBeans(operators.plans(), List.of(), List.of()));
     }
 
     /** Waits until an object in {@code default} has such a condition, and returns its message. */
@@ -150,12 +150,12 @@ class OperatorRightsTest {
     @Test
     void advisesNoRoleBindingInANamespaceThatDoesNotExist() {
         try (KubernetesClient client = server.client("operator")) {
-            Permission permission = new Permission(client);
+            AccessChecker accessChecker = new AccessChecker(client);
 
-            assertThatThrownBy(() -> permission.requireCommands("typo")).hasMessage("namespace typo does not exist");
-            assertThat(permission.refused("create pods", Permission.ALL, "copy"))
+            assertThatThrownBy(() -> accessChecker.requireCommands("typo")).hasMessage("namespace typo does not exist");
+            assertThat(accessChecker.forbidden("create pods", AccessChecker.ALL, "copy"))
                     .hasMessageContaining("To allow it: kubectl create namespace copy && kubectl create rolebinding");
-            assertThatThrownBy(() -> permission.requireCommands("default"))
+            assertThatThrownBy(() -> accessChecker.requireCommands("default"))
                     .hasMessageContaining("To allow it: kubectl create rolebinding");
         }
     }

@@ -27,9 +27,9 @@ class RunStatusTest {
         assertThat(RunStatus.verified(early.getStatus()).getReason()).isEqualTo("Progressing");
         assertThat(RunStatus.isGood(files)).isTrue();
         assertThat(RunStatus.isGood(early)).isFalse();
-        assertThat(OldRunsWithoutCopy.of(List.of(files, early), END.plus(Duration.ofDays(6))))
+        assertThat(UnstoredRunCleaner.of(List.of(files, early), END.plus(Duration.ofDays(6))))
                 .isEmpty();
-        assertThat(OldRunsWithoutCopy.of(List.of(files, early), END.plus(Duration.ofDays(8))))
+        assertThat(UnstoredRunCleaner.of(List.of(files, early), END.plus(Duration.ofDays(8))))
                 .containsExactly(files);
     }
 }

@@ -7,8 +7,8 @@ import io.davit.operator.runtime.api.ApiClient;
 import io.davit.operator.runtime.api.KubernetesJson;
 import io.davit.operator.runtime.connection.Connections;
 import io.davit.repository.Repository;
-import io.davit.repository.blobstore.DirectoryPlace;
-import io.davit.repository.crypto.Key;
+import io.davit.repository.blobstore.FileBlobStore;
+import io.davit.repository.crypto.KeyEncryptionKey;
 import io.davit.repository.run.RunId;
 import io.davit.repository.run.RunReader;
 import io.davit.repository.run.RunWriter;
@@ -89,18 +89,22 @@ final class SmallHeapTest {
             RunId id = new RunId("default/nightly", "first");
             try (KubernetesClient client = Connections.to(config, json).build();
                     Repository repository = Repository.open(
-                            new DirectoryPlace(Path.of(arguments[1])), Key.of(Key.random()), Clock.systemUTC())) {
-                Copier copier = new ClusterCopier(
+                            new FileBlobStore(Path.of(arguments[1])),
+                            KeyEncryptionKey.of(KeyEncryptionKey.random()),
+                            Clock.systemUTC())) {
+                BackupEngine backupEngine = new ClusterBackupEngine(
                         client, new ApiClient(client, json, Duration.ofMinutes(1)), Clock.systemUTC());
                 try (RunWriter writer = repository.begin(id)) {
-                    writer.commit(copier.capture(Backups.of(Backups.namespace("default")), writer, _ -> {})
+                    writer.commit(backupEngine
+                            .capture(BackupFixtures.of(BackupFixtures.namespace("default")), writer, _ -> {})
                             .facts());
                 }
                 try (RunReader reader = repository.read(id)) {
-                    System.out.println(copier.verify(reader).message());
+                    System.out.println(backupEngine.verify(reader).message());
                     Restore restore =
                             json.serialization().unmarshal("{\"spec\": {\"backup\": \"nightly\"}}", Restore.class);
-                    System.out.println(copier.restore(restore, reader, _ -> {}).progress());
+                    System.out.println(
+                            backupEngine.restore(restore, reader, _ -> {}).progress());
                 }
             }
             System.exit(0);

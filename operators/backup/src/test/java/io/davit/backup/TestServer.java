@@ -7,7 +7,7 @@ import io.davit.crds.backup.Backup;
 import io.davit.crds.backup.BackupLocation;
 import io.davit.crds.backup.BackupRun;
 import io.davit.crds.backup.Restore;
-import io.davit.generator.crd.Definitions;
+import io.davit.generator.crd.CrdGenerator;
 import io.davit.operator.runtime.api.KubernetesJson;
 import io.davit.pki.HostNames;
 import io.davit.pki.Keyring;
@@ -42,7 +42,7 @@ public final class TestServer implements AutoCloseable {
                 .toList();
         server = DavitServer.start(DavitServerOptions.of(store, keyring).withTokens(tokens));
         admin = client(ADMIN);
-        Definitions.of(List.of(Backup.class, BackupRun.class, BackupLocation.class, Restore.class))
+        CrdGenerator.of(List.of(Backup.class, BackupRun.class, BackupLocation.class, Restore.class))
                 .forEach(definition -> {
                     admin.resource(definition).serverSideApply();
                     admin.resource(definition)

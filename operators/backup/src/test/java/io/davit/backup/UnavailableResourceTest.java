@@ -5,8 +5,8 @@ import static org.assertj.core.api.InstanceOfAssertFactories.STRING;
 import static org.awaitility.Awaitility.await;
 
 import io.davit.backup.capture.Capture;
-import io.davit.backup.restore.Restoration;
-import io.davit.backup.verification.Verifier;
+import io.davit.backup.restore.ClusterRestorer;
+import io.davit.backup.verification.BackupVerifier;
 import io.davit.crds.backup.BackupRun;
 import io.davit.crds.backup.Restore;
 import io.davit.operator.runtime.api.ApiClient;
@@ -60,24 +60,24 @@ class UnavailableResourceTest {
                     kind: ConfigMap
                     metadata: {name: prices}
                     """);
-            MemoryRun complete = backUp(client, api);
+            InMemoryRun complete = backUp(client, api);
             client.resource(CRD.formatted(DEAD)).serverSideApply();
             await().until(() -> !canList(api));
 
-            MemoryRun partial = backUp(client, api);
+            InMemoryRun partial = backUp(client, api);
 
             assertThat(complete.run().isPartial()).isFalse();
             assertThat(partial.paths()).contains("objects/core/v1/configmaps/default/prices");
             isReportedAsPartial(partial);
 
             client.configMaps().withName("prices").delete();
-            Restoration restoration = new Restoration(client, api);
-            Restore.Status status = restoration.restore(restore(true), complete, any -> {});
+            ClusterRestorer clusterRestorer = new ClusterRestorer(client, api);
+            Restore.Status status = clusterRestorer.restore(restore(true), complete, any -> {});
             assertThat(status.created()).isOne();
-            assertThat(Restoring.failures(status)).startsWith("1 of").contains("boats.example.com/default/vasa");
+            assertThat(RestoreTask.failures(status)).startsWith("1 of").contains("boats.example.com/default/vasa");
 
             // The webhook recovers while the restore runs, as it does when it is part of the backup.
-            status = restoration.restore(restore(false), complete, step -> {
+            status = clusterRestorer.restore(restore(false), complete, step -> {
                 if (String.valueOf(step.progress()).startsWith("retrying")) {
                     client.resource(CRD.formatted("{strategy: None}")).serverSideApply();
                 }
@@ -85,13 +85,15 @@ class UnavailableResourceTest {
             assertThat(status.failed()).as(status.toString()).isZero();
             assertThat(client.configMaps().withName("prices").get()).isNotNull();
 
-            assertThat(restoration.restore(restore(false), partial, any -> {}).warnings())
+            assertThat(clusterRestorer
+                            .restore(restore(false), partial, any -> {})
+                            .warnings())
                     .singleElement(STRING)
                     .startsWith("the backup is partial, without boats.example.com");
         }
     }
 
-    private void isReportedAsPartial(MemoryRun partial) {
+    private void isReportedAsPartial(InMemoryRun partial) {
         Run run = partial.run();
         BackupRun.Status status = RunStatus.of(new Run(
                 run.id(),
@@ -101,7 +103,7 @@ class UnavailableResourceTest {
                 run.bytes(),
                 run.storedBytes(),
                 run.facts(),
-                Optional.of(new Verifier().verify(partial))));
+                Optional.of(new BackupVerifier().verify(partial))));
         assertThat(status.progress()).isEqualTo("verified, partial: missing boats.example.com");
         assertThat(RunStatus.verified(status).getReason()).isEqualTo("Partial");
         assertThat(RunStatus.verified(status).getMessage()).contains("missing boats.example.com");
@@ -113,7 +115,7 @@ class UnavailableResourceTest {
                 metadata: {name: nightly-1}
                 spec: {backupRef: {name: nightly}}
                 """, BackupRun.class);
-        new BackupMeters(meters, InstantSource.system()).ended(resource, status);
+        new BackupMetrics(meters, InstantSource.system()).ended(resource, status);
         assertThat(meters.get("davit.backup.runs")
                         .tag("result", "partial")
                         .counter()
@@ -130,10 +132,10 @@ class UnavailableResourceTest {
                 """.formatted(dryRun), Restore.class);
     }
 
-    private static MemoryRun backUp(KubernetesClient client, ApiClient api) {
-        MemoryRun run = new MemoryRun();
+    private static InMemoryRun backUp(KubernetesClient client, ApiClient api) {
+        InMemoryRun run = new InMemoryRun();
         run.commit(new Capture(client, api)
-                .copy(Backups.of(Backups.namespace("default")), run, any -> {})
+                .copy(BackupFixtures.of(BackupFixtures.namespace("default")), run, any -> {})
                 .facts());
         return run;
     }

@@ -4,13 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.davit.backup.capture.Capture;
-import io.davit.backup.restore.Restoration;
+import io.davit.backup.restore.ClusterRestorer;
 import io.davit.copies.BackupException;
 import io.davit.copies.command.DataMover;
-import io.davit.copies.command.OwnPod;
-import io.davit.copies.command.OwnPods;
+import io.davit.copies.command.ExecPods;
+import io.davit.copies.command.HelperPod;
+import io.davit.copies.command.HelperPodSpecs;
 import io.davit.copies.command.PodUser;
-import io.davit.copies.command.Pods;
 import io.davit.copies.command.RunningCommand;
 import io.davit.crds.backup.Backup;
 import io.davit.crds.backup.Restore;
@@ -123,31 +123,31 @@ class VolumeFilesTest {
 
     private String run(String script) throws IOException {
         try (RunningCommand running =
-                RunningCommand.start(client, Pods.place(app(), null), List.of("sh", "-c", script), false)) {
+                RunningCommand.start(client, ExecPods.container(app(), null), List.of("sh", "-c", script), false)) {
             return new String(running.output().readAllBytes(), StandardCharsets.UTF_8).strip();
         }
     }
 
-    private MemoryRun backUp(Backup.Source... sources) {
-        MemoryRun run = new MemoryRun();
+    private InMemoryRun backUp(Backup.Source... sources) {
+        InMemoryRun run = new InMemoryRun();
         run.commit(new Capture(client, api)
-                .copy(Backups.of(sources), run, any -> {})
+                .copy(BackupFixtures.of(sources), run, any -> {})
                 .facts());
         return run;
     }
 
     private Backup.Source volume() {
-        return Backups.volume(namespace, "data");
+        return BackupFixtures.volume(namespace, "data");
     }
 
-    private List<String> restore(MemoryRun run, String fields) {
+    private List<String> restore(InMemoryRun run, String fields) {
         Restore restore = new KubernetesJson().serialization().unmarshal("""
                 apiVersion: davit.io/v1
                 kind: Restore
                 metadata: {name: back, namespace: default}
                 spec: {backup: nightly, conflictPolicy: Skip, %s}
                 """.formatted(fields), Restore.class);
-        return Objects.requireNonNull(new Restoration(client, api)
+        return Objects.requireNonNull(new ClusterRestorer(client, api)
                         .restore(restore, run, any -> {})
                         .changes())
                 .stream()
@@ -156,10 +156,10 @@ class VolumeFilesTest {
     }
 
     private Pod startMover(DataMover mover) {
-        Pod wanted = OwnPods.withVolume(namespace, "mover", "data", true, app());
-        try (OwnPod pod = new Pods(client, "test", null, mover)
+        Pod wanted = HelperPodSpecs.withVolume(namespace, "mover", "data", true, app());
+        try (HelperPod pod = new ExecPods(client, "test", null, mover)
                 .start(wanted, PodUser.of(app(), "data").orElseThrow(), TIMEOUT)) {
-            return cluster.get(Pod.class, pod.place().pod());
+            return cluster.get(Pod.class, pod.container().pod());
         }
     }
 
@@ -236,7 +236,7 @@ class VolumeFilesTest {
     void recreateReplacesFilesOnlyAfterThePodHasStopped() throws IOException {
         enforce("restricted");
         startApp("ReadWriteOnce");
-        MemoryRun run = backUp(volume());
+        InMemoryRun run = backUp(volume());
         run("echo new > /data/file; echo added > /data/other");
 
         assertThat(restore(run, "conflictPolicies: {volumes: Recreate}"))
@@ -267,7 +267,7 @@ class VolumeFilesTest {
                   selector: {matchLabels: {app: other}}
                   template: {metadata: {labels: {app: other}}, spec: {containers: [{name: app, image: app}]}}
                 """);
-        MemoryRun run = backUp(Backups.namespace(namespace), volume());
+        InMemoryRun run = backUp(BackupFixtures.namespace(namespace), volume());
         String copy = namespace + "-copy";
         String mapping = "namespaceMapping: {%s: %s}".formatted(namespace, copy);
         String path = "volumes/" + namespace + "/data/data";
@@ -288,7 +288,7 @@ class VolumeFilesTest {
     @Test
     void aPvcIsNotCreatedForAPendingPodThatWouldStartAtOnce() throws IOException {
         startApp("ReadWriteOnce");
-        MemoryRun run = backUp(Backups.namespace(namespace), volume());
+        InMemoryRun run = backUp(BackupFixtures.namespace(namespace), volume());
         stopPod();
         client.persistentVolumeClaims()
                 .inNamespace(namespace)

@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.davit.backup.capture.Capture;
-import io.davit.backup.capture.Captured;
-import io.davit.backup.capture.UnsettledSnapshots;
+import io.davit.backup.capture.CaptureResult;
+import io.davit.backup.capture.UncommittedSnapshots;
 import io.davit.backup.content.ObjectJson;
-import io.davit.backup.restore.Restoration;
+import io.davit.backup.restore.ClusterRestorer;
 import io.davit.crds.backup.Backup;
 import io.davit.crds.backup.Restore;
 import io.davit.crds.backup.Restore.ConflictPolicy;
@@ -99,16 +99,17 @@ class VolumeSnapshotsTest {
     /** The run is never completed. */
     private static void leaveAfterACrash(ApiClient api, Capture capture, Backup backup) {
         CompletableFuture<Void> driver = CompletableFuture.runAsync(() -> serve(api));
-        MemoryRun lost = new MemoryRun();
+        InMemoryRun lost = new InMemoryRun();
         capture.copy(backup, lost, any -> {});
         driver.join();
-        assertThat(UnsettledSnapshots.runs(api, "shop/nightly", Instant.EPOCH)).isEmpty();
-        assertThat(UnsettledSnapshots.runs(api, "shop/nightly", TOMORROW)).containsExactly(lost.id());
+        assertThat(UncommittedSnapshots.runs(api, "shop/nightly", Instant.EPOCH))
+                .isEmpty();
+        assertThat(UncommittedSnapshots.runs(api, "shop/nightly", TOMORROW)).containsExactly(lost.id());
 
-        UnsettledSnapshots.settle(api, new RunId("shop/nightly", "other"), Optional.empty());
+        UncommittedSnapshots.settle(api, new RunId("shop/nightly", "other"), Optional.empty());
         assertThat(read(api, GROUP + "/volumesnapshotcontents").path("items")).hasSize(1);
 
-        UnsettledSnapshots.settle(api, lost.id(), Optional.empty());
+        UncommittedSnapshots.settle(api, lost.id(), Optional.empty());
         assertThat(read(api, GROUP + "/volumesnapshotcontents").path("items")).isEmpty();
     }
 
@@ -132,23 +133,24 @@ class VolumeSnapshotsTest {
                      "metadata":{"name":"fast"},"driver":"disks.example.com","deletionPolicy":"Delete"}""");
             Capture capture = new Capture(client, api);
             CompletableFuture<Void> first = CompletableFuture.runAsync(() -> serve(api));
-            Backup incomplete = Backups.of(Backups.volume("shop", "files"), Backups.volume("shop", "none"));
-            assertThatThrownBy(() -> capture.copy(incomplete, new MemoryRun(), any -> {}))
+            Backup incomplete =
+                    BackupFixtures.of(BackupFixtures.volume("shop", "files"), BackupFixtures.volume("shop", "none"));
+            assertThatThrownBy(() -> capture.copy(incomplete, new InMemoryRun(), any -> {}))
                     .hasMessageContaining("PersistentVolumeClaim shop/none does not exist");
             first.join();
             assertThat(read(api, GROUP + "/volumesnapshotcontents").path("items"))
                     .isEmpty();
-            Backup backup = Backups.of(Backups.namespace("shop"), Backups.volume("shop", "files"));
+            Backup backup = BackupFixtures.of(BackupFixtures.namespace("shop"), BackupFixtures.volume("shop", "files"));
             backup.getMetadata().setNamespace("shop");
             leaveAfterACrash(api, capture, backup);
-            MemoryRun run = new MemoryRun();
+            InMemoryRun run = new InMemoryRun();
 
             CompletableFuture<Void> driver = CompletableFuture.runAsync(() -> serve(api));
-            Captured captured = capture.copy(backup, run, any -> {});
+            CaptureResult captureResult = capture.copy(backup, run, any -> {});
             driver.join();
-            run.commit(captured.facts());
-            UnsettledSnapshots.settle(api, run.id(), Optional.of(run.run()));
-            assertThat(UnsettledSnapshots.runs(api, "shop/nightly", TOMORROW)).isEmpty();
+            run.commit(captureResult.facts());
+            UncommittedSnapshots.settle(api, run.id(), Optional.of(run.run()));
+            assertThat(UncommittedSnapshots.runs(api, "shop/nightly", TOMORROW)).isEmpty();
 
             assertThat(read(api, GROUP + "/volumesnapshots").path("items")).isEmpty();
             assertThat(read(api, GROUP + "/volumesnapshotcontents/made")
@@ -157,8 +159,8 @@ class VolumeSnapshotsTest {
                             .asText())
                     .isEqualTo("Retain");
 
-            Restoration restoration = new Restoration(client, api);
-            Restore.Status status = restoration.restore(into("again"), run, any -> {});
+            ClusterRestorer clusterRestorer = new ClusterRestorer(client, api);
+            Restore.Status status = clusterRestorer.restore(into("again"), run, any -> {});
 
             assertThat(status.failed()).as(status.toString()).isZero();
             String name = read(api, "/api/v1/namespaces/again/persistentvolumeclaims/files")
@@ -183,7 +185,7 @@ class VolumeSnapshotsTest {
             send(api, "PATCH", GROUP + "/volumesnapshotcontents/made", MERGE, """
                     {"metadata":{"labels":{"davit.io/backup-snapshot":"victim"}},
                      "spec":{"volumeSnapshotRef":{"namespace":"victim"}}}""");
-            assertThat(restoration.restore(into("third"), run, any -> {}).changes())
+            assertThat(clusterRestorer.restore(into("third"), run, any -> {}).changes())
                     .filteredOn(change -> change.action().equals("Failed"))
                     .singleElement()
                     .satisfies(change -> assertThat(change.detail()).contains("its volume snapshot is not registered"));

@@ -3,8 +3,8 @@ package io.davit.app;
 import io.davit.app.audit.AuditCommand;
 import io.davit.app.backup.BackupCommand;
 import io.davit.app.bench.BenchCommand;
+import io.davit.app.cli.CommandException;
 import io.davit.app.cli.Logging;
-import io.davit.app.cli.Problem;
 import io.davit.app.console.ConsoleCommand;
 import io.davit.app.credentials.CertsCommand;
 import io.davit.app.credentials.KubeconfigCommand;
@@ -14,7 +14,7 @@ import io.davit.app.etcd.EtcdCommand;
 import io.davit.app.explain.ExplainCommand;
 import io.davit.app.history.HistoryCommand;
 import io.davit.app.hpa.HpaCommand;
-import io.davit.app.jvm.IdleCollections;
+import io.davit.app.jvm.IdleGc;
 import io.davit.app.jvm.Preload;
 import io.davit.app.member.MemberCommand;
 import io.davit.app.node.ImageCommand;
@@ -91,7 +91,7 @@ public final class Davit implements Runnable {
         if (arguments.length > 0 && SERVERS.contains(arguments[0])) {
             Preload.begin();
         }
-        IdleCollections.begin();
+        IdleGc.begin();
         System.exit(run(arguments));
     }
 
@@ -151,7 +151,7 @@ public final class Davit implements Runnable {
 
     private static int failed(Exception problem, CommandLine command) {
         PrintWriter err = command.getErr();
-        err.println(command.getCommandSpec().qualifiedName() + ": " + oneLine(Problem.describe(problem)));
+        err.println(command.getCommandSpec().qualifiedName() + ": " + oneLine(CommandException.describe(problem)));
         if (Logging.verbose()) {
             problem.printStackTrace(err);
         }

@@ -1,6 +1,6 @@
 package io.davit.app;
 
-import io.davit.app.cli.Problem;
+import io.davit.app.cli.CommandException;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 
@@ -16,6 +16,6 @@ final class TestCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        throw new Problem("tests can only run from a source checkout: use ./davit test");
+        throw new CommandException("tests can only run from a source checkout: use ./davit test");
     }
 }

@@ -4,13 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.davit.apiserver.DavitServerOptions;
-import io.davit.app.client.Access;
-import io.davit.app.client.Api;
-import io.davit.app.server.Launch;
-import io.davit.app.server.Reach;
+import io.davit.app.client.ClientConfig;
+import io.davit.app.client.RawApiClient;
+import io.davit.app.server.RunningServer;
+import io.davit.app.server.ServerAddresses;
 import io.davit.app.up.KubeconfigSecret;
 import io.davit.app.up.flags.ControllerNames;
-import io.davit.node.Nodes;
+import io.davit.node.KubeletController;
 import io.davit.scheduler.autoscaler.ScaleDownTimes;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -58,21 +58,21 @@ class ChartsTest {
     @TempDir
     static Path temp;
 
-    private static Launch host;
+    private static RunningServer host;
     private static KubernetesClient client;
 
     @BeforeAll
     static void start() {
-        host = Launch.of(new Launch.Plan(
+        host = RunningServer.of(new RunningServer.Plan(
                 null,
                 true,
                 0,
                 temp.resolve("kubeconfig"),
                 Duration.ofMinutes(5),
-                ControllerNames.withNodes(ControllerNames.known(), Nodes.alike(2), ScaleDownTimes.USUAL),
+                ControllerNames.withNodes(ControllerNames.known(), KubeletController.alike(2), ScaleDownTimes.USUAL),
                 null,
                 false,
-                Reach.THIS_MACHINE,
+                ServerAddresses.THIS_MACHINE,
                 DavitServerOptions::withServiceAccounts,
                 null));
         client = new KubernetesClientBuilder()
@@ -259,8 +259,8 @@ class ChartsTest {
                 .tokenRequest()
                 .getStatus()
                 .getToken();
-        Access blue =
-                new Access(host.address(), Access.read(host.kubeconfig()).authorities(), false, null, token, "strict");
+        ClientConfig blue = new ClientConfig(
+                host.address(), ClientConfig.read(host.kubeconfig()).authorities(), false, null, token, "strict");
         String kubeconfig = KubeconfigSecret.text(host.kubeconfig(), host.address());
 
         KubeconfigSecret.write(blue, "blue-kubeconfig", kubeconfig);
@@ -274,7 +274,7 @@ class ChartsTest {
                 .get()
                 .getData()
                 .get("kubeconfig");
-        try (Api reader = new Api(Access.read(
+        try (RawApiClient reader = new RawApiClient(ClientConfig.read(
                 Files.write(temp.resolve("stored"), Base64.getDecoder().decode(stored))))) {
             assertThat(reader.get("/api/v1/namespaces").ok()).isTrue();
         }

@@ -2,8 +2,8 @@ package io.davit.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.davit.app.client.Access;
-import io.davit.app.client.Api;
+import io.davit.app.client.ClientConfig;
+import io.davit.app.client.RawApiClient;
 import io.davit.model.json.Json;
 import io.davit.storage.etcd.NeedsEtcd;
 import java.io.IOException;
@@ -129,19 +129,19 @@ class ClusterTest {
     private void write(String name, String map) {
         ObjectNode object = Json.object().put("apiVersion", "v1").put("kind", "ConfigMap");
         object.putObject("metadata").put("name", map);
-        try (Api api = api(name)) {
+        try (RawApiClient api = api(name)) {
             assertThat(api.apply(MAPS + map, object).code()).isLessThan(300);
         }
     }
 
     private boolean has(String name, String map) {
-        try (Api api = api(name)) {
+        try (RawApiClient api = api(name)) {
             return api.get(MAPS + map).ok();
         }
     }
 
-    private Api api(String name) {
-        return new Api(Access.read(scratch.resolve(name).resolve("kubeconfig")));
+    private RawApiClient api(String name) {
+        return new RawApiClient(ClientConfig.read(scratch.resolve(name).resolve("kubeconfig")));
     }
 
     private static String run(String... arguments) {

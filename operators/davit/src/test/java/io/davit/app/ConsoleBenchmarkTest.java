@@ -2,8 +2,8 @@ package io.davit.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.davit.app.client.Access;
-import io.davit.app.client.Api;
+import io.davit.app.client.ClientConfig;
+import io.davit.app.client.RawApiClient;
 import io.davit.console.Console;
 import io.davit.model.json.Json;
 import java.io.IOException;
@@ -76,7 +76,7 @@ class ConsoleBenchmarkTest {
                         "--controllers=namespace-controller",
                         "--disable-admission-plugins=ServiceAccount"));
         up.awaitReady();
-        try (Api api = new Api(Access.read(data.resolve("kubeconfig")))) {
+        try (RawApiClient api = new RawApiClient(ClientConfig.read(data.resolve("kubeconfig")))) {
             create(api);
             try (Browser browser = new Browser()) {
                 load(browser, up.console(), api);
@@ -91,7 +91,7 @@ class ConsoleBenchmarkTest {
         }
     }
 
-    private static void create(Api api) {
+    private static void create(RawApiClient api) {
         try (ExecutorService writers = Executors.newFixedThreadPool(WRITERS)) {
             for (int each = 0; each < OBJECTS; each++) {
                 int number = each;
@@ -101,7 +101,7 @@ class ConsoleBenchmarkTest {
         }
     }
 
-    private static void load(Browser browser, String console, Api api) throws IOException {
+    private static void load(Browser browser, String console, RawApiClient api) throws IOException {
         browser.devTools("Page.addScriptToEvaluateOnNewDocument", Map.of("source", STOPWATCH));
         browser.open(console + "#/list/services");
         browser.click("[name=code]", "");
@@ -120,7 +120,7 @@ class ConsoleBenchmarkTest {
         say("memory with all rows: " + memory(browser));
     }
 
-    private static void follow(Browser browser, Api api) throws InterruptedException {
+    private static void follow(Browser browser, RawApiClient api) throws InterruptedException {
         browser.run(FOLLOW);
         for (String round : List.of("while the server warms up", "warm")) {
             browser.run("window.delays = []");
@@ -137,7 +137,7 @@ class ConsoleBenchmarkTest {
     }
 
     /** Every fiftieth change is of the first row, the others are spread over all. */
-    private static void change(Api api) throws InterruptedException {
+    private static void change(RawApiClient api) throws InterruptedException {
         CountDownLatch left = new CountDownLatch(CHANGES_A_SECOND * SECONDS);
         AtomicInteger count = new AtomicInteger();
         try (ExecutorService writers = Executors.newFixedThreadPool(WRITERS);

@@ -8,8 +8,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
 import io.davit.app.cli.OperatorClient;
-import io.davit.app.client.Access;
-import io.davit.app.client.Api;
+import io.davit.app.client.ClientConfig;
+import io.davit.app.client.RawApiClient;
 import io.davit.app.console.ConsoleExplanations;
 import io.davit.console.LocalConsole;
 import io.davit.model.json.Json;
@@ -59,7 +59,7 @@ class ConsoleInBrowserTest {
         browser = new Browser();
         up.awaitReady();
         kubeconfig = data.resolve("kubeconfig");
-        operator = new OperatorClient(Access.read(kubeconfig));
+        operator = new OperatorClient(ClientConfig.read(kubeconfig));
         cluster = operator.client();
         apply("{apiVersion: v1, kind: Namespace, metadata: {name: shop}}");
         cluster.serviceAccounts()
@@ -248,7 +248,7 @@ class ConsoleInBrowserTest {
     @Test
     void seesWhoDeletedAnObjectAndBringsItBack(@TempDir Path directory) {
         apply(configMap("coupons", "{summer: ten}"));
-        try (OperatorClient jane = new OperatorClient(Access.read(user(directory, "jane", "edit")))) {
+        try (OperatorClient jane = new OperatorClient(ClientConfig.read(user(directory, "jane", "edit")))) {
             jane.client().configMaps().inNamespace("shop").withName("coupons").delete();
         }
         show("timeline?ns=shop&people=true");
@@ -474,10 +474,10 @@ class ConsoleInBrowserTest {
 
     @Test
     void servesAnyClusterFromAKubeconfigWithoutThePast() {
-        Access access = Access.read(kubeconfig);
-        ConsoleExplanations explanations = new ConsoleExplanations(access, null);
+        ClientConfig clientConfig = ClientConfig.read(kubeconfig);
+        ConsoleExplanations explanations = new ConsoleExplanations(clientConfig, null);
         try (LocalConsole local = new LocalConsole(
-                new LocalConsole.Cluster(access.server(), access.tls(), access::token),
+                new LocalConsole.Cluster(clientConfig.server(), clientConfig.tls(), clientConfig::token),
                 0,
                 (topic, query, _) -> explanations.answer(topic, query),
                 _ -> {})) {
@@ -575,7 +575,7 @@ class ConsoleInBrowserTest {
     }
 
     private static JsonNode get(String path) {
-        try (Api api = new Api(Access.read(kubeconfig))) {
+        try (RawApiClient api = new RawApiClient(ClientConfig.read(kubeconfig))) {
             return api.get(path).body();
         }
     }

@@ -1,7 +1,7 @@
 package io.davit.app;
 
 import io.davit.app.up.flags.ControllerNames;
-import io.davit.controllers.certificates.CertificateSigning;
+import io.davit.controllers.certificates.CsrSigningController;
 import io.davit.operator.RbacRule;
 import io.davit.operator.runtime.boot.OperatorAutoConfiguration;
 import io.davit.operator.runtime.controller.Controller;
@@ -64,7 +64,7 @@ import org.springframework.core.env.Environment;
 
         @Override
         public void register(BeanRegistry beans, Environment environment) {
-            CertificateSigning.by(SIGNER, ControllerNames.known()).stream()
+            CsrSigningController.by(SIGNER, ControllerNames.known()).stream()
                     .filter(each -> chosen.contains(each.name()))
                     .forEach(each ->
                             beans.registerBean(each.name(), Controller.class, bean -> bean.supplier(any -> each)));

@@ -1,6 +1,6 @@
 package io.davit.app;
 
-import io.davit.app.cluster.Invitation;
+import io.davit.app.cluster.JoinCredentials;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -14,7 +14,7 @@ final class UpProcess {
 
     private static final String JOIN = "./davit up ";
     private static final String CONSOLE = "The console is at ";
-    private static final String KEY = Invitation.KEY_VARIABLE + "=";
+    private static final String KEY = JoinCredentials.KEY_VARIABLE + "=";
 
     private final Process process;
     private final StringBuilder said = new StringBuilder();
@@ -50,7 +50,7 @@ final class UpProcess {
         ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
         for (String word : more) {
             if (word.startsWith(KEY)) {
-                builder.environment().put(Invitation.KEY_VARIABLE, word.substring(KEY.length()));
+                builder.environment().put(JoinCredentials.KEY_VARIABLE, word.substring(KEY.length()));
             } else {
                 command.add(word);
             }

@@ -1,15 +1,15 @@
 package io.davit.etcd;
 
 import io.davit.copies.command.DataMover;
-import io.davit.copies.location.Home;
-import io.davit.copies.location.Locations;
-import io.davit.etcd.copy.OwnStore;
+import io.davit.copies.location.DefaultLocation;
+import io.davit.copies.location.LocationResolver;
+import io.davit.etcd.copy.EmbeddedStoreSource;
 import io.davit.operator.plan.OperatorPlan;
 import io.davit.operator.runtime.api.ApiClient;
 import io.davit.operator.runtime.api.KubernetesJson;
 import io.davit.operator.runtime.event.EventRecorder;
 import io.davit.operator.runtime.schedule.OperatorClock;
-import io.davit.repository.blobstore.DirectoryPlace;
+import io.davit.repository.blobstore.FileBlobStore;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.nio.file.Path;
@@ -24,10 +24,10 @@ import org.jspecify.annotations.Nullable;
 
 /** The etcd controllers, wired with their shared components. */
 public record EtcdOperators(
-        EtcdSnapshots snapshots,
-        EtcdSnapshotSchedules schedules,
-        EtcdMaintenances maintenances,
-        EtcdRestores restores,
+        EtcdSnapshotController snapshots,
+        EtcdSnapshotScheduleController schedules,
+        EtcdMaintenanceController maintenances,
+        EtcdRestoreController restores,
         LocationStatusController locations) {
 
     private static final Duration PATIENCE = Duration.ofSeconds(30);
@@ -42,8 +42,8 @@ public record EtcdOperators(
     public static EtcdOperators of(
             KubernetesClient client,
             KubernetesJson json,
-            Home home,
-            @Nullable OwnStore store,
+            DefaultLocation home,
+            @Nullable EmbeddedStoreSource store,
             Path scratch,
             OperatorClock clock,
             MeterRegistry registry) {
@@ -54,33 +54,33 @@ public record EtcdOperators(
     public static EtcdOperators of(
             KubernetesClient client,
             KubernetesJson json,
-            Home home,
+            DefaultLocation home,
             DataMover mover,
-            @Nullable OwnStore store,
+            @Nullable EmbeddedStoreSource store,
             Path scratch,
             OperatorClock clock,
             MeterRegistry registry) {
         ApiClient api = new ApiClient(client, json, PATIENCE);
-        Locations locations = new Locations(
+        LocationResolver locations = new LocationResolver(
                 api,
                 new EventRecorder(api, clock),
                 home,
                 Objects.requireNonNullElse(client.getNamespace(), "default"),
-                DirectoryPlace::new,
+                FileBlobStore::new,
                 clock);
-        Clusters clusters = new Clusters(api);
-        EtcdMeters meters = new EtcdMeters(registry, clock);
+        EtcdClientFactory factory = new EtcdClientFactory(api);
+        EtcdMetrics meters = new EtcdMetrics(registry, clock);
         Semaphore turn = new Semaphore(1, true);
         return new EtcdOperators(
-                new EtcdSnapshots(new Taking(clusters, locations, store, scratch, turn, clock), meters),
-                new EtcdSnapshotSchedules(
-                        new Following(clusters, locations, meters, clock),
-                        new Expiry(api, locations, turn, clock),
+                new EtcdSnapshotController(new SnapshotTask(factory, locations, store, scratch, turn, clock), meters),
+                new EtcdSnapshotScheduleController(
+                        new DeltaRecorder(factory, locations, meters, clock),
+                        new SnapshotRetention(api, locations, turn, clock),
                         meters),
-                new EtcdMaintenances(clusters, clock),
-                new EtcdRestores(
-                        new Rebuilding(client, mover, locations, scratch, turn, clock),
-                        new Replacing(client, mover, clusters),
+                new EtcdMaintenanceController(factory, clock),
+                new EtcdRestoreController(
+                        new QuorumRecovery(client, mover, locations, scratch, turn, clock),
+                        new MemberReplacement(client, mover, factory),
                         new RestoreHistory(locations, json),
                         clock),
                 new LocationStatusController(locations));

@@ -3,8 +3,8 @@ package io.davit.etcd;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.davit.copies.Trouble;
-import io.davit.copies.location.Locations;
+import io.davit.copies.FailureCause;
+import io.davit.copies.location.LocationResolver;
 import io.davit.crds.backup.BackupLocation;
 import io.davit.operator.RbacRule;
 import io.davit.operator.Waiting;
@@ -49,9 +49,9 @@ public final class LocationStatusController implements Controller {
     private static final Duration INTERVAL = Duration.ofMinutes(10);
     private static final Duration RETRY_INTERVAL = Duration.ofSeconds(30);
 
-    private final Locations locations;
+    private final LocationResolver locations;
 
-    LocationStatusController(Locations locations) {
+    LocationStatusController(LocationResolver locations) {
         this.locations = locations;
     }
 
@@ -104,9 +104,9 @@ public final class LocationStatusController implements Controller {
         try {
             status = locations.check(location);
         } catch (RuntimeException e) {
-            Waiting waiting = Trouble.of(e).retry(location);
-            problems =
-                    List.of(new Problem(null, Problem.Severity.WAITING, waiting.reason(), Trouble.describe(waiting)));
+            Waiting waiting = FailureCause.of(e).retry(location);
+            problems = List.of(
+                    new Problem(null, Problem.Severity.WAITING, waiting.reason(), FailureCause.describe(waiting)));
         }
         new StatusWriter<>(cluster.api(), KIND, MANAGER).write(location, status, List.of(), problems, cluster.now());
         return problems.isEmpty();

@@ -1,10 +1,10 @@
 package io.davit.etcd;
 
-import io.davit.copies.Permission;
+import io.davit.copies.AccessChecker;
 import io.davit.copies.command.DataMover;
-import io.davit.copies.command.OwnPod;
-import io.davit.copies.command.OwnPods;
-import io.davit.copies.command.Pods;
+import io.davit.copies.command.ExecPods;
+import io.davit.copies.command.HelperPod;
+import io.davit.copies.command.HelperPodSpecs;
 import io.davit.copies.command.RunningCommand;
 import io.davit.crds.etcd.EtcdRestore;
 import io.davit.etcd.member.EtcdException;
@@ -47,14 +47,14 @@ final class MemberVolume implements AutoCloseable {
             sync""";
 
     private final KubernetesClient client;
-    private final OwnPod pod;
+    private final HelperPod pod;
     private final String directory;
     private final String claim;
     private final String mark;
     private final String done;
     private final String uid;
 
-    private MemberVolume(KubernetesClient client, OwnPod pod, String directory, String claim, EtcdRestore restore) {
+    private MemberVolume(KubernetesClient client, HelperPod pod, String directory, String claim, EtcdRestore restore) {
         this.client = client;
         this.pod = pod;
         this.directory = directory;
@@ -73,19 +73,19 @@ final class MemberVolume implements AutoCloseable {
             throws IOException {
         String namespace = restore.getMetadata().getNamespace();
         String claim = Objects.requireNonNull(member.claimName());
-        new Permission(client).requireCommands(namespace);
-        Pods pods = new Pods(client, restore.getMetadata().getUid() + "/" + claim, null, mover);
+        new AccessChecker(client).requireCommands(namespace);
+        ExecPods pods = new ExecPods(client, restore.getMetadata().getUid() + "/" + claim, null, mover);
         pods.deleteLeftovers(namespace);
-        pods.using(namespace, claim).filter(user -> !Pods.isOwn(user)).ifPresent(user -> {
+        pods.using(namespace, claim).filter(user -> !ExecPods.isOwn(user)).ifPresent(user -> {
             throw new Waiting(
                     "InUse",
                     "pod %s/%s uses PVC %s: stop etcd first, for example with kubectl scale --replicas=0"
                             .formatted(namespace, user.getMetadata().getName(), claim));
         });
         String image = restore.getSpec().image();
-        Pod wanted = OwnPods.withVolume(namespace, mover.imageFor(image, image), claim, false, null);
-        OwnPod pod = pods.start(wanted, PATIENCE);
-        String directory = OwnPods.FILES + (member.directory() == null ? "" : "/" + member.directory());
+        Pod wanted = HelperPodSpecs.withVolume(namespace, mover.imageFor(image, image), claim, false, null);
+        HelperPod pod = pods.start(wanted, PATIENCE);
+        String directory = HelperPodSpecs.FILES + (member.directory() == null ? "" : "/" + member.directory());
         MemberVolume volume = new MemberVolume(client, pod, directory, claim, restore);
         try {
             volume.prepare(restore.getSpec().overwrite());
@@ -172,7 +172,7 @@ final class MemberVolume implements AutoCloseable {
 
     private RunningCommand start(String script, boolean input) throws IOException {
         String there = "set -e\nmkdir -p " + directory + "\ncd " + directory + "\n" + script;
-        return RunningCommand.start(client, pod.place(), List.of("sh", "-c", there), input);
+        return RunningCommand.start(client, pod.container(), List.of("sh", "-c", there), input);
     }
 
     @Override

@@ -1,8 +1,8 @@
 package io.davit.etcd;
 
 import io.davit.copies.BackupException;
-import io.davit.copies.Trouble;
-import io.davit.copies.location.Locations;
+import io.davit.copies.FailureCause;
+import io.davit.copies.location.LocationResolver;
 import io.davit.crds.backup.Failure;
 import io.davit.crds.etcd.EtcdRestore;
 import io.davit.etcd.member.EtcdException.Reason;
@@ -30,10 +30,10 @@ final class RestoreHistory {
 
     private static final Logger LOG = LoggerFactory.getLogger(RestoreHistory.class);
 
-    private final Locations locations;
+    private final LocationResolver locations;
     private final KubernetesJson json;
 
-    RestoreHistory(Locations locations, KubernetesJson json) {
+    RestoreHistory(LocationResolver locations, KubernetesJson json) {
         this.locations = locations;
         this.json = json;
     }
@@ -110,7 +110,10 @@ final class RestoreHistory {
                 journal(repository, restore).add(0, json.mapper().writeValueAsBytes(result));
             }
         } catch (IOException | RuntimeException e) {
-            LOG.warn("Cannot record the result of {} in its location: {}", Kind.describe(restore), Trouble.describe(e));
+            LOG.warn(
+                    "Cannot record the result of {} in its location: {}",
+                    Kind.describe(restore),
+                    FailureCause.describe(e));
         }
     }
 

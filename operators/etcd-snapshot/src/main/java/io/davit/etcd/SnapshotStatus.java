@@ -4,7 +4,7 @@ import io.davit.crds.backup.BackupRun;
 import io.davit.crds.backup.Failure;
 import io.davit.crds.etcd.EtcdSnapshot;
 import io.davit.crds.etcd.EtcdSnapshot.Status;
-import io.davit.etcd.copy.SnapshotFacts;
+import io.davit.etcd.copy.SnapshotMetadata;
 import io.davit.repository.run.Run;
 import io.davit.repository.run.Verification;
 import io.fabric8.kubernetes.api.model.Condition;
@@ -24,7 +24,7 @@ final class SnapshotStatus {
     }
 
     static Status of(Run copy) {
-        SnapshotFacts facts = SnapshotFacts.of(copy);
+        SnapshotMetadata facts = SnapshotMetadata.of(copy);
         Optional<Verification> test = copy.verification();
         return new Status(
                 test.map(result -> result.passed() ? "verified" : "verification failed: " + result.message())

@@ -2,7 +2,7 @@ package io.davit.etcd;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.davit.copies.location.Home;
+import io.davit.copies.location.DefaultLocation;
 import io.davit.crds.etcd.EtcdRestore;
 import io.davit.crds.etcd.EtcdSnapshot;
 import io.davit.operator.runtime.api.KubernetesJson;
@@ -48,7 +48,7 @@ class FailuresTest {
             EtcdOperators operators = EtcdOperators.of(
                     unused,
                     JSON,
-                    new Home(null, null),
+                    new DefaultLocation(null, null),
                     null,
                     folder,
                     new OperatorClock(Clock.systemUTC()),

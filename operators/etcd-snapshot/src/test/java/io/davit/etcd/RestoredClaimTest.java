@@ -5,23 +5,23 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.davit.await.Await;
 import io.davit.copies.command.DataMover;
-import io.davit.copies.command.OwnPod;
-import io.davit.copies.command.OwnPods;
-import io.davit.copies.command.Pods;
-import io.davit.copies.location.Home;
-import io.davit.copies.location.Locations;
+import io.davit.copies.command.ExecPods;
+import io.davit.copies.command.HelperPod;
+import io.davit.copies.command.HelperPodSpecs;
+import io.davit.copies.location.DefaultLocation;
+import io.davit.copies.location.LocationResolver;
 import io.davit.crds.etcd.EtcdRestore;
-import io.davit.etcd.copy.Series;
-import io.davit.etcd.copy.SnapshotCopies;
+import io.davit.etcd.copy.EtcdSnapshotRepository;
+import io.davit.etcd.copy.SnapshotSeries;
 import io.davit.etcd.member.EtcdException;
-import io.davit.etcd.member.Member;
+import io.davit.etcd.member.MemberClient;
 import io.davit.operator.Waiting;
 import io.davit.operator.runtime.api.ApiClient;
 import io.davit.operator.runtime.api.KubernetesJson;
 import io.davit.operator.runtime.event.EventRecorder;
 import io.davit.operator.runtime.schedule.OperatorClock;
 import io.davit.repository.Repository;
-import io.davit.repository.blobstore.DirectoryPlace;
+import io.davit.repository.blobstore.FileBlobStore;
 import io.davit.repository.run.RunId;
 import io.davit.storage.etcd.EtcdServer;
 import io.davit.storage.etcd.NeedsEtcd;
@@ -96,8 +96,8 @@ class RestoredClaimTest {
                   volumes: [{name: data, persistentVolumeClaim: {claimName: %s}}]
                 """.formatted(CLAIM));
         cluster.awaitReady(etcd);
-        Pod left = OwnPods.withVolume(cluster.namespace(), "busybox", CLAIM, false, null);
-        try (OwnPod ignored = new Pods(client).start(left, Duration.ofSeconds(30))) {
+        Pod left = HelperPodSpecs.withVolume(cluster.namespace(), "busybox", CLAIM, false, null);
+        try (HelperPod ignored = new ExecPods(client).start(left, Duration.ofSeconds(30))) {
             assertThatThrownBy(() -> MemberVolume.open(client, DataMover.DEFAULT, restore(cluster), MEMBER))
                     .isInstanceOf(Waiting.class)
                     .hasMessageContaining("etcd-0 uses PVC " + CLAIM);
@@ -131,10 +131,15 @@ class RestoredClaimTest {
         OperatorClock clock = new OperatorClock(Clock.systemUTC());
         KubernetesJson json = new KubernetesJson();
         ApiClient api = new ApiClient(client, json, Duration.ofSeconds(30));
-        Home home = new Home(folder.resolve("backups"), folder.resolve("key"));
+        DefaultLocation defaultLocation = new DefaultLocation(folder.resolve("backups"), folder.resolve("key"));
         RestoreHistory history = new RestoreHistory(
-                new Locations(
-                        api, new EventRecorder(api, clock), home, cluster.namespace(), DirectoryPlace::new, clock),
+                new LocationResolver(
+                        api,
+                        new EventRecorder(api, clock),
+                        defaultLocation,
+                        cluster.namespace(),
+                        FileBlobStore::new,
+                        clock),
                 json);
         EtcdRestore.Status completed =
                 new EtcdRestore.Status("restored", "last", 7L, List.of("etcd-0"), Instant.EPOCH, null);
@@ -150,22 +155,22 @@ class RestoredClaimTest {
     void nobodyMergesTheChangesThatARestoreReads(TestCluster cluster, KubernetesClient client) throws Exception {
         OperatorClock clock = new OperatorClock(Clock.systemUTC());
         ApiClient api = new ApiClient(client, new KubernetesJson(), Duration.ofSeconds(30));
-        Home home = new Home(folder.resolve("backups"), folder.resolve("key"));
-        Locations locations = new Locations(
-                api, new EventRecorder(api, clock), home, cluster.namespace(), DirectoryPlace::new, clock);
+        DefaultLocation defaultLocation = new DefaultLocation(folder.resolve("backups"), folder.resolve("key"));
+        LocationResolver locations = new LocationResolver(
+                api, new EventRecorder(api, clock), defaultLocation, cluster.namespace(), FileBlobStore::new, clock);
         Path scratch = folder.resolve("scratch");
         try (EtcdServer etcd = EtcdServer.start(Files.createDirectory(folder.resolve("lost")));
-                Member member = Member.at(etcd.url(), null);
+                MemberClient member = MemberClient.at(etcd.url(), null);
                 Repository repository = locations.open(cluster.namespace(), null)) {
-            RunId id = new RunId(Series.alone(cluster.namespace(), "last"), "last");
-            new SnapshotCopies(repository, scratch, clock).take(member, id, "last", doing -> {});
+            RunId id = new RunId(SnapshotSeries.unscheduled(cluster.namespace(), "last"), "last");
+            new EtcdSnapshotRepository(repository, scratch, clock).take(member, id, "last", doing -> {});
         }
 
         Semaphore turn = new Semaphore(0);
-        Rebuilding rebuilding = new Rebuilding(client, DataMover.DEFAULT, locations, scratch, turn, clock);
+        QuorumRecovery quorumRecovery = new QuorumRecovery(client, DataMover.DEFAULT, locations, scratch, turn, clock);
         try (ExecutorService operator = Executors.newVirtualThreadPerTaskExecutor()) {
             Future<EtcdRestore.Status> restored =
-                    operator.submit(() -> rebuilding.rebuild(restore(cluster), doing -> {}));
+                    operator.submit(() -> quorumRecovery.rebuild(restore(cluster), doing -> {}));
             Await.atMost(Duration.ofMinutes(1))
                     .failFast("the restore did not wait for its turn", restored::isDone)
                     .until(turn::hasQueuedThreads);

@@ -2,11 +2,11 @@ package io.davit.hpa;
 
 import io.davit.hpa.decision.Condition;
 import io.davit.hpa.decision.DesiredReplicas;
-import io.davit.hpa.decision.Settings;
-import io.davit.hpa.decision.Told;
+import io.davit.hpa.decision.HpaConditions;
+import io.davit.hpa.decision.HpaSettings;
 import io.davit.hpa.decision.Workload;
 import io.davit.hpa.recording.Recording;
-import io.davit.hpa.scale.Target;
+import io.davit.hpa.scale.ScaleTarget;
 import io.davit.operator.runtime.api.ApiClient;
 import io.davit.operator.runtime.api.Kind;
 import io.davit.operator.runtime.event.EventRecorder;
@@ -36,8 +36,8 @@ final class Autoscaler {
     private static final String JSON = "application/json";
     private static final String EVENTS_FROM = "horizontal-pod-autoscaler";
 
-    private final Surroundings around;
-    private final Settings settings;
+    private final AutoscalerContext around;
+    private final HpaSettings settings;
     private final String uid;
     private final Key key;
     private Recording past;
@@ -50,7 +50,7 @@ final class Autoscaler {
 
     private volatile HorizontalPodAutoscalerStatus written = new HorizontalPodAutoscalerStatus();
 
-    Autoscaler(Surroundings around, Settings settings, HorizontalPodAutoscaler autoscaler) {
+    Autoscaler(AutoscalerContext around, HpaSettings settings, HorizontalPodAutoscaler autoscaler) {
         this.around = around;
         this.settings = settings;
         this.uid = autoscaler.getMetadata().getUid();
@@ -83,33 +83,37 @@ final class Autoscaler {
         next = again;
         stored = autoscaler;
         generation = autoscaler.getMetadata().getGeneration();
-        Told told = new Told(autoscaler, around.cluster().now());
+        HpaConditions hpaConditions =
+                new HpaConditions(autoscaler, around.cluster().now());
         HorizontalPodAutoscalerStatusBuilder status = autoscaler.getStatus() == null
                 ? new HorizontalPodAutoscalerStatusBuilder()
                 : new HorizontalPodAutoscalerStatusBuilder(autoscaler.getStatus());
         try {
-            look(autoscaler, told, status);
+            look(autoscaler, hpaConditions, status);
         } finally {
-            write(stored, status.withConditions(told.conditions()));
+            write(stored, status.withConditions(hpaConditions.conditions()));
         }
     }
 
-    private void look(HorizontalPodAutoscaler autoscaler, Told told, HorizontalPodAutoscalerStatusBuilder status) {
-        Target target;
+    private void look(
+            HorizontalPodAutoscaler autoscaler,
+            HpaConditions hpaConditions,
+            HorizontalPodAutoscalerStatusBuilder status) {
+        ScaleTarget target;
         try {
-            target = Target.read(around.cluster().api(), around.plurals(), autoscaler);
+            target = ScaleTarget.read(around.cluster().api(), around.plurals(), autoscaler);
         } catch (KubernetesClientException e) {
             warn(autoscaler, "FailedGetScale", reason(e));
-            told.tell(Condition.able(
+            hpaConditions.tell(Condition.able(
                     false,
                     "FailedGetScale",
                     "the HPA controller was unable to get the target's current scale: " + reason(e)));
             return;
         }
-        told.tell(Condition.able(
+        hpaConditions.tell(Condition.able(
                 true, "SucceededGetScale", "the HPA controller was able to get the target's current scale"));
         DesiredReplicas decision = decide(autoscaler, target);
-        decision.conditions().forEach(told::tell);
+        decision.conditions().forEach(hpaConditions::tell);
         decision.warnings().forEach(warning -> warn(autoscaler, warning.reason(), warning.message()));
         status.withCurrentReplicas(decision.current()).withCurrentMetrics(decision.metrics());
         if (!(decision.outcome() instanceof DesiredReplicas.Outcome.Unknown)) {
@@ -121,7 +125,7 @@ final class Autoscaler {
                 announce(autoscaler, decision, now);
             }
             scaleFailed = true;
-            scale(autoscaler, target, decision, told);
+            scale(autoscaler, target, decision, hpaConditions);
             scaleFailed = false;
             status.withLastScaleTime(now);
         }
@@ -138,9 +142,10 @@ final class Autoscaler {
                 .withLastScaleTime(now)
                 .endStatus();
         if (decision.replicas() == 0) {
-            Told told = new Told(autoscaler, around.cluster().now());
-            told.tell(Condition.toZero(true));
-            announced.editStatus().withConditions(told.conditions()).endStatus();
+            HpaConditions hpaConditions =
+                    new HpaConditions(autoscaler, around.cluster().now());
+            hpaConditions.tell(Condition.toZero(true));
+            announced.editStatus().withConditions(hpaConditions.conditions()).endStatus();
         }
         try {
             stored = around.cluster()
@@ -156,7 +161,7 @@ final class Autoscaler {
         }
     }
 
-    private DesiredReplicas decide(HorizontalPodAutoscaler autoscaler, Target target) {
+    private DesiredReplicas decide(HorizontalPodAutoscaler autoscaler, ScaleTarget target) {
         Instant now = around.cluster().now();
         Workload workload = target.workload(new OwnPods());
         DesiredReplicas decision = DesiredReplicas.of(
@@ -166,14 +171,14 @@ final class Autoscaler {
                 past.history(),
                 settings,
                 Recording.mode(autoscaler),
-                Told.isScaledToZero(autoscaler),
+                HpaConditions.isScaledToZero(autoscaler),
                 now);
         past = Recording.isWanted(autoscaler) ? past.with(decision, now) : Recording.NONE.with(decision.history());
         return decision;
     }
 
     /** Finds the target's pods and the other HPAs that select them. */
-    private final class OwnPods implements Target.Pods {
+    private final class OwnPods implements ScaleTarget.Pods {
 
         @Override
         public List<Pod> selected(LabelSelector selector) {
@@ -181,7 +186,7 @@ final class Autoscaler {
             return around
                     .pods()
                     .find(
-                            Surroundings.LABELS,
+                            AutoscalerContext.LABELS,
                             SelectorKeys.ofSelector(String.valueOf(key.namespace()), selector.getMatchLabels()))
                     .stream()
                     .filter(pod -> Selectors.match(selector, pod.getMetadata().getLabels()))
@@ -194,24 +199,28 @@ final class Autoscaler {
         }
     }
 
-    private void scale(HorizontalPodAutoscaler autoscaler, Target target, DesiredReplicas decision, Told told) {
+    private void scale(
+            HorizontalPodAutoscaler autoscaler,
+            ScaleTarget target,
+            DesiredReplicas decision,
+            HpaConditions hpaConditions) {
         String size = "New size: %d; reason: %s".formatted(decision.replicas(), decision.reason());
         try {
             resize(autoscaler, target, decision.replicas());
         } catch (KubernetesClientException e) {
             warn(autoscaler, "FailedRescale", size + "; error: " + reason(e));
-            told.tell(Condition.able(
+            hpaConditions.tell(Condition.able(
                     false,
                     "FailedUpdateScale",
                     "the HPA controller was unable to update the target scale: " + reason(e)));
             throw e;
         }
-        told.tell(Condition.able(
+        hpaConditions.tell(Condition.able(
                 true,
                 "SucceededRescale",
                 "the HPA controller was able to update the target scale to " + decision.replicas()));
-        if (decision.replicas() == 0 || told.has("ScaledToZero")) {
-            told.tell(Condition.toZero(decision.replicas() == 0));
+        if (decision.replicas() == 0 || hpaConditions.has("ScaledToZero")) {
+            hpaConditions.tell(Condition.toZero(decision.replicas() == 0));
         }
         around.cluster().events().record(autoscaler, EVENTS_FROM, EventRecorder.Type.Normal, "SuccessfulRescale", size);
         past = past.with(past.history()
@@ -221,14 +230,14 @@ final class Autoscaler {
                         autoscaler.getSpec().getBehavior()));
     }
 
-    private void resize(HorizontalPodAutoscaler autoscaler, Target target, int replicas) {
+    private void resize(HorizontalPodAutoscaler autoscaler, ScaleTarget target, int replicas) {
         ApiClient api = around.cluster().api();
         try {
             target.scale(api, replicas);
         } catch (KubernetesClientException e) {
             // A write whose response was lost is retried, and then conflicts with itself.
             if (e.getCode() != 409
-                    || Target.read(api, around.plurals(), autoscaler).replicas() != replicas) {
+                    || ScaleTarget.read(api, around.plurals(), autoscaler).replicas() != replicas) {
                 throw e;
             }
         }
@@ -274,6 +283,7 @@ final class Autoscaler {
 
     private static String statusPath(HorizontalPodAutoscaler autoscaler) {
         ObjectMeta meta = autoscaler.getMetadata();
-        return Kind.of(autoscaler).path(meta.getNamespace(), meta.getName()) + "/status" + Target.AS_CONTROLLER_MANAGER;
+        return Kind.of(autoscaler).path(meta.getNamespace(), meta.getName()) + "/status"
+                + ScaleTarget.AS_CONTROLLER_MANAGER;
     }
 }

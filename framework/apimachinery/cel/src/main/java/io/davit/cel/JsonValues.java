@@ -71,7 +71,7 @@ public final class JsonValues {
             case DURATION -> node.isString() ? Times.schemaDuration(node.stringValue()) : unfit("string", node);
             case BYTES -> node.isString() ? Times.bytes(node.stringValue()) : unfit("string", node);
             case NULL -> Null.NULL;
-            case HIDDEN -> new Hidden(node);
+            case HIDDEN -> new PreservedUnknownFields(node);
         };
     }
 

@@ -107,7 +107,7 @@ public final class JsonPatch {
         Run run = new Run(object.deepCopy());
         operations.forEach(run::apply);
         if (run.root instanceof ObjectNode result) {
-            return Trees.withinDepth(result);
+            return JsonTrees.withinDepth(result);
         }
         throw PatchErrors.noObject(run.root);
     }
@@ -155,7 +155,7 @@ public final class JsonPatch {
         Run run = new Run(object.deepCopy());
         operations.forEach(run::apply);
         run.opened.add(run.root);
-        return ShownPatch.json(run.root, run.opened);
+        return PatchPrinter.json(run.root, run.opened);
     }
 
     private record Operation(String op, boolean hasFrom, String from, boolean hasPath, String path, JsonNode value) {
@@ -305,10 +305,10 @@ public final class JsonPatch {
                     parent(from, "copy operation does not apply: doc is missing from path: " + from),
                     from,
                     "error in copy for from: '" + from + "': ");
-            copied = Trees.measure(source, copied, MAX_COPIED_BYTES);
+            copied = JsonTrees.measure(source, copied, MAX_COPIED_BYTES);
             JsonNode into = parent(path, "copy operation does not apply: doc is missing destination path: " + path);
             // As in Go, the copy has sorted keys in the objects that earlier paths have traversed.
-            add(into, path, ShownPatch.arranged(source, opened), "error while adding value during copy: ");
+            add(into, path, PatchPrinter.arranged(source, opened), "error while adding value during copy: ");
         }
 
         private void test(String path, JsonNode value) {

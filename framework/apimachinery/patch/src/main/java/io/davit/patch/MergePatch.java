@@ -76,7 +76,7 @@ public final class MergePatch {
         ObjectNode copy = patch.deepCopy();
         open(result, copy, opened);
         merge(result, copy);
-        return ShownPatch.json(result, opened);
+        return PatchPrinter.json(result, opened);
     }
 
     private static void open(ObjectNode into, ObjectNode patch, Set<JsonNode> opened) {
@@ -84,7 +84,7 @@ public final class MergePatch {
         for (Map.Entry<String, JsonNode> member : patch.properties()) {
             JsonNode present = into.get(member.getKey());
             if (!(present instanceof ObjectNode below)) {
-                ShownPatch.openAll(member.getValue(), opened);
+                PatchPrinter.openAll(member.getValue(), opened);
             } else if (member.getValue() instanceof ObjectNode deeper) {
                 open(below, deeper, opened);
             }

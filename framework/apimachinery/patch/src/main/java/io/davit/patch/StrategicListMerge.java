@@ -84,10 +84,10 @@ final class StrategicListMerge {
             return merge(live, gone);
         }
         Set<Object> values = new HashSet<>();
-        gone.forEach(value -> values.add(Trees.scalar(value)));
+        gone.forEach(value -> values.add(JsonTrees.scalar(value)));
         ArrayNode left = Json.array();
         live.forEach(value -> {
-            if (!values.contains(Trees.scalar(value))) {
+            if (!values.contains(JsonTrees.scalar(value))) {
                 left.add(value);
             }
         });
@@ -238,7 +238,7 @@ final class StrategicListMerge {
     }
 
     private Object identity(JsonNode element) {
-        return element.isObject() ? keyOf(element) : Trees.scalar(element);
+        return element.isObject() ? keyOf(element) : JsonTrees.scalar(element);
     }
 
     private Object keyOf(JsonNode map) {
@@ -246,7 +246,7 @@ final class StrategicListMerge {
         if (value == null) {
             throw PatchErrors.unfit("map: " + Json.text(map) + " does not contain declared merge key: " + key);
         }
-        return Trees.scalar(value);
+        return JsonTrees.scalar(value);
     }
 
     /** Returns whether the lists contain maps rather than scalars. Mixed lists, nulls and nested lists are rejected. */
@@ -268,7 +268,7 @@ final class StrategicListMerge {
 
     private static List<JsonNode> distinct(ArrayNode live, ArrayNode patch) {
         Map<Object, JsonNode> values = new LinkedHashMap<>();
-        StrategicMergePatch.elements(live, patch).forEach(value -> values.putIfAbsent(Trees.scalar(value), value));
+        StrategicMergePatch.elements(live, patch).forEach(value -> values.putIfAbsent(JsonTrees.scalar(value), value));
         return new ArrayList<>(values.values());
     }
 

@@ -82,7 +82,7 @@ public final class StrategicMergePatch {
 
     /** Formats the patch itself for an error message. */
     public String shown() {
-        return ShownPatch.printed(patch);
+        return PatchPrinter.printed(patch);
     }
 
     private static void keep(ObjectNode object, ObjectNode result, String field) {

@@ -61,7 +61,8 @@ public final class AccountKeys {
 
     /** Verifiers must know a key before it signs a token, so the public key is written first. */
     private RSAPrivateCrtKey change(List<RSAPublicKey> known) {
-        RSAPrivateCrtKey made = (RSAPrivateCrtKey) Authority.newRsaKeyPair().getPrivate();
+        RSAPrivateCrtKey made =
+                (RSAPrivateCrtKey) CertificateAuthority.newRsaKeyPair().getPrivate();
         trust(made, known);
         write(PRIVATE, Pem.key(made));
         signing = made;

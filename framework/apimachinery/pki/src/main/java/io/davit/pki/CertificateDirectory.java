@@ -76,6 +76,6 @@ public final class CertificateDirectory {
     /** Issues a client certificate with a new key. It is valid for a year and cannot be revoked. */
     public Credential issue(String user, List<String> groups) {
         return files.readAuthority(KeyringFiles.AUTHORITY)
-                .client(Authority.newRsaKeyPair(), user, groups, clock.instant());
+                .client(CertificateAuthority.newRsaKeyPair(), user, groups, clock.instant());
     }
 }

@@ -46,10 +46,11 @@ final class EtcdCertificates {
         }
         if (!files.has(AUTHORITY)) {
             files.writePair(
-                    AUTHORITY, Authority.create("etcd-ca", clock.instant()).credential());
+                    AUTHORITY,
+                    CertificateAuthority.create("etcd-ca", clock.instant()).credential());
         }
         for (String name : NAMES.subList(1, NAMES.size())) {
-            KeyPair keys = files.has(name) ? files.readPair(name).keys() : Authority.newRsaKeyPair();
+            KeyPair keys = files.has(name) ? files.readPair(name).keys() : CertificateAuthority.newRsaKeyPair();
             files.writePair(name, issue(name, keys, hosts));
         }
     }
@@ -65,7 +66,7 @@ final class EtcdCertificates {
 
     /** Issues a certificate. Server and peer certificates are also valid for client authentication. */
     private Credential issue(String name, KeyPair keys, HostNames hosts) {
-        Authority authority = files.readAuthority(AUTHORITY);
+        CertificateAuthority authority = files.readAuthority(AUTHORITY);
         return switch (name) {
             case SERVER -> authority.member(keys, "kube-etcd", hosts, clock.instant());
             case PEER -> authority.member(keys, "kube-etcd-peer", hosts, clock.instant());

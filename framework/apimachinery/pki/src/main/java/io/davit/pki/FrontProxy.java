@@ -21,12 +21,12 @@ public final class FrontProxy {
 
     static final String AUTHORITY_NAME = "davit-front-proxy-ca";
 
-    private final Supplier<Authority> source;
+    private final Supplier<CertificateAuthority> source;
     private final Clock clock;
-    private @Nullable Authority authority;
+    private @Nullable CertificateAuthority authority;
     private @Nullable Credential client;
 
-    FrontProxy(Supplier<Authority> source, Clock clock) {
+    FrontProxy(Supplier<CertificateAuthority> source, Clock clock) {
         this.source = source;
         this.clock = clock;
     }
@@ -39,12 +39,12 @@ public final class FrontProxy {
     /** Returns the client certificate, which is issued lazily and renewed before it expires. */
     public synchronized Credential client() {
         if (client == null || Validity.of(client.certificate(), clock).isDue()) {
-            client = issuer().client(Authority.newKeyPair(), CLIENT, List.of(), clock.instant());
+            client = issuer().client(CertificateAuthority.newKeyPair(), CLIENT, List.of(), clock.instant());
         }
         return client;
     }
 
-    private synchronized Authority issuer() {
+    private synchronized CertificateAuthority issuer() {
         if (authority == null) {
             authority = source.get();
         }

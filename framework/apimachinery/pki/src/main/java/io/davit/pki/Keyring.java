@@ -94,13 +94,13 @@ public final class Keyring {
 
     /** Creates a keyring that is not persisted. */
     public static Keyring inMemory(HostNames hosts, Clock clock) {
-        KeyringInMemory kept = new KeyringInMemory(hosts, clock);
+        InMemoryKeyring kept = new InMemoryKeyring(hosts, clock);
         return new Keyring(
                 clock, AccountKeys.inMemory(), frontProxyInMemory(clock), kept.issue(), kept::issue, () -> false);
     }
 
     private static FrontProxy frontProxyInMemory(Clock clock) {
-        return new FrontProxy(() -> Authority.create(FrontProxy.AUTHORITY_NAME, clock.instant()), clock);
+        return new FrontProxy(() -> CertificateAuthority.create(FrontProxy.AUTHORITY_NAME, clock.instant()), clock);
     }
 
     /** Returns the CA for the serving certificate and for client certificates. */
@@ -131,7 +131,7 @@ public final class Keyring {
      * renewal.
      */
     public Credential client(String user, List<String> groups) {
-        return held.issuer().client(Authority.newKeyPair(), user, groups, clock.instant());
+        return held.issuer().client(CertificateAuthority.newKeyPair(), user, groups, clock.instant());
     }
 
     /** Returns the signer for certificate signing requests. */
@@ -174,19 +174,19 @@ public final class Keyring {
     static final class Held {
 
         private final X509Certificate authority;
-        private final @Nullable Authority issuer;
+        private final @Nullable CertificateAuthority issuer;
         private final Credential serving;
         private final Credential shown;
         private final Supplier<Credential> issueAdministrator;
         private @Nullable Credential administrator;
 
-        Held(Authority issuer, Credential serving, Supplier<Credential> issueAdministrator) {
+        Held(CertificateAuthority issuer, Credential serving, Supplier<Credential> issueAdministrator) {
             this(issuer.credential().certificate(), issuer, serving, issueAdministrator);
         }
 
         private Held(
                 X509Certificate authority,
-                @Nullable Authority issuer,
+                @Nullable CertificateAuthority issuer,
                 Credential serving,
                 Supplier<Credential> issueAdministrator) {
             this.authority = authority;
@@ -203,7 +203,7 @@ public final class Keyring {
             return authority;
         }
 
-        private Authority issuer() {
+        private CertificateAuthority issuer() {
             if (issuer == null) {
                 throw new PkiException("cannot issue a certificate: this keyring does not have the CA key");
             }

@@ -83,7 +83,7 @@ final class KeyringFiles {
     }
 
     private Credential renewed(String name) {
-        Authority authority = readAuthority(AUTHORITY);
+        CertificateAuthority authority = readAuthority(AUTHORITY);
         Credential found = readPair(name);
         return switch (name) {
             case AUTHORITY, FRONT_PROXY ->
@@ -117,9 +117,9 @@ final class KeyringFiles {
             }
             PrivateFiles.createDirectory(prepared);
             KeyringFiles files = new KeyringFiles(prepared, clock);
-            Authority authority = Authority.create(AUTHORITY_NAME, clock.instant());
+            CertificateAuthority authority = CertificateAuthority.create(AUTHORITY_NAME, clock.instant());
             files.writePair(AUTHORITY, authority.credential());
-            Credential serving = authority.serving(Authority.newKeyPair(), hosts, clock.instant());
+            Credential serving = authority.serving(CertificateAuthority.newKeyPair(), hosts, clock.instant());
             files.writePair(SERVING, serving);
             Files.move(prepared, directory, StandardCopyOption.ATOMIC_MOVE);
             PrivateFiles.syncDirectory(directory.toAbsolutePath().getParent());
@@ -130,20 +130,22 @@ final class KeyringFiles {
         return keyring;
     }
 
-    private Credential newAdministrator(Authority authority) {
+    private Credential newAdministrator(CertificateAuthority authority) {
         Credential made = issueAnew(
-                ADMINISTRATOR, Authority.newRsaKeyPair(), keys -> authority.administrator(keys, clock.instant()));
+                ADMINISTRATOR,
+                CertificateAuthority.newRsaKeyPair(),
+                keys -> authority.administrator(keys, clock.instant()));
         written = written();
         return made;
     }
 
     private Keyring.Held load(HostNames hosts) {
-        Authority authority = loadAuthority(AUTHORITY);
+        CertificateAuthority authority = loadAuthority(AUTHORITY);
         X509Certificate issuer = authority.credential().certificate();
         Credential serving = loadOrIssue(
                 SERVING,
                 issuer,
-                Authority::newKeyPair,
+                CertificateAuthority::newKeyPair,
                 found -> HostNames.of(found.certificate()).covers(hosts),
                 keys -> authority.serving(keys, hosts, clock.instant()));
         Credential administrator = loadAdministrator(authority);
@@ -152,41 +154,45 @@ final class KeyringFiles {
     }
 
     /** Replaces a non-RSA key, which some client libraries cannot read. The old certificate stays valid. */
-    private Credential loadAdministrator(Authority authority) {
+    private Credential loadAdministrator(CertificateAuthority authority) {
         Function<KeyPair, Credential> issue = keys -> authority.administrator(keys, clock.instant());
         Credential found = loadOrIssue(
-                ADMINISTRATOR, authority.credential().certificate(), Authority::newRsaKeyPair, any -> true, issue);
+                ADMINISTRATOR,
+                authority.credential().certificate(),
+                CertificateAuthority::newRsaKeyPair,
+                any -> true,
+                issue);
         return found.key().getAlgorithm().equals("RSA")
                 ? found
-                : issueAnew(ADMINISTRATOR, Authority.newRsaKeyPair(), issue);
+                : issueAnew(ADMINISTRATOR, CertificateAuthority.newRsaKeyPair(), issue);
     }
 
     /** Created if it is missing, as in directories from earlier releases. */
-    Authority frontProxy() {
+    CertificateAuthority frontProxy() {
         if (has(FRONT_PROXY)) {
             return loadAuthority(FRONT_PROXY);
         }
-        Authority made = Authority.create(FrontProxy.AUTHORITY_NAME, clock.instant());
+        CertificateAuthority made = CertificateAuthority.create(FrontProxy.AUTHORITY_NAME, clock.instant());
         delete(file(FRONT_PROXY, ".crt"));
         writePair(FRONT_PROXY, made.credential());
         return made;
     }
 
-    Authority readAuthority(String name) {
-        Authority authority = new Authority(readPair(name));
+    CertificateAuthority readAuthority(String name) {
+        CertificateAuthority authority = new CertificateAuthority(readPair(name));
         if (authority.credential().certificate().getBasicConstraints() < 0) {
             throw bad(file(name, ".crt"), "is not a CA certificate");
         }
         return authority;
     }
 
-    private Authority loadAuthority(String name) {
-        Authority authority = readAuthority(name);
+    private CertificateAuthority loadAuthority(String name) {
+        CertificateAuthority authority = readAuthority(name);
         X509Certificate certificate = authority.credential().certificate();
         Validity validity = Validity.ofAuthority(certificate, clock);
         if (validity.isDue()) {
             note(name, certificate, validity);
-            Authority renewed = authority.renewed(clock.instant());
+            CertificateAuthority renewed = authority.renewed(clock.instant());
             write(file(name, ".crt"), renewed.credential().certificatePem());
             return renewed;
         }

@@ -40,16 +40,16 @@ public record ServerIdentity(List<X509Certificate> authorities, PrivateKey autho
      * @param name the server's name, used in the subjects of its certificates
      */
     public static ServerIdentity create(String name, HostNames hosts, Clock clock) {
-        Authority authority = newAuthority(name, clock);
+        CertificateAuthority authority = newAuthority(name, clock);
         return new ServerIdentity(
                 List.of(authority.credential().certificate()),
                 authority.credential().key(),
-                authority.server(Authority.newKeyPair(), name, hosts, clock.instant()));
+                authority.server(CertificateAuthority.newKeyPair(), name, hosts, clock.instant()));
     }
 
     /** Each CA has a unique name, so that clients select the right one. */
-    private static Authority newAuthority(String name, Clock clock) {
-        return Authority.create(name + "@" + clock.instant().getEpochSecond(), clock.instant());
+    private static CertificateAuthority newAuthority(String name, Clock clock) {
+        return CertificateAuthority.create(name + "@" + clock.instant().getEpochSecond(), clock.instant());
     }
 
     /**
@@ -62,7 +62,7 @@ public record ServerIdentity(List<X509Certificate> authorities, PrivateKey autho
         X509Certificate newest = authorities.getFirst();
         String name = serving.owner();
         if (Validity.ofAuthority(newest, clock).isDue()) {
-            Authority next = newAuthority(name, clock);
+            CertificateAuthority next = newAuthority(name, clock);
             return new ServerIdentity(
                     Stream.concat(Stream.of(next.credential().certificate()), authorities.stream())
                             .toList(),
@@ -72,16 +72,16 @@ public record ServerIdentity(List<X509Certificate> authorities, PrivateKey autho
         Instant known = clock.instant().minus(overlap);
         if (isOutdated(newest, hosts, clock)) {
             boolean mayWait = isValid(serving.certificate(), clock);
-            return mayWait && Authority.issuedAt(newest).isAfter(known)
+            return mayWait && CertificateAuthority.issuedAt(newest).isAfter(known)
                     ? this
                     : new ServerIdentity(
                             authorities,
                             authorityKey,
-                            new Authority(new Credential(authorityKey, List.of(newest)))
-                                    .server(Authority.newKeyPair(), name, hosts, clock.instant()));
+                            new CertificateAuthority(new Credential(authorityKey, List.of(newest)))
+                                    .server(CertificateAuthority.newKeyPair(), name, hosts, clock.instant()));
         }
         return authorities.size() == 1
-                        || Authority.issuedAt(serving.certificate()).isAfter(known)
+                        || CertificateAuthority.issuedAt(serving.certificate()).isAfter(known)
                 ? this
                 : new ServerIdentity(List.of(newest), authorityKey, serving);
     }

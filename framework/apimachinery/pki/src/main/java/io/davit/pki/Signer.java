@@ -9,9 +9,9 @@ import java.util.function.Supplier;
 /** Signs certificate signing requests with the current CA. */
 public final class Signer {
 
-    private final Supplier<Authority> authority;
+    private final Supplier<CertificateAuthority> authority;
 
-    Signer(Supplier<Authority> authority) {
+    Signer(Supplier<CertificateAuthority> authority) {
         this.authority = authority;
     }
 
@@ -23,6 +23,6 @@ public final class Signer {
      * @param life the requested lifetime
      */
     public X509Certificate sign(SigningRequest request, Collection<String> usages, Duration life, Instant now) {
-        return authority.get().sign(request, Usages.of(usages), now, now.plus(life));
+        return authority.get().sign(request, KeyUsages.of(usages), now, now.plus(life));
     }
 }

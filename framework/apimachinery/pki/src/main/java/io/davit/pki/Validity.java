@@ -16,7 +16,7 @@ enum Validity {
     FUTURE;
 
     /** A CA is renewed early enough that the certificates it issues always get their full year. */
-    private static final Duration RENEW_AUTHORITY = Authority.CREDENTIAL_LIFE.multipliedBy(2);
+    private static final Duration RENEW_AUTHORITY = CertificateAuthority.CREDENTIAL_LIFE.multipliedBy(2);
 
     private static final Duration RENEW_CREDENTIAL = Duration.ofDays(60);
 

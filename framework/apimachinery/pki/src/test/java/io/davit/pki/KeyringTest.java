@@ -171,9 +171,10 @@ class KeyringTest {
 
     @Test
     void nothingIssuedOutlivesTheAuthority() {
-        Authority authority = Authority.create("davit-ca", NOW);
+        CertificateAuthority authority = CertificateAuthority.create("davit-ca", NOW);
 
-        Credential late = authority.client(Authority.newKeyPair(), "a", List.of("b"), NOW.plus(Duration.ofDays(3600)));
+        Credential late =
+                authority.client(CertificateAuthority.newKeyPair(), "a", List.of("b"), NOW.plus(Duration.ofDays(3600)));
 
         assertThat(late.certificate().getNotAfter())
                 .isEqualTo(authority.credential().certificate().getNotAfter());
@@ -226,9 +227,9 @@ class KeyringTest {
     @Test
     void anAdministratorWithAnEcKeyGetsAnRsaKey() throws Exception {
         Opened first = open();
-        Authority authority = new Authority(Credential.fromPem(
+        CertificateAuthority authority = new CertificateAuthority(Credential.fromPem(
                 Files.readAllBytes(pki.resolve("ca.crt")), Files.readAllBytes(pki.resolve("ca.key"))));
-        Credential old = authority.administrator(Authority.newKeyPair(), NOW);
+        Credential old = authority.administrator(CertificateAuthority.newKeyPair(), NOW);
         Files.writeString(pki.resolve("admin.key"), old.keyPem());
         Files.writeString(pki.resolve("admin.crt"), old.certificatePem());
 

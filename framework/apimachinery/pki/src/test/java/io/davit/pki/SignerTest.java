@@ -34,7 +34,7 @@ class SignerTest {
 
     private final Keyring keyring =
             Keyring.inMemory(HostNames.of(List.of("localhost")), Clock.fixed(NOW, ZoneOffset.UTC));
-    private final KeyPair keys = Authority.newKeyPair();
+    private final KeyPair keys = CertificateAuthority.newKeyPair();
 
     @Test
     void aCertificateHasTheSubjectNamesAndKeyOfItsRequest() throws Exception {
@@ -67,7 +67,7 @@ class SignerTest {
 
     @Test
     void aRequestForSomebodyElsesKeyIsRefused() throws Exception {
-        byte[] stolen = request(keys, Authority.newKeyPair(), "CN=jane");
+        byte[] stolen = request(keys, CertificateAuthority.newKeyPair(), "CN=jane");
 
         assertThatThrownBy(() -> SigningRequest.fromPem(stolen))
                 .isInstanceOf(PkiException.class)

@@ -21,7 +21,7 @@ public sealed interface Invocation<P extends Policy> {
      */
     record Ready<P extends Policy>(
             P policy,
-            Binding binding,
+            PolicyBinding binding,
             MatchedVersion as,
             @Nullable ObjectNode param) implements Invocation<P> {
 
@@ -30,18 +30,18 @@ public sealed interface Invocation<P extends Policy> {
          *
          * @param request the request, which conditions see under its own resource and without a namespace object
          */
-        public Conditions conditions(PolicyRequest request) {
+        public MatchConditionResult conditions(PolicyRequest request) {
             if (policy.conditions().isEmpty()) {
-                return new Conditions.Hold();
+                return new MatchConditionResult.Hold();
             }
             Function<String, @Nullable Object> names =
-                    new ExpressionNames(request, as, request.itself().resource(), null, param);
-            return Conditions.of(policy.conditions(), policy.variables(), names);
+                    new PolicyActivation(request, as, request.itself().resource(), null, param);
+            return MatchConditionResult.of(policy.conditions(), policy.variables(), names);
         }
 
         /** Returns the CEL variables other than the policy's own {@code variables}. */
         Function<String, @Nullable Object> names(PolicyRequest request) {
-            return new ExpressionNames(request, as, as.resource(), request.namespaceObject(), param);
+            return new PolicyActivation(request, as, as.resource(), request.namespaceObject(), param);
         }
     }
 
@@ -51,7 +51,8 @@ public sealed interface Invocation<P extends Policy> {
      * @param binding null if the error is in the policy
      * @param why the error
      */
-    record Impossible<P extends Policy>(P policy, @Nullable Binding binding, String why) implements Invocation<P> {}
+    record Impossible<P extends Policy>(P policy, @Nullable PolicyBinding binding, String why)
+            implements Invocation<P> {}
 
     /** Returns all invocations for a request, in the order of policies and bindings. */
     static <P extends Policy> List<Invocation<P>> all(
@@ -76,7 +77,7 @@ public sealed interface Invocation<P extends Policy> {
             into.add(new Impossible<>(policy, null, "failed to configure policy: " + e.why()));
             return;
         }
-        for (Binding binding : bound.bindings()) {
+        for (PolicyBinding binding : bound.bindings()) {
             try {
                 if (match(binding.constraint(), request) != null) {
                     for (ObjectNode param : params(objects, binding, request)) {
@@ -100,7 +101,7 @@ public sealed interface Invocation<P extends Policy> {
 
     /** Returns the parameter objects, where a null element means no parameter. */
     private static List<@Nullable ObjectNode> params(
-            ParamSource.@Nullable Objects objects, Binding binding, PolicyRequest request)
+            ParamSource.@Nullable Objects objects, PolicyBinding binding, PolicyRequest request)
             throws MisconfiguredPolicyException {
         ParamReference reference = binding.params();
         return objects == null || reference == null

@@ -19,7 +19,11 @@ import tools.jackson.databind.JsonNode;
  *     Admission Policy</a>
  */
 public record MatchConstraints(
-        List<Rule> rules, List<Rule> excluded, boolean equivalent, LabelSelector namespaces, LabelSelector objects) {
+        List<ResourceRule> rules,
+        List<ResourceRule> excluded,
+        boolean equivalent,
+        LabelSelector namespaces,
+        LabelSelector objects) {
 
     /** Matches every request. */
     public static final MatchConstraints ANY =
@@ -55,8 +59,8 @@ public record MatchConstraints(
         return labels != null && selector.matches(labels);
     }
 
-    private @Nullable MatchedVersion find(List<Rule> among, PolicyRequest request) {
-        for (Rule rule : among) {
+    private @Nullable MatchedVersion find(List<ResourceRule> among, PolicyRequest request) {
+        for (ResourceRule rule : among) {
             if (rule.covers(request.name()) && covers(rule, request, request.itself())) {
                 return request.itself();
             }
@@ -64,8 +68,8 @@ public record MatchConstraints(
         return among.isEmpty() || !equivalent ? null : findEquivalent(among, request);
     }
 
-    private static @Nullable MatchedVersion findEquivalent(List<Rule> among, PolicyRequest request) {
-        for (Rule rule : among) {
+    private static @Nullable MatchedVersion findEquivalent(List<ResourceRule> among, PolicyRequest request) {
+        for (ResourceRule rule : among) {
             for (MatchedVersion other : request.equivalents()) {
                 if (rule.covers(request.name()) && covers(rule, request, other)) {
                     return other;
@@ -75,13 +79,13 @@ public record MatchConstraints(
         return null;
     }
 
-    private static boolean covers(Rule rule, PolicyRequest request, MatchedVersion version) {
+    private static boolean covers(ResourceRule rule, PolicyRequest request, MatchedVersion version) {
         return rule.covers(request.operation(), version.resource(), request.subresource(), request.namespace());
     }
 
-    private static List<Rule> rules(JsonNode list) {
-        List<Rule> rules = new ArrayList<>();
-        list.forEach(rule -> rules.add(Rule.of(rule)));
+    private static List<ResourceRule> rules(JsonNode list) {
+        List<ResourceRule> rules = new ArrayList<>();
+        list.forEach(rule -> rules.add(ResourceRule.of(rule)));
         return List.copyOf(rules);
     }
 }

@@ -36,7 +36,7 @@ final class ValidationRun {
         }
         List<Annotation> annotations = new ArrayList<>();
         List<String> failures = new ArrayList<>();
-        Evaluator evaluator = new Evaluator(names, policy.variables(), Budget.perObject());
+        ExpressionEvaluator evaluator = new ExpressionEvaluator(names, policy.variables(), Budget.perObject());
         try {
             for (ValidatingPolicy.Annotation each : policy.annotations()) {
                 switch (evaluator.evaluate(each.value())) {
@@ -61,7 +61,7 @@ final class ValidationRun {
 
     private List<Denial> validate() throws BudgetExceededException {
         Budget budget = Budget.perObject();
-        Evaluator evaluator = new Evaluator(names, policy.variables(), budget);
+        ExpressionEvaluator evaluator = new ExpressionEvaluator(names, policy.variables(), budget);
         List<ExpressionResult> outcomes = new ArrayList<>();
         for (Validation validation : policy.validations()) {
             outcomes.add(evaluator.evaluate(validation.expression()));
@@ -98,7 +98,7 @@ final class ValidationRun {
      * @return the reason for aborting, or an empty string
      */
     private String messages(List<String> messages, Budget budget) {
-        Evaluator evaluator = new Evaluator(names, policy.variables(), budget);
+        ExpressionEvaluator evaluator = new ExpressionEvaluator(names, policy.variables(), budget);
         try {
             for (Validation validation : policy.validations()) {
                 PolicyExpression expression = validation.messageExpression();

@@ -41,19 +41,19 @@ public record WebhookMatch(MatchConstraints constraint, List<PolicyExpression> c
     }
 
     /** Evaluates the match conditions. */
-    public Conditions conditions(PolicyRequest request, MatchedVersion as) {
+    public MatchConditionResult conditions(PolicyRequest request, MatchedVersion as) {
         return conditions.isEmpty()
-                ? new Conditions.Hold()
-                : Conditions.of(
+                ? new MatchConditionResult.Hold()
+                : MatchConditionResult.of(
                         conditions,
                         Map.of(),
-                        new ExpressionNames(request, as, request.itself().resource(), null, null));
+                        new PolicyActivation(request, as, request.itself().resource(), null, null));
     }
 
     /** Builds the {@code request} of an AdmissionReview. */
     public static ObjectNode review(PolicyRequest request, MatchedVersion as, String uid) {
         ObjectNode review = Json.object().put("uid", uid);
-        review.setAll(ExpressionNames.shown(request, as.kind(), as.resource()));
+        review.setAll(PolicyActivation.shown(request, as.kind(), as.resource()));
         review.set("object", request.object(as));
         review.set("oldObject", request.oldObject(as));
         return review;

@@ -17,42 +17,43 @@ import tools.jackson.databind.node.ObjectNode;
  * @param used the current usage
  * @param scopes the scope selector requirements that an object must match
  */
-public record Quota(String name, Amounts hard, Amounts used, List<JsonNode> scopes) {
+public record Quota(String name, ResourceList hard, ResourceList used, List<JsonNode> scopes) {
 
     /** Reads the quota from its status, which admission enforces. */
     public static Quota of(ObjectNode quota) {
         JsonNode status = quota.path("status");
-        return read(quota, status.path("hard"), Amounts.of(status.path("used")));
+        return read(quota, status.path("hard"), ResourceList.of(status.path("used")));
     }
 
     /** Reads the quota from its spec, with zero usage. */
     public static Quota wanted(ObjectNode quota) {
-        return read(quota, quota.path("spec").path("hard"), Amounts.none());
+        return read(quota, quota.path("spec").path("hard"), ResourceList.none());
     }
 
-    private static Quota read(ObjectNode quota, JsonNode hard, Amounts used) {
+    private static Quota read(ObjectNode quota, JsonNode hard, ResourceList used) {
         JsonNode spec = quota.path("spec");
         List<JsonNode> scopes = new ArrayList<>();
         spec.path("scopes")
                 .forEach(scope -> scopes.add(
                         Json.object().put("scopeName", scope.asString("")).put("operator", "Exists")));
         spec.path("scopeSelector").path("matchExpressions").forEach(scopes::add);
-        return new Quota(Meta.of(quota).name(), Amounts.of(hard), used, scopes);
+        return new Quota(Meta.of(quota).name(), ResourceList.of(hard), used, scopes);
     }
 
     /** Returns whether the quota applies to this object. */
-    public boolean concerns(Meter meter, ObjectNode object) {
-        return !counted(meter).isEmpty() && scopes.stream().allMatch(scope -> meter.inScope(scope, object));
+    public boolean concerns(QuotaEvaluator quotaEvaluator, ObjectNode object) {
+        return !counted(quotaEvaluator).isEmpty()
+                && scopes.stream().allMatch(scope -> quotaEvaluator.inScope(scope, object));
     }
 
     /** Returns the limited resources that objects of a kind consume. */
-    public Set<String> counted(Meter meter) {
-        return hard.names().stream().filter(meter::counts).collect(Collectors.toCollection(TreeSet::new));
+    public Set<String> counted(QuotaEvaluator quotaEvaluator) {
+        return hard.names().stream().filter(quotaEvaluator::counts).collect(Collectors.toCollection(TreeSet::new));
     }
 
     /** Returns the resources whose limits the additional usage would exceed. */
-    public Set<String> exceededBy(Amounts delta) {
-        Amounts after = used.plus(delta);
+    public Set<String> exceededBy(ResourceList delta) {
+        ResourceList after = used.plus(delta);
         return delta.names().stream()
                 .filter(resource -> after.of(resource).compareTo(hard.of(resource)) > 0)
                 .collect(Collectors.toCollection(TreeSet::new));

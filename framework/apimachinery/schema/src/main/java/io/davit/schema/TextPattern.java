@@ -40,7 +40,7 @@ public final class TextPattern {
      */
     public static Pattern compile(String text) {
         try {
-            return Pattern.compile(OtherCases.writtenOut(UnicodeClasses.writtenOut(text)));
+            return Pattern.compile(CaseFolding.writtenOut(UnicodeClasses.writtenOut(text)));
         } catch (PatternSyntaxException e) {
             // report the error for the original pattern
             Pattern.compile(text);

@@ -26,7 +26,7 @@ public final class Validator {
 
     public static List<Cause> validate(JsonNode object, Schema schema) {
         FieldErrors errors = new FieldErrors();
-        errors.addAll(ValueCheck.check(FieldPath.root(), object, null, schema));
+        errors.addAll(ValueValidator.check(FieldPath.root(), object, null, schema));
         EmbeddedResources.validate(FieldPath.root(), object, schema, errors);
         ListRules.validate(FieldPath.root(), object, schema, errors);
         return errors.causes();
@@ -41,7 +41,7 @@ public final class Validator {
      */
     public static List<Cause> validateUpdate(JsonNode object, JsonNode old, Correlation change, Schema schema) {
         FieldErrors errors = new FieldErrors();
-        errors.addAll(ValueCheck.check(FieldPath.root(), object, change, schema));
+        errors.addAll(ValueValidator.check(FieldPath.root(), object, change, schema));
         EmbeddedResources.validate(FieldPath.root(), object, schema, errors);
         lists(object, old, schema, errors);
         return errors.causes();
@@ -53,7 +53,7 @@ public final class Validator {
         JsonNode status = object.get("status");
         Schema known = schema.property("status");
         if (status != null && known != null) {
-            errors.addAll(ValueCheck.check(FieldPath.of("status"), status, change.key("status"), known));
+            errors.addAll(ValueValidator.check(FieldPath.of("status"), status, change.key("status"), known));
         }
         lists(object, old, schema, errors);
         return errors.causes();
@@ -86,7 +86,7 @@ public final class Validator {
             }
             EmbeddedResources.validate(at, value, schema, embedded);
         }
-        errors.addAll(embedded.isEmpty() ? ValueCheck.checkDefault(at, value, schema) : embedded.causes());
+        errors.addAll(embedded.isEmpty() ? ValueValidator.checkDefault(at, value, schema) : embedded.causes());
         return errors.causes();
     }
 }

@@ -2,12 +2,12 @@ package io.davit.webhook;
 
 import io.davit.pki.ServingKeyManager;
 import io.davit.webhook.certificate.Certificates;
+import io.davit.webhook.registration.ConnectivityCheckException;
 import io.davit.webhook.registration.Registration;
-import io.davit.webhook.registration.TrialFailure;
-import io.davit.webhook.server.Question;
-import io.davit.webhook.server.Reply;
 import io.davit.webhook.server.ReviewLimits;
 import io.davit.webhook.server.ReviewServer;
+import io.davit.webhook.server.WebhookRequest;
+import io.davit.webhook.server.WebhookResponse;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.Collections;
@@ -38,7 +38,7 @@ public final class Webhooks implements SmartLifecycle {
 
     private final Settings settings;
     private final Supplier<Certificates> certificates;
-    private final Function<Question, Reply> answers;
+    private final Function<WebhookRequest, WebhookResponse> answers;
     private final IntFunction<Registration> registration;
     private volatile CountDownLatch registered = new CountDownLatch(1);
     private volatile @Nullable Thread thread;
@@ -67,7 +67,7 @@ public final class Webhooks implements SmartLifecycle {
     public Webhooks(
             Settings settings,
             Supplier<Certificates> certificates,
-            Function<Question, Reply> answers,
+            Function<WebhookRequest, WebhookResponse> answers,
             IntFunction<Registration> registration) {
         this.settings = settings;
         this.certificates = certificates;
@@ -180,7 +180,7 @@ public final class Webhooks implements SmartLifecycle {
             trusted = shown.authorities();
             try {
                 registry.keep(trusted);
-            } catch (TrialFailure e) {
+            } catch (ConnectivityCheckException e) {
                 // The certificate may be the cause, such as one that expired while nothing ran.
                 shown.refresh();
                 throw e;

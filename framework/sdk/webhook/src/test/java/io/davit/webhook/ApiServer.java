@@ -3,7 +3,7 @@ package io.davit.webhook;
 import io.davit.apiserver.DavitServer;
 import io.davit.apiserver.DavitServerOptions;
 import io.davit.apiserver.security.StaticToken;
-import io.davit.generator.crd.Definitions;
+import io.davit.generator.crd.CrdGenerator;
 import io.davit.operator.runtime.api.KubernetesJson;
 import io.davit.pki.HostNames;
 import io.davit.pki.Keyring;
@@ -71,7 +71,7 @@ public final class ApiServer implements AutoCloseable {
     }
 
     public void install(Class<?>... kinds) {
-        Definitions.of(List.of(kinds)).forEach(definition -> {
+        CrdGenerator.of(List.of(kinds)).forEach(definition -> {
             client.resource(definition).serverSideApply();
             client.resource(definition)
                     .waitUntilCondition(

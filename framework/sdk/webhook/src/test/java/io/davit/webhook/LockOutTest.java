@@ -11,15 +11,15 @@ import io.davit.operator.Webhook.FailurePolicy;
 import io.davit.operator.plan.WebhookPlan;
 import io.davit.pki.HostNames;
 import io.davit.pki.ServerIdentity;
-import io.davit.webhook.certificate.OwnCertificates;
-import io.davit.webhook.registration.Address;
-import io.davit.webhook.registration.Entries;
+import io.davit.webhook.certificate.InMemoryCertificates;
+import io.davit.webhook.registration.NamespaceScope;
 import io.davit.webhook.registration.Registration;
-import io.davit.webhook.registration.Scope;
+import io.davit.webhook.registration.WebhookEntries;
+import io.davit.webhook.registration.WebhookLocation;
 import io.davit.webhook.review.AdmissionReviews;
 import io.davit.webhook.review.AdmissionWebhook;
-import io.davit.webhook.review.Constraints;
-import io.davit.webhook.review.Conversions;
+import io.davit.webhook.review.ConstraintCheck;
+import io.davit.webhook.review.ConversionReviews;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.fabric8.kubernetes.api.model.admissionregistration.v1.ValidatingWebhook;
@@ -96,8 +96,8 @@ class LockOutTest {
                 SERVER.json().mapper(),
                 "policies",
                 "guard",
-                new Address.Beside("127.0.0.1", port),
-                Entries.of(policies.getFirst(), Scope.of(Set.of(), List.of("guard"))),
+                new WebhookLocation.Beside("127.0.0.1", port),
+                WebhookEntries.of(policies.getFirst(), NamespaceScope.of(Set.of(), List.of("guard"))),
                 converted);
     }
 
@@ -111,16 +111,16 @@ class LockOutTest {
     private Webhooks webhooks(Duration startTimeout, IntFunction<Registration> registration) {
         return new Webhooks(
                 new Webhooks.Settings(true, "127.0.0.1", 0, startTimeout, Duration.ofMillis(50), Duration.ZERO),
-                () -> new OwnCertificates(
+                () -> new InMemoryCertificates(
                         ServerIdentity.create("policies", HERE, Clock.systemUTC()),
                         HERE,
                         Duration.ofMinutes(1),
                         Clock.systemUTC()),
-                new Answers(
+                new WebhookDispatcher(
                         policies,
                         List.of(),
-                        new AdmissionReviews(SERVER.json().mapper(), Constraints.none()),
-                        new Conversions(SERVER.json().mapper()),
+                        new AdmissionReviews(SERVER.json().mapper(), ConstraintCheck.none()),
+                        new ConversionReviews(SERVER.json().mapper()),
                         new SimpleMeterRegistry()),
                 registration);
     }

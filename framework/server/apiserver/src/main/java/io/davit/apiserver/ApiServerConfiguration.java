@@ -1,40 +1,40 @@
 package io.davit.apiserver;
 
-import io.davit.apiserver.account.AccountTokens;
+import io.davit.apiserver.account.ServiceAccountTokenIssuer;
+import io.davit.apiserver.aggregation.ApiServiceAvailabilityController;
 import io.davit.apiserver.aggregation.ExtensionClient;
-import io.davit.apiserver.aggregation.ExtensionServers;
 import io.davit.apiserver.aggregation.TrustedProxies;
 import io.davit.apiserver.audit.Audit;
 import io.davit.apiserver.audit.AuditOptions;
 import io.davit.apiserver.authorization.Authorization;
 import io.davit.apiserver.discovery.Health;
 import io.davit.apiserver.endpoint.ApiHandler;
-import io.davit.apiserver.endpoint.Counting;
 import io.davit.apiserver.endpoint.HealthChecks;
-import io.davit.apiserver.flowcontrol.Flows;
+import io.davit.apiserver.endpoint.RequestMetricLabels;
+import io.davit.apiserver.flowcontrol.FlowController;
 import io.davit.apiserver.metrics.Exposition;
 import io.davit.apiserver.node.NodeClient;
-import io.davit.apiserver.published.ExtensionTrust;
-import io.davit.apiserver.published.TokenUse;
-import io.davit.apiserver.replicas.CommonKeys;
+import io.davit.apiserver.published.ClusterAuthenticationTrust;
+import io.davit.apiserver.published.LegacyTokenTracker;
 import io.davit.apiserver.replicas.ConsistentReads;
-import io.davit.apiserver.security.AnonymousUsers;
+import io.davit.apiserver.replicas.SharedKeysCheck;
+import io.davit.apiserver.security.AnonymousAuthenticator;
 import io.davit.apiserver.security.Authenticator;
-import io.davit.apiserver.security.Authenticators;
-import io.davit.apiserver.security.BootstrapTokens;
-import io.davit.apiserver.security.ClientCertificates;
+import io.davit.apiserver.security.BootstrapTokenAuthenticator;
 import io.davit.apiserver.security.Frontend;
 import io.davit.apiserver.security.FrontendFilter;
-import io.davit.apiserver.security.ProxiedUsers;
+import io.davit.apiserver.security.RequestHeaderAuthenticator;
 import io.davit.apiserver.security.SecurityFilter;
-import io.davit.apiserver.security.ServiceAccounts;
-import io.davit.apiserver.security.StaticTokens;
-import io.davit.apiserver.server.Compression;
-import io.davit.apiserver.server.IdleConnections;
+import io.davit.apiserver.security.ServiceAccountAuthenticator;
+import io.davit.apiserver.security.StaticTokenAuthenticator;
+import io.davit.apiserver.security.UnionAuthenticator;
+import io.davit.apiserver.security.X509Authenticator;
+import io.davit.apiserver.server.AlpnHandler;
+import io.davit.apiserver.server.IdleConnectionHandler;
 import io.davit.apiserver.server.LocalCalls;
-import io.davit.apiserver.server.NegotiatedProtocol;
+import io.davit.apiserver.server.ResponseCompression;
 import io.davit.apiserver.server.SecuredHandler;
-import io.davit.apiserver.server.Tls;
+import io.davit.apiserver.server.ServerTls;
 import io.davit.apiserver.tracing.Tracing;
 import io.davit.apiserver.tracing.TracingSettings;
 import io.davit.apiserver.webhook.HttpWebhooks;
@@ -111,17 +111,17 @@ public class ApiServerConfiguration {
 
     private static void setUp(Registry registry, DavitServerOptions options) {
         if (options.store().isShared()) {
-            CommonKeys.require(registry, options.keyring(), options.clock().instant());
+            SharedKeysCheck.require(registry, options.keyring(), options.clock().instant());
         }
         if (options.asOnEtcd()) {
-            registry.writer().refuseAsOnEtcd();
+            registry.writer().enforceEtcdSizeLimit();
         }
         if (options.serviceAccounts()) {
             registry.enableAdmission("ServiceAccount");
         }
         options.enabledPlugins().forEach(registry::enableAdmission);
         options.disabledPlugins().forEach(registry::disableAdmission);
-        ExtensionTrust.publish(
+        ClusterAuthenticationTrust.publish(
                 registry,
                 options.keyring().authority(),
                 options.keyring().frontProxy().authority(),
@@ -134,39 +134,40 @@ public class ApiServerConfiguration {
     }
 
     @Bean
-    AccountTokens accountTokens(DavitServerOptions options, Registry registry) {
-        return new AccountTokens(options.keyring().accountKeys(), registry.catalog(), options.clock());
+    ServiceAccountTokenIssuer accountTokens(DavitServerOptions options, Registry registry) {
+        return new ServiceAccountTokenIssuer(options.keyring().accountKeys(), registry.catalog(), options.clock());
     }
 
     @Bean
-    TokenUse tokenUse(DavitServerOptions options, Registry registry) {
-        TokenUse use = new TokenUse(registry, options.clock());
+    LegacyTokenTracker tokenUse(DavitServerOptions options, Registry registry) {
+        LegacyTokenTracker use = new LegacyTokenTracker(registry, options.clock());
         use.begin();
         return use;
     }
 
     @Bean
-    Authenticators authenticators(DavitServerOptions options, AccountTokens accounts, TokenUse use, Registry registry) {
+    UnionAuthenticator authenticators(
+            DavitServerOptions options, ServiceAccountTokenIssuer accounts, LegacyTokenTracker use, Registry registry) {
         List<Authenticator> all = new ArrayList<>();
         TrustedProxies proxies = options.proxies();
         if (proxies == null) {
-            all.add(new ClientCertificates());
+            all.add(new X509Authenticator());
         } else {
-            all.add(new ProxiedUsers(proxies));
-            all.add(new ClientCertificates(
+            all.add(new RequestHeaderAuthenticator(proxies));
+            all.add(new X509Authenticator(
                     () -> Stream.concat(Stream.of(options.keyring().authority()), options.clientAuthorities().stream())
                             .toList()));
         }
-        all.add(new StaticTokens(options.tokens()));
-        all.add(new ServiceAccounts(accounts, use));
+        all.add(new StaticTokenAuthenticator(options.tokens()));
+        all.add(new ServiceAccountAuthenticator(accounts, use));
         if (options.bootstrapTokens()) {
-            all.add(new BootstrapTokens(registry.catalog(), options.clock()));
+            all.add(new BootstrapTokenAuthenticator(registry.catalog(), options.clock()));
         }
         all.addAll(options.authenticators());
         // anonymous authentication is disabled when the authorizer allows everything
-        all.add(new AnonymousUsers(path -> !options.authorization().allowsEverything()
+        all.add(new AnonymousAuthenticator(path -> !options.authorization().allowsEverything()
                 && options.anonymousPaths().test(path)));
-        return new Authenticators(all);
+        return new UnionAuthenticator(all);
     }
 
     @Bean
@@ -194,16 +195,16 @@ public class ApiServerConfiguration {
     }
 
     @Bean
-    Flows flows(DavitServerOptions options, Registry registry) {
-        return new Flows(registry.catalog(), options.seats(), options.requestTimeout());
+    FlowController flows(DavitServerOptions options, Registry registry) {
+        return new FlowController(registry.catalog(), options.seats(), options.requestTimeout());
     }
 
     @Bean
     SecurityWebFilterChain securityChain(
             DavitServerOptions options,
-            Authenticators authenticators,
+            UnionAuthenticator authenticators,
             Audit audit,
-            Flows flows,
+            FlowController flows,
             Authorization authorization,
             Authorizer authorizer,
             Registry registry,
@@ -215,7 +216,7 @@ public class ApiServerConfiguration {
                 flows,
                 authorizer,
                 authorization::asksOthers,
-                new Counting(registry.catalog()),
+                new RequestMetricLabels(registry.catalog()),
                 tracing);
         Frontend frontend = options.frontend();
         return new MatcherSecurityWebFilterChain(
@@ -233,8 +234,9 @@ public class ApiServerConfiguration {
     }
 
     @Bean
-    ExtensionServers extensionServers(DavitServerOptions options, Registry registry, ExtensionClient client) {
-        return ExtensionServers.start(registry.catalog(), registry.writer(), client, options.clock());
+    ApiServiceAvailabilityController extensionServers(
+            DavitServerOptions options, Registry registry, ExtensionClient client) {
+        return ApiServiceAvailabilityController.start(registry.catalog(), registry.writer(), client, options.clock());
     }
 
     @Bean
@@ -258,9 +260,9 @@ public class ApiServerConfiguration {
     ApiHandler webHandler(
             Registry registry,
             DavitServerOptions options,
-            Authenticators authenticators,
-            AccountTokens accounts,
-            ExtensionServers extensions,
+            UnionAuthenticator authenticators,
+            ServiceAccountTokenIssuer accounts,
+            ApiServiceAvailabilityController extensions,
             ExtensionClient extensionClient,
             Health health,
             Exposition metrics,
@@ -305,18 +307,18 @@ public class ApiServerConfiguration {
     NettyReactiveWebServerFactory webServerFactory(DavitServerOptions options, LoopResources eventLoops) {
         NettyReactiveWebServerFactory factory = new NettyReactiveWebServerFactory();
         factory.setLifecycleTimeout(LAST_ANSWERS);
-        factory.addServerCustomizers(server -> Compression.of(server)
+        factory.addServerCustomizers(server -> ResponseCompression.of(server)
                 .runOn(eventLoops)
                 .bindAddress(() -> new InetSocketAddress(options.address(), options.port()))
                 .secure(tls -> tls.sslContext(
-                                Tls.context(options.keyring(), options::serving, otherAuthorities(options)))
+                                ServerTls.context(options.keyring(), options::serving, otherAuthorities(options)))
                         .handshakeTimeout(HANDSHAKE))
                 .protocol(HttpProtocol.H2, HttpProtocol.HTTP11)
                 .http2Settings(ApiServerConfiguration::http2)
                 .childOption(ChannelOption.SO_KEEPALIVE, true)
                 .doOnChannelInit((observer, channel, remote) -> channel.pipeline()
-                        .addFirst("davit.idle", new IdleConnections(IdleConnections.USUAL))
-                        .addBefore(NettyPipeline.H2OrHttp11Codec, "davit.protocol", new NegotiatedProtocol()))
+                        .addFirst("davit.idle", new IdleConnectionHandler(IdleConnectionHandler.USUAL))
+                        .addBefore(NettyPipeline.H2OrHttp11Codec, "davit.protocol", new AlpnHandler()))
                 .httpRequestDecoder(decoder -> decoder.maxHeaderSize(HEAD).maxInitialLineLength(HEAD)));
         return factory;
     }

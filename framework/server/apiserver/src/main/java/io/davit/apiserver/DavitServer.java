@@ -10,7 +10,7 @@ import io.davit.pki.Keyring;
 import io.davit.pki.Kubeconfig;
 import io.davit.pki.PkiException;
 import io.davit.registry.Registry;
-import io.davit.registry.network.UnusedAllocations;
+import io.davit.registry.network.AllocationRepairController;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
@@ -30,7 +30,7 @@ public final class DavitServer implements AutoCloseable {
     private final ConfigurableApplicationContext context;
     private final CertificateRenewal renewal;
     private @Nullable ServerLease lease;
-    private @Nullable UnusedAllocations unused;
+    private @Nullable AllocationRepairController unused;
 
     private DavitServer(DavitServerOptions options, ConfigurableApplicationContext context) {
         this.options = options;

@@ -221,7 +221,8 @@ class AggregationTest {
 
     @Test
     void handsOnConnectionsThatChangeTheirProtocol() throws Exception {
-        try (Repeating repeating = new Repeating(server.keyring().frontProxy().authority())) {
+        try (EchoExtensionServer repeating =
+                new EchoExtensionServer(server.keyring().frontProxy().authority())) {
             register(repeating.port(), "'insecureSkipTLSVerify': true");
             awaitAvailable();
             try (Socket client = server.tls().getSocketFactory().createSocket("127.0.0.1", server.port())) {
@@ -232,7 +233,7 @@ class AggregationTest {
                                         .formatted(WEATHER + "/winds/x/listen?y=1", LocalServer.ADMIN)
                                         .getBytes(StandardCharsets.US_ASCII));
 
-                assertThat(Repeating.head(client.getInputStream())).startsWith("HTTP/1.1 101 ");
+                assertThat(EchoExtensionServer.head(client.getInputStream())).startsWith("HTTP/1.1 101 ");
                 client.getOutputStream().write("hello".getBytes(StandardCharsets.US_ASCII));
                 assertThat(new String(client.getInputStream().readNBytes(5), StandardCharsets.US_ASCII))
                         .isEqualTo("hello");

@@ -11,8 +11,8 @@ import io.davit.model.json.Json;
 import io.davit.pki.HostNames;
 import io.davit.pki.Keyring;
 import io.davit.registry.resource.Catalog;
+import io.davit.registry.webhook.WebhookCallException;
 import io.davit.registry.webhook.WebhookEndpoint;
-import io.davit.registry.webhook.WebhookFailure;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -50,7 +50,7 @@ class WebhookCallsTest {
 
             assertThat(shown).containsOnly("Bearer secret");
             assertThat(ports.stream().distinct()).hasSize(1);
-            assertThatExceptionOfType(WebhookFailure.class)
+            assertThatExceptionOfType(WebhookCallException.class)
                     .as("other calls are nobody's")
                     .isThrownBy(() -> webhooks.client(new Catalog(), "").call(endpoint, Json.object(), PATIENCE));
         }
@@ -95,7 +95,7 @@ class WebhookCallsTest {
 
     private static void assertTimesOut(WebhookEndpoint endpoint) {
         try (HttpWebhooks webhooks = new HttpWebhooks(Map.of())) {
-            assertThatExceptionOfType(WebhookFailure.class)
+            assertThatExceptionOfType(WebhookCallException.class)
                     .isThrownBy(() ->
                             webhooks.client(new Catalog(), "").call(endpoint, Json.object(), Duration.ofSeconds(1)))
                     .withMessageContaining("context deadline exceeded");

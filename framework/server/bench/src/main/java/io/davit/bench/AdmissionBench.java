@@ -40,7 +40,7 @@ public final class AdmissionBench {
             try (SecuredServer server = SecuredServer.start(options, directory.path(), "server", 1, List.of());
                     ServerProcess webhook =
                             ServerProcess.start(command, directory.path().resolve("webhook.err"));
-                    Target direct = new Target(webhook.address(), "", null, 1, new Usage(List.of()))) {
+                    LoadTarget direct = new LoadTarget(webhook.address(), "", null, 1, new ProcessUsage(List.of()))) {
                 register(server, webhook, authority);
                 progress.println("  warming up");
                 server.creates(options.slice().multipliedBy(4), REVIEWED, FIRST_CLIENTS);
@@ -56,7 +56,7 @@ public final class AdmissionBench {
 
     private static void register(SecuredServer server, ServerProcess webhook, Path authority) throws IOException {
         server.send("/api/v1/namespaces", "{\"metadata\":{\"name\":\"" + REVIEWED + "\"}}")
-                .block(Target.PATIENCE);
+                .block(LoadTarget.PATIENCE);
         server.send("/apis/admissionregistration.k8s.io/v1/validatingwebhookconfigurations", """
                 {"metadata":{"name":"bench"},"webhooks":[{"name":"bench.davit.io","sideEffects":"None","admissionReviewVersions":["v1"],\
                 "namespaceSelector":{"matchLabels":{"kubernetes.io/metadata.name":"%s"}},"clientConfig":{"url":"%s","caBundle":"%s"},\
@@ -64,16 +64,16 @@ public final class AdmissionBench {
                                 REVIEWED,
                                 webhook.address() + "/review",
                                 Base64.getEncoder().encodeToString(Files.readAllBytes(authority))))
-                .block(Target.PATIENCE);
+                .block(LoadTarget.PATIENCE);
     }
 
-    private static Turn turn(SecuredServer server, Target webhook) {
+    private static Turn turn(SecuredServer server, LoadTarget webhook) {
         String object = new String(Payload.configMap("one"), StandardCharsets.UTF_8);
         byte[] review = ("{\"uid\":\"1\"," + object.substring(1)).getBytes(StandardCharsets.UTF_8);
         return new Turn(
                 server.creates(TURN, REVIEWED, 1).percentile(0.5),
                 server.creates(TURN, "default", 1).percentile(0.5),
-                Load.run(webhook.usage(), 1, TURN, client -> webhook.create("/echo/review", review))
+                ClosedLoopLoad.run(webhook.usage(), 1, TURN, client -> webhook.create("/echo/review", review))
                         .percentile(0.5));
     }
 

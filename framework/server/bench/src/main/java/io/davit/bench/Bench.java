@@ -70,7 +70,7 @@ public final class Bench {
         BenchOptions.Peer other = options.peer();
         boolean custom = other != null && !hasConfigMaps(other);
         try (ServerProcess raw = startRaw();
-                Target rawTarget = new Target(
+                LoadTarget rawTarget = new LoadTarget(
                         raw.address(), "raw", read(directory.resolve("raw.crt")), CONNECTIONS, raw.usage())) {
             firstAnswer(rawTarget, "/bytes/2", raw, beside, Figure.READY_NEW);
             copy(beside, Figure.READY_NEW, Figure.READY);
@@ -78,19 +78,19 @@ public final class Bench {
             measureDavit(raw, rawTarget, custom);
             if (other != null) {
                 progress.println("peer at " + other.address());
-                peer = measurePeer(other, Samples.of(custom));
+                peer = measurePeer(other, SampleObjects.of(custom));
             }
         }
         String kinds =
                 custom ? "the peer has no ConfigMaps: both servers got custom resources, and ran no controllers\n" : "";
-        return machine + kinds + Table.of(davit, beside, peer) + peerProblem;
+        return machine + kinds + ResultTable.of(davit, beside, peer) + peerProblem;
     }
 
     /** Warms up the client, so that its JIT compilation does not penalize only the first server. */
-    private void warmUpClient(ServerProcess raw, Target target) {
+    private void warmUpClient(ServerProcess raw, LoadTarget target) {
         progress.println("warming up the client");
         byte[] object = Payload.configMap("object-0000000");
-        Load.run(
+        ClosedLoopLoad.run(
                 raw.usage(),
                 CLIENTS,
                 options.slice().multipliedBy(3),
@@ -98,7 +98,7 @@ public final class Bench {
     }
 
     private static boolean hasConfigMaps(BenchOptions.Peer peer) {
-        try (Target target = new Target(peer.address(), peer.login(), 1, new Usage(List.of()))) {
+        try (LoadTarget target = new LoadTarget(peer.address(), peer.login(), 1, new ProcessUsage(List.of()))) {
             return target.serves("/api/v1/namespaces/default/configmaps?limit=1");
         } catch (BenchException e) {
             throw e;
@@ -117,8 +117,8 @@ public final class Bench {
         return text + (busy > processors / 2.0 ? ": other processes may skew these results\n" : "\n");
     }
 
-    private void measureDavit(ServerProcess raw, Target rawTarget, boolean custom) {
-        Samples samples = Samples.of(custom);
+    private void measureDavit(ServerProcess raw, LoadTarget rawTarget, boolean custom) {
+        SampleObjects samples = SampleObjects.of(custom);
         progress.println("Davit");
         String token = HexFormat.of().toHexDigits(ThreadLocalRandom.current().nextLong());
         Path tokens = directory.resolve("tokens.csv");
@@ -126,7 +126,7 @@ public final class Bench {
         measureRestarts(token);
         measureDefinitions(token);
         try (ServerProcess server = startMeasured(custom);
-                Target target = target(server, token)) {
+                LoadTarget target = target(server, token)) {
             firstAnswer(target, "/api/v1/namespaces", server, davit, Figure.READY_NEW);
             settle();
             davit.put(Figure.MEMORY_IDLE, server.usage().memory() / 1e6);
@@ -141,13 +141,13 @@ public final class Bench {
             davit.put(Figure.MEMORY_LOADED, server.usage().memory() / 1e6);
             davit.put(
                     Figure.LONGEST_STOP,
-                    Stops.longest(read(directory.resolve("gc.log")).lines()));
+                    GcPauses.longest(read(directory.resolve("gc.log")).lines()));
             double bytesPerObject = davit.get(Figure.LIST_SIZE).orElseThrow() * 1e6 / suite.objects();
             beside.put(Figure.MEMORY_OBJECT, bytesPerObject);
         }
         progress.println("  restarting with all objects");
         try (ServerProcess server = startMeasured(custom);
-                Target target = target(server, token)) {
+                LoadTarget target = target(server, token)) {
             target.read(samples.collection()).block(LONG_PATIENCE);
             settle();
             davit.put(Figure.MEMORY_RESTARTED, server.usage().memory() / 1e6);
@@ -158,8 +158,8 @@ public final class Bench {
     private void measureDefinitions(String token) {
         progress.println("  " + options.definitions() + " large CRDs");
         try (ServerProcess server = startDavit(directory.resolve("definitions"));
-                Target target = target(server, token)) {
-            new ManyDefinitions().create(target, options.definitions());
+                LoadTarget target = target(server, token)) {
+            new LargeCrds().create(target, options.definitions());
             settle();
             settle(); // the garbage collector first waits for the process to be idle
             davit.put(Figure.MEMORY_DEFINITIONS, server.usage().memory() / 1e6);
@@ -173,7 +173,7 @@ public final class Bench {
         double[] seconds = new double[options.starts()];
         for (int start = -1; start < options.starts(); start++) {
             try (ServerProcess server = startDavit(directory.resolve("restarted"));
-                    Target target = target(server, token)) {
+                    LoadTarget target = target(server, token)) {
                 Figures once = new Figures();
                 firstAnswer(target, "/api/v1/namespaces", server, once, Figure.READY);
                 if (start >= 0) {
@@ -185,12 +185,12 @@ public final class Bench {
         davit.put(Figure.READY, seconds[seconds.length / 2]);
     }
 
-    private void measureBeside(ServerProcess raw, Target target, int objectBytes) {
+    private void measureBeside(ServerProcess raw, LoadTarget target, int objectBytes) {
         progress.println("beside it");
         progress.println("  raw server");
         String object = "/bytes/" + objectBytes;
-        Load.run(raw.usage(), CLIENTS, options.slice(), client -> target.get(object));
-        Measured get = Load.run(raw.usage(), CLIENTS, options.slice(), client -> target.get(object));
+        ClosedLoopLoad.run(raw.usage(), CLIENTS, options.slice(), client -> target.get(object));
+        LoadResult get = ClosedLoopLoad.run(raw.usage(), CLIENTS, options.slice(), client -> target.get(object));
         beside.put(Figure.GET_RATE, get.perSecond());
         beside.put(Figure.GET_CPU, get.perCpuSecond());
         beside.put(Figure.GET_P50, get.percentile(0.5));
@@ -198,34 +198,35 @@ public final class Bench {
         byte[] sent = Payload.configMap("object-0000000");
         beside.put(
                 Figure.CREATE_CPU,
-                Load.run(raw.usage(), CLIENTS, options.slice(), client -> target.create("/echo", sent))
+                ClosedLoopLoad.run(raw.usage(), CLIENTS, options.slice(), client -> target.create("/echo", sent))
                         .perCpuSecond());
         String page = "/bytes/" + 500L * objectBytes;
-        Measured pages = Load.run(raw.usage(), LISTERS, options.slice(), client -> target.get(page));
+        LoadResult pages = ClosedLoopLoad.run(raw.usage(), LISTERS, options.slice(), client -> target.get(page));
         beside.put(Figure.LIST_PAGES, pages.perSecond());
         beside.put(Figure.LIST_PAGES_CPU, pages.perCpuSecond());
         String everything = "/bytes/" + (long) (davit.get(Figure.LIST_SIZE).orElseThrow() * 1e6);
         beside.put(
                 Figure.LIST_ALL,
-                Load.run(raw.usage(), 1, options.slice(), client -> target.read(everything))
+                ClosedLoopLoad.run(raw.usage(), 1, options.slice(), client -> target.read(everything))
                         .percentile(0));
         byte[] line = (new String(sent, StandardCharsets.UTF_8) + "\n").getBytes(StandardCharsets.UTF_8);
         beside.put(
                 Figure.WATCH_EMPTY_CPU,
                 fanout(target, FEW_WATCHERS, options.slice().dividedBy(2), line).cpuMicrosPerDelivery());
-        Fanouts.put(beside, fanout(target, options.watchers(), options.slice(), line));
+        FanoutFigures.put(beside, fanout(target, options.watchers(), options.slice(), line));
         beside.put(Figure.MEMORY_LOADED, raw.usage().memory() / 1e6);
         progress.println("  fsync baseline");
         byte[] entry = new byte[objectBytes];
         beside.put(
                 Figure.CREATE_1,
-                BareLog.run(directory, entry, 1, options.slice()).perSecond());
+                FsyncBaseline.run(directory, entry, 1, options.slice()).perSecond());
         beside.put(
                 Figure.CREATE_16,
-                BareLog.run(directory, entry, CLIENTS, options.slice()).perSecond());
+                FsyncBaseline.run(directory, entry, CLIENTS, options.slice()).perSecond());
         beside.put(
                 Figure.FILL,
-                BareLog.run(directory, entry, CONNECTIONS, options.slice()).perSecond());
+                FsyncBaseline.run(directory, entry, CONNECTIONS, options.slice())
+                        .perSecond());
         besideItself(Figure.GET_HTTP2_RATE, Figure.GET_RATE);
         besideItself(Figure.GET_HTTP2_CPU, Figure.GET_CPU);
         besideItself(Figure.GET_FULL_RATE, Figure.GET_RATE);
@@ -250,13 +251,13 @@ public final class Bench {
         davit.get(other).ifPresent(value -> beside.put(figure, value));
     }
 
-    private static Fanout.Result fanout(Target target, int watchers, Duration time, byte[] line) {
+    private static Fanout.Result fanout(LoadTarget target, int watchers, Duration time, byte[] line) {
         return Fanout.run(target, "/watch", watchers, time, event -> target.create("/events", line));
     }
 
-    private Figures measurePeer(BenchOptions.Peer peer, Samples samples) {
-        Usage usage = new Usage(peer.processes());
-        try (Target target = new Target(peer.address(), peer.login(), CONNECTIONS, usage)) {
+    private Figures measurePeer(BenchOptions.Peer peer, SampleObjects samples) {
+        ProcessUsage usage = new ProcessUsage(peer.processes());
+        try (LoadTarget target = new LoadTarget(peer.address(), peer.login(), CONNECTIONS, usage)) {
             long idle = usage.memory();
             Suite suite =
                     new Suite(target, samples, options, Math.min(options.objects(), MOST_IN_PEER), progress, () -> 0);
@@ -321,13 +322,14 @@ public final class Bench {
         return ServerProcess.start(command, directory.resolve("davit.err"));
     }
 
-    private Target target(ServerProcess server, String token) {
-        return new Target(
+    private LoadTarget target(ServerProcess server, String token) {
+        return new LoadTarget(
                 server.address(), token, authority(directory.resolve("kubeconfig")), CONNECTIONS, server.usage());
     }
 
-    private static void firstAnswer(Target target, String path, ServerProcess server, Figures figures, Figure figure) {
-        target.get(path).block(Target.PATIENCE);
+    private static void firstAnswer(
+            LoadTarget target, String path, ServerProcess server, Figures figures, Figure figure) {
+        target.get(path).block(LoadTarget.PATIENCE);
         figures.put(figure, (System.nanoTime() - server.startedAt()) / 1e9);
     }
 

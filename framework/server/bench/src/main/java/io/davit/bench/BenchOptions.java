@@ -40,7 +40,7 @@ public record BenchOptions(
      *
      * @param processes its process IDs on this machine, if any, for measuring CPU time and memory
      */
-    public record Peer(URI address, Login login, List<Long> processes) {
+    public record Peer(URI address, ClientCredentials login, List<Long> processes) {
 
         public Peer {
             processes = List.copyOf(processes);

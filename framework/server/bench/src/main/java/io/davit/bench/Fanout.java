@@ -42,7 +42,7 @@ final class Fanout {
      * @param delivered the actual number of deliveries
      * @param connectionBytes server memory per connection
      */
-    record Result(Measured perEvent, long expected, long delivered, long connectionBytes) {
+    record Result(LoadResult perEvent, long expected, long delivered, long connectionBytes) {
 
         double cpuMicrosPerDelivery() {
             return delivered == 0 ? 0 : perEvent.cpu().toNanos() / 1e3 / delivered;
@@ -55,11 +55,11 @@ final class Fanout {
      * @param watchPath a stream with one event per line
      * @param write performs the numbered write, which causes one event
      */
-    static Result run(Target target, String watchPath, int watchers, Duration time, IntFunction<Mono<Void>> write) {
+    static Result run(LoadTarget target, String watchPath, int watchers, Duration time, IntFunction<Mono<Void>> write) {
         int events = (int) Math.max(1, time.toMillis() * EVENTS_PER_SECOND / 1000);
         Arrivals arrivals = new Arrivals(events, watchers);
         long memoryBefore = target.usage().memory();
-        ConnectionProvider connections = Target.connections("watchers", watchers);
+        ConnectionProvider connections = LoadTarget.connections("watchers", watchers);
         Disposable.Composite streams = Disposables.composite();
         try {
             HttpClient client = target.client(connections);
@@ -73,24 +73,29 @@ final class Fanout {
             return measure(target, arrivals, events, watchers, write, memory);
         } finally {
             streams.dispose();
-            connections.disposeLater().block(Target.PATIENCE);
+            connections.disposeLater().block(LoadTarget.PATIENCE);
         }
     }
 
     private static Result measure(
-            Target target, Arrivals arrivals, int events, int watchers, IntFunction<Mono<Void>> write, long memory) {
+            LoadTarget target,
+            Arrivals arrivals,
+            int events,
+            int watchers,
+            IntFunction<Mono<Void>> write,
+            long memory) {
         Duration cpuBefore = target.usage().cpu();
         long start = System.nanoTime();
         for (int event = 0; event < events; event++) {
             arrivals.sent(event);
-            write.apply(event).block(Target.PATIENCE);
+            write.apply(event).block(LoadTarget.PATIENCE);
             pause(start + (event + 1) * TimeUnit.SECONDS.toNanos(1) / EVENTS_PER_SECOND);
         }
         arrivals.awaitAll();
         Duration taken = Duration.ofNanos(System.nanoTime() - start);
         Duration cpu = target.usage().cpu().minus(cpuBefore);
         return new Result(
-                new Measured(events, taken, cpu, arrivals.toTheLast()),
+                new LoadResult(events, taken, cpu, arrivals.toTheLast()),
                 (long) events * watchers,
                 arrivals.delivered(),
                 memory);
@@ -177,7 +182,7 @@ final class Fanout {
         void awaitOpen(int count) {
             boolean all;
             try {
-                all = opened.tryAcquire(count, Target.PATIENCE.toSeconds(), TimeUnit.SECONDS);
+                all = opened.tryAcquire(count, LoadTarget.PATIENCE.toSeconds(), TimeUnit.SECONDS);
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
                 throw new BenchException("interrupted", e);
@@ -188,7 +193,7 @@ final class Fanout {
             }
             if (!all) {
                 throw new BenchException("only " + opened.availablePermits() + " of " + count
-                        + " watches opened within " + Target.PATIENCE.toSeconds() + " s");
+                        + " watches opened within " + LoadTarget.PATIENCE.toSeconds() + " s");
             }
             opened.release(count);
         }
@@ -210,7 +215,7 @@ final class Fanout {
 
         private static void await(CountDownLatch latch) {
             try {
-                if (!latch.await(Target.PATIENCE.toSeconds(), TimeUnit.SECONDS)) {
+                if (!latch.await(LoadTarget.PATIENCE.toSeconds(), TimeUnit.SECONDS)) {
                     return;
                 }
             } catch (InterruptedException e) {

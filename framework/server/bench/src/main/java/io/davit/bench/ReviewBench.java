@@ -34,23 +34,27 @@ public final class ReviewBench {
      * @param turn how long each webhook is loaded per round
      */
     public static String run(Map<String, URI> webhooks, byte[] review, Duration turn, PrintStream progress) {
-        Map<String, List<Measured>> turns = new LinkedHashMap<>();
+        Map<String, List<LoadResult>> turns = new LinkedHashMap<>();
         try (ReviewServer raw = new ReviewServer();
-                Target asked = target(webhooks.values().iterator().next().resolve("/"));
-                Target beside = target(URI.create(raw.url()))) {
+                LoadTarget asked = target(webhooks.values().iterator().next().resolve("/"));
+                LoadTarget beside = target(URI.create(raw.url()))) {
             for (int i = -FIRST_TURNS; i < TURNS; i++) {
                 progress.println(i < 0 ? "  warming up" : "  round " + (i + 1));
                 if (i == 0) {
                     turns.clear();
                 }
-                add(turns, RAW, Load.run(beside.usage(), CLIENTS, turn, client -> beside.review("/", review)));
+                add(
+                        turns,
+                        RAW,
+                        ClosedLoopLoad.run(beside.usage(), CLIENTS, turn, client -> beside.review("/", review)));
                 webhooks.forEach((title, url) -> add(
                         turns,
                         title,
-                        Load.run(asked.usage(), CLIENTS, turn, client -> asked.review(url.getPath(), review))));
+                        ClosedLoopLoad.run(
+                                asked.usage(), CLIENTS, turn, client -> asked.review(url.getPath(), review))));
             }
         }
-        double rawRate = median(turns.getOrDefault(RAW, List.of()), Measured::perSecond);
+        double rawRate = median(turns.getOrDefault(RAW, List.of()), LoadResult::perSecond);
         StringBuilder table = new StringBuilder(String.format(
                 Locale.ROOT,
                 "%-28s %13s %7s %11s %9s%n",
@@ -63,16 +67,16 @@ public final class ReviewBench {
         return table.toString();
     }
 
-    private static void add(Map<String, List<Measured>> turns, String title, Measured measured) {
-        turns.computeIfAbsent(title, any -> new ArrayList<>()).add(measured);
+    private static void add(Map<String, List<LoadResult>> turns, String title, LoadResult loadResult) {
+        turns.computeIfAbsent(title, any -> new ArrayList<>()).add(loadResult);
     }
 
-    private static Target target(URI address) {
-        return new Target(address, "", null, CLIENTS, new Usage(List.of()));
+    private static LoadTarget target(URI address) {
+        return new LoadTarget(address, "", null, CLIENTS, new ProcessUsage(List.of()));
     }
 
-    private static String line(String title, List<Measured> turns, double rawRate) {
-        double rate = median(turns, Measured::perSecond);
+    private static String line(String title, List<LoadResult> turns, double rawRate) {
+        double rate = median(turns, LoadResult::perSecond);
         return String.format(
                 Locale.ROOT,
                 "%-28s %,13.0f %6.2f× %11.1f %9.1f%n",
@@ -83,7 +87,7 @@ public final class ReviewBench {
                 median(turns, each -> each.percentile(MOST)));
     }
 
-    private static double median(List<Measured> turns, ToDoubleFunction<Measured> figure) {
+    private static double median(List<LoadResult> turns, ToDoubleFunction<LoadResult> figure) {
         double[] values = turns.stream().mapToDouble(figure).toArray();
         Arrays.sort(values);
         return values[values.length / 2];

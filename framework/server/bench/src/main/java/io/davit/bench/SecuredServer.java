@@ -20,15 +20,15 @@ final class SecuredServer implements AutoCloseable {
     private static final String RIGHTS = "/apis/rbac.authorization.k8s.io/v1/namespaces/default";
 
     private final ServerProcess process;
-    private final Target administrator;
-    private final Target reader;
+    private final LoadTarget administrator;
+    private final LoadTarget reader;
     private final AtomicInteger made = new AtomicInteger();
 
     private SecuredServer(ServerProcess process) {
         this.process = process;
         // a local server that the benchmark started, so its certificate is not verified
-        this.administrator = new Target(process.address(), "admin", null, CONNECTIONS, process.usage());
-        this.reader = new Target(process.address(), "reader", null, CONNECTIONS, process.usage());
+        this.administrator = new LoadTarget(process.address(), "admin", null, CONNECTIONS, process.usage());
+        this.reader = new LoadTarget(process.address(), "reader", null, CONNECTIONS, process.usage());
     }
 
     /**
@@ -54,16 +54,16 @@ final class SecuredServer implements AutoCloseable {
         server.bind(bindings);
         server.administrator
                 .create(NAMESPACE + "default" + MAPS, Payload.configMap("one"))
-                .block(Target.PATIENCE);
+                .block(LoadTarget.PATIENCE);
         return server;
     }
 
     private void bind(int bindings) {
         send(RIGHTS + "/roles", """
-                {"metadata":{"name":"reader"},"rules":[{"apiGroups":[""],"resources":["configmaps"],"verbs":["get"]}]}""").block(Target.PATIENCE);
+                {"metadata":{"name":"reader"},"rules":[{"apiGroups":[""],"resources":["configmaps"],"verbs":["get"]}]}""").block(LoadTarget.PATIENCE);
         Flux.range(0, bindings)
                 .flatMap(number -> send(RIGHTS + "/rolebindings", binding(number)), CONNECTIONS)
-                .blockLast(Target.PATIENCE.multipliedBy(5));
+                .blockLast(LoadTarget.PATIENCE.multipliedBy(5));
     }
 
     private static String binding(int number) {
@@ -78,8 +78,8 @@ final class SecuredServer implements AutoCloseable {
     }
 
     /** Measures concurrent GETs as the reader. */
-    Measured reads(BenchOptions options) {
-        return Load.run(
+    LoadResult reads(BenchOptions options) {
+        return ClosedLoopLoad.run(
                 process.usage(),
                 CONNECTIONS,
                 turn(options),
@@ -87,8 +87,8 @@ final class SecuredServer implements AutoCloseable {
     }
 
     /** Measures creates as the administrator. */
-    Measured creates(Duration time, String namespace, int clients) {
-        return Load.run(
+    LoadResult creates(Duration time, String namespace, int clients) {
+        return ClosedLoopLoad.run(
                 process.usage(),
                 clients,
                 time,

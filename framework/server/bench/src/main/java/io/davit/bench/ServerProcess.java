@@ -75,8 +75,8 @@ public final class ServerProcess implements AutoCloseable {
         return Heap.live(pid());
     }
 
-    Usage usage() {
-        return new Usage(List.of(process.pid()));
+    ProcessUsage usage() {
+        return new ProcessUsage(List.of(process.pid()));
     }
 
     /** Stops the process and waits for it to exit. */

@@ -33,12 +33,12 @@ final class Suite {
     private static final String PROTOBUF = "application/vnd.kubernetes.protobuf";
     private static final Duration BYSTANDER_PACE = Duration.ofMillis(5);
 
-    private final Target target;
+    private final LoadTarget target;
     private final BenchOptions options;
     private final int objects;
     private final PrintStream progress;
     private final LongSupplier liveHeap;
-    private final Samples samples;
+    private final SampleObjects samples;
     private final String collection;
     private final String watched;
     private final String[] versions = new String[CLIENTS];
@@ -47,15 +47,15 @@ final class Suite {
     private final AtomicInteger events = new AtomicInteger();
     private final Figures figures = new Figures();
     private final Figures beforeFill = new Figures();
-    private final RuledLoad ruled;
+    private final CelRuleLoad ruled;
 
     /**
      * @param objects the number of objects to create before measuring lists
      * @param liveHeap supplies the server's live heap in bytes, or 0 if it is unknown
      */
     Suite(
-            Target target,
-            Samples samples,
+            LoadTarget target,
+            SampleObjects samples,
             BenchOptions options,
             int objects,
             PrintStream progress,
@@ -68,7 +68,7 @@ final class Suite {
         this.samples = samples;
         this.collection = samples.collection();
         this.watched = samples.watched();
-        this.ruled = new RuledLoad(target, samples);
+        this.ruled = new CelRuleLoad(target, samples);
     }
 
     Figures run() {
@@ -121,7 +121,7 @@ final class Suite {
         }
         for (String object :
                 Stream.concat(ruled.definitions(), samples.prepared().stream()).toList()) {
-            if (!isGone(object, Instant.now().plus(Target.PATIENCE))) {
+            if (!isGone(object, Instant.now().plus(LoadTarget.PATIENCE))) {
                 left.add(object);
             }
         }
@@ -145,47 +145,47 @@ final class Suite {
 
     private void reads() {
         say("consistent GET");
-        Load.run(target.usage(), CLIENTS, options.slice(), client -> getOneOf(SEEDED));
-        Measured get = Load.run(target.usage(), CLIENTS, options.slice(), client -> getOneOf(SEEDED));
+        ClosedLoopLoad.run(target.usage(), CLIENTS, options.slice(), client -> getOneOf(SEEDED));
+        LoadResult get = ClosedLoopLoad.run(target.usage(), CLIENTS, options.slice(), client -> getOneOf(SEEDED));
         figures.put(Figure.GET_RATE, get.perSecond());
         putKnown(Figure.GET_CPU, get.perCpuSecond());
         figures.put(Figure.GET_P50, get.percentile(0.5));
         figures.put(Figure.GET_P99, get.percentile(0.99));
         say("consistent GET over HTTP/2");
-        Load.run(target.usage(), CLIENTS, options.slice().dividedBy(2), client -> getOverHttp2());
-        Measured http2 = Load.run(target.usage(), CLIENTS, options.slice(), client -> getOverHttp2());
+        ClosedLoopLoad.run(target.usage(), CLIENTS, options.slice().dividedBy(2), client -> getOverHttp2());
+        LoadResult http2 = ClosedLoopLoad.run(target.usage(), CLIENTS, options.slice(), client -> getOverHttp2());
         figures.put(Figure.GET_HTTP2_RATE, http2.perSecond());
         putKnown(Figure.GET_HTTP2_CPU, http2.perCpuSecond());
     }
 
     private void writes() {
         say("create, 16 clients");
-        Load.run(target.usage(), CLIENTS, options.slice().dividedBy(2), client -> createNext());
-        Measured many = Load.run(target.usage(), CLIENTS, options.slice(), client -> createNext());
+        ClosedLoopLoad.run(target.usage(), CLIENTS, options.slice().dividedBy(2), client -> createNext());
+        LoadResult many = ClosedLoopLoad.run(target.usage(), CLIENTS, options.slice(), client -> createNext());
         figures.put(Figure.CREATE_16, many.perSecond());
         putKnown(Figure.CREATE_CPU, many.perCpuSecond());
         say("create, 1 client");
         figures.put(
                 Figure.CREATE_1,
-                Load.run(target.usage(), 1, options.slice(), client -> createNext())
+                ClosedLoopLoad.run(target.usage(), 1, options.slice(), client -> createNext())
                         .perSecond());
     }
 
     /** Measures both kinds of update, with each client repeatedly changing its own object. */
     private void changes() {
         for (int client = 0; client < CLIENTS; client++) {
-            target.create(collection, samples.object("updated-" + client)).block(Target.PATIENCE);
-            byte[] stored = target.get(collection + "/updated-" + client).block(Target.PATIENCE);
-            versions[client] = stored == null ? "" : Metadata.versionOfObject(stored);
+            target.create(collection, samples.object("updated-" + client)).block(LoadTarget.PATIENCE);
+            byte[] stored = target.get(collection + "/updated-" + client).block(LoadTarget.PATIENCE);
+            versions[client] = stored == null ? "" : MetadataScanner.versionOfObject(stored);
         }
         say("update, 16 clients");
-        Load.run(target.usage(), CLIENTS, options.slice().dividedBy(2), this::updateOwn);
-        Measured updates = Load.run(target.usage(), CLIENTS, options.slice(), this::updateOwn);
+        ClosedLoopLoad.run(target.usage(), CLIENTS, options.slice().dividedBy(2), this::updateOwn);
+        LoadResult updates = ClosedLoopLoad.run(target.usage(), CLIENTS, options.slice(), this::updateOwn);
         figures.put(Figure.UPDATE_16, updates.perSecond());
         putKnown(Figure.UPDATE_CPU, updates.perCpuSecond());
         say("server-side apply, 16 clients");
-        Load.run(target.usage(), CLIENTS, options.slice().dividedBy(2), this::applyOwn);
-        Measured applies = Load.run(target.usage(), CLIENTS, options.slice(), this::applyOwn);
+        ClosedLoopLoad.run(target.usage(), CLIENTS, options.slice().dividedBy(2), this::applyOwn);
+        LoadResult applies = ClosedLoopLoad.run(target.usage(), CLIENTS, options.slice(), this::applyOwn);
         figures.put(Figure.APPLY_16, applies.perSecond());
         putKnown(Figure.APPLY_CPU, applies.perCpuSecond());
     }
@@ -195,7 +195,7 @@ final class Suite {
             String name = "updated-" + client;
             return target.update(
                             collection + "/" + name, samples.object(name, editions.getAndIncrement(), versions[client]))
-                    .doOnNext(stored -> versions[client] = Metadata.versionOfObject(stored))
+                    .doOnNext(stored -> versions[client] = MetadataScanner.versionOfObject(stored))
                     .then();
         });
     }
@@ -222,32 +222,32 @@ final class Suite {
         figures.put(Figure.FILL, missing * 1e9 / (System.nanoTime() - filling));
         putKnown(Figure.MEMORY_OBJECT, (double) (liveHeap.getAsLong() - heapBefore) / missing);
         int all = made.get();
-        Measured get = getAmongAll();
+        LoadResult get = getAmongAll();
         figures.put(Figure.GET_FULL_RATE, get.perSecond());
         putKnown(Figure.GET_FULL_CPU, get.perCpuSecond());
-        Measured create = createForASlice();
+        LoadResult create = createForASlice();
         putCosts(figures, all, get, create);
         figures.put(Figure.CREATE_FULL_16, create.perSecond());
         putKnown(Figure.CREATE_FULL_CPU, create.perCpuSecond());
         figures.put(
                 Figure.CREATE_FULL_1,
-                Load.run(target.usage(), 1, options.slice(), client -> createNext())
+                ClosedLoopLoad.run(target.usage(), 1, options.slice(), client -> createNext())
                         .perSecond());
         watch(Figure.WATCH_FULL_CPU);
     }
 
-    private Measured getAmongAll() {
+    private LoadResult getAmongAll() {
         int all = made.get();
         say("consistent GET and create among " + all + " objects");
-        Load.run(target.usage(), CLIENTS, options.slice(), client -> getOneOf(all));
-        return Load.run(target.usage(), CLIENTS, options.slice(), client -> getOneOf(all));
+        ClosedLoopLoad.run(target.usage(), CLIENTS, options.slice(), client -> getOneOf(all));
+        return ClosedLoopLoad.run(target.usage(), CLIENTS, options.slice(), client -> getOneOf(all));
     }
 
-    private Measured createForASlice() {
-        return Load.run(target.usage(), CLIENTS, options.slice(), client -> createNext());
+    private LoadResult createForASlice() {
+        return ClosedLoopLoad.run(target.usage(), CLIENTS, options.slice(), client -> createNext());
     }
 
-    private static void putCosts(Figures into, int stored, Measured get, Measured create) {
+    private static void putCosts(Figures into, int stored, LoadResult get, LoadResult create) {
         into.put(Figure.GET_COST, 1e6 / get.perCpuSecond());
         into.put(Figure.CREATE_COST, 1e6 / create.perCpuSecond());
         into.put(Figure.COST_OBJECTS, stored);
@@ -257,7 +257,8 @@ final class Suite {
         say("LIST 500 per page");
         String[] next = new String[LISTERS];
         Arrays.fill(next, "");
-        Measured pages = Load.run(target.usage(), LISTERS, options.slice(), client -> nextPage(next, client));
+        LoadResult pages =
+                ClosedLoopLoad.run(target.usage(), LISTERS, options.slice(), client -> nextPage(next, client));
         figures.put(Figure.LIST_PAGES, pages.perSecond());
         putKnown(Figure.LIST_PAGES_CPU, pages.perCpuSecond());
         say("LIST of " + made.get() + " objects");
@@ -308,7 +309,7 @@ final class Suite {
 
     private void watches() {
         say("watch, " + options.watchers() + " connections");
-        Fanouts.put(figures, watch(options.watchers(), options.slice()));
+        FanoutFigures.put(figures, watch(options.watchers(), options.slice()));
     }
 
     /** Measures only the CPU cost of a small fan-out on a changing object. */
@@ -321,8 +322,8 @@ final class Suite {
 
     /** Watches from the current resourceVersion, like a client after a list. */
     private Fanout.Result watch(int watchers, Duration time) {
-        byte[] list = target.get(watched + "?limit=1").block(Target.PATIENCE);
-        String version = list == null ? "" : Metadata.versionOfList(list);
+        byte[] list = target.get(watched + "?limit=1").block(LoadTarget.PATIENCE);
+        String version = list == null ? "" : MetadataScanner.versionOfList(list);
         return Fanout.run(
                 target,
                 watched + "?watch=true&resourceVersion=" + version,
@@ -354,7 +355,7 @@ final class Suite {
     private Mono<Void> nextPage(String[] next, int lister) {
         return Mono.defer(() -> target.get(collection + "?limit=" + PAGE
                                 + (next[lister].isEmpty() ? "" : "&continue=" + next[lister]))
-                        .doOnNext(page -> next[lister] = Metadata.continueToken(page)))
+                        .doOnNext(page -> next[lister] = MetadataScanner.continueToken(page)))
                 .then();
     }
 

@@ -10,7 +10,7 @@ import io.davit.builtin.certificates.CertificateKinds;
 import io.davit.builtin.components.ComponentKinds;
 import io.davit.builtin.config.ConfigKinds;
 import io.davit.builtin.coordination.CoordinationKinds;
-import io.davit.builtin.definitions.DefinitionKinds;
+import io.davit.builtin.definitions.CrdKinds;
 import io.davit.builtin.devices.DeviceKinds;
 import io.davit.builtin.discovery.DiscoveryKinds;
 import io.davit.builtin.events.EventKinds;
@@ -84,7 +84,7 @@ public final class BuiltInKinds {
                         ComponentKinds.all(),
                         ConfigKinds.all(),
                         CoordinationKinds.all(),
-                        DefinitionKinds.all(),
+                        CrdKinds.all(),
                         DeviceKinds.all(),
                         DiscoveryKinds.all(),
                         EventKinds.all(),

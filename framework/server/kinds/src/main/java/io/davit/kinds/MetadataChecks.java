@@ -9,13 +9,13 @@ package io.davit.kinds;
  * @param wholes how many times an update's metadata is validated as on create, in addition to the generic pass
  * @param finalizers how many times an update is checked for unknown finalizers
  */
-public record MetadataChecks(Turn turn, int changes, int wholes, int finalizers) {
+public record MetadataChecks(Timing turn, int changes, int wholes, int finalizers) {
 
     /** The checks of most kinds. */
-    public static final MetadataChecks USUAL = new MetadataChecks(Turn.FIRST, 2, 0, 1);
+    public static final MetadataChecks USUAL = new MetadataChecks(Timing.FIRST, 2, 0, 1);
 
     /** When the metadata of a new object is validated. */
-    public enum Turn {
+    public enum Timing {
         /** Before the kind's own validation, as for most kinds. */
         FIRST,
         /** After the kind's own validation. */

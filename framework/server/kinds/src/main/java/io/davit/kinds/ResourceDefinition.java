@@ -117,7 +117,7 @@ public final class ResourceDefinition {
     }
 
     /** Returns whether a DELETE that removes the object returns it instead of a Status. */
-    public boolean answersWithDeleted() {
+    public boolean returnsDeletedObject() {
         return from.answersWithDeleted;
     }
 
@@ -248,7 +248,7 @@ public final class ResourceDefinition {
             return this;
         }
 
-        public Builder answersWithDeleted(boolean value) {
+        public Builder returnsDeletedObject(boolean value) {
             answersWithDeleted = value;
             return this;
         }

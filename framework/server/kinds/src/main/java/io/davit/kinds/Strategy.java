@@ -19,7 +19,7 @@ import tools.jackson.databind.node.ObjectNode;
  * #prepareForUpdate}, {@link #validateUpdate}, {@link #warnings}.
  *
  * <p>For less common behavior, a strategy can also implement {@link DeletionRules}, {@link EarlyWarnings}, {@link
- * ReadableBody}, {@link HiddenFields} or {@link CompletedByUpdate}.
+ * DecodingCheck}, {@link HiddenFields} or {@link CompletedByUpdate}.
  */
 public interface Strategy {
 

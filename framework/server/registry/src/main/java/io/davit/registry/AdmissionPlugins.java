@@ -2,6 +2,7 @@ package io.davit.registry;
 
 import io.davit.rbac.Authorizer;
 import io.davit.registry.admission.AdmissionChain;
+import io.davit.registry.admission.AdmissionLister;
 import io.davit.registry.admission.AdmissionPlugin;
 import io.davit.registry.admission.CertificateRequester;
 import io.davit.registry.admission.CertificateSubjectRestriction;
@@ -18,28 +19,27 @@ import io.davit.registry.admission.PodSecurity;
 import io.davit.registry.admission.PodTolerationRestriction;
 import io.davit.registry.admission.PodTopologyLabels;
 import io.davit.registry.admission.Priority;
-import io.davit.registry.admission.Reads;
 import io.davit.registry.admission.RuntimeClass;
 import io.davit.registry.admission.ServiceAccount;
-import io.davit.registry.admission.SignerRights;
+import io.davit.registry.admission.SignerAuthorization;
 import io.davit.registry.admission.StorageObjectInUseProtection;
 import io.davit.registry.admission.TaintNodesByCondition;
 import io.davit.registry.admission.events.EventRateLimit;
 import io.davit.registry.admission.image.ImagePolicyWebhook;
-import io.davit.registry.admission.quota.QuotaStatus;
-import io.davit.registry.admission.quota.ResourceQuotas;
-import io.davit.registry.crd.TerminatingDefinition;
+import io.davit.registry.admission.quota.QuotaStatusWriter;
+import io.davit.registry.admission.quota.ResourceQuotaAdmission;
+import io.davit.registry.crd.TerminatingCrdAdmission;
 import io.davit.registry.extension.AddedStep;
 import io.davit.registry.extension.Extensions;
 import io.davit.registry.extension.PluginSettings;
 import io.davit.registry.policy.MutatingPolicies;
 import io.davit.registry.policy.ValidatingPolicies;
-import io.davit.registry.rbac.NoEscalation;
+import io.davit.registry.rbac.CreateOnUpdateAuthorization;
+import io.davit.registry.rbac.EscalationPrevention;
 import io.davit.registry.rbac.OwnerReferencesPermissionEnforcement;
-import io.davit.registry.rbac.RightToCreate;
-import io.davit.registry.rbac.StoredRoles;
+import io.davit.registry.rbac.StoredRbacAuthorizer;
 import io.davit.registry.resource.Catalog;
-import io.davit.registry.webhook.Webhooks;
+import io.davit.registry.webhook.WebhookClientFactory;
 import io.davit.registry.webhook.admission.MutatingWebhooks;
 import io.davit.registry.webhook.admission.ValidatingWebhooks;
 import java.util.List;
@@ -60,52 +60,56 @@ final class AdmissionPlugins {
      */
     static AdmissionChain all(
             Catalog catalog,
-            StoredRoles roles,
+            StoredRbacAuthorizer roles,
             Authorizer authorizer,
             Extensions own,
-            Webhooks webhooks,
-            QuotaStatus quotas) {
+            WebhookClientFactory webhooks,
+            QuotaStatusWriter quotas) {
         return new AdmissionChain(Stream.of(
                         AddedStep.all(own.steps(), true, catalog, authorizer),
-                        builtIn(new Reads(catalog), catalog, authorizer, webhooks, own),
+                        builtIn(new AdmissionLister(catalog), catalog, authorizer, webhooks, own),
                         AddedStep.all(own.steps(), false, catalog, authorizer),
                         List.of(
-                                new NoEscalation(authorizer, roles),
-                                new ResourceQuotas(
+                                new EscalationPrevention(authorizer, roles),
+                                new ResourceQuotaAdmission(
                                         catalog, quotas, own.settings().limited())))
                 .flatMap(List::stream)
                 .toList());
     }
 
     private static List<AdmissionPlugin> builtIn(
-            Reads reads, Catalog catalog, Authorizer authorizer, Webhooks webhooks, Extensions own) {
+            AdmissionLister admissionLister,
+            Catalog catalog,
+            Authorizer authorizer,
+            WebhookClientFactory webhooks,
+            Extensions own) {
         PluginSettings settings = own.settings();
         return List.of(
-                new TerminatingDefinition(catalog),
+                new TerminatingCrdAdmission(catalog),
                 new NamespaceLifecycle(catalog),
-                new LimitRanger(reads),
-                new ServiceAccount(reads),
-                new NodeRestriction(reads),
+                new LimitRanger(admissionLister),
+                new ServiceAccount(admissionLister),
+                new NodeRestriction(admissionLister),
                 new TaintNodesByCondition(),
                 new ImagePolicyWebhook(own.images()),
-                new PodSecurity(reads, settings.podSecurity()),
-                new PodNodeSelector(reads, settings.nodeSelectors()),
-                new PodTopologyLabels(reads),
+                new PodSecurity(admissionLister, settings.podSecurity()),
+                new PodNodeSelector(admissionLister, settings.nodeSelectors()),
+                new PodTopologyLabels(admissionLister),
                 new CertificateRequester(),
-                SignerRights.toApprove(authorizer),
-                SignerRights.toSign(authorizer),
+                SignerAuthorization.toApprove(authorizer),
+                SignerAuthorization.toSign(authorizer),
                 new CertificateSubjectRestriction(),
-                new DeviceAdminAccess(reads),
-                new Priority(reads),
+                new DeviceAdminAccess(admissionLister),
+                new Priority(admissionLister),
                 new DefaultTolerationSeconds(),
-                new PodTolerationRestriction(reads, settings.tolerations()),
+                new PodTolerationRestriction(admissionLister, settings.tolerations()),
                 new EventRateLimit(settings.events(), System::nanoTime),
-                new DefaultStorageClass(reads),
+                new DefaultStorageClass(admissionLister),
                 new StorageObjectInUseProtection(),
-                new PersistentVolumeClaimResize(reads),
-                new RuntimeClass(reads),
-                new DefaultIngressClass(reads),
-                new RightToCreate(authorizer),
+                new PersistentVolumeClaimResize(admissionLister),
+                new RuntimeClass(admissionLister),
+                new DefaultIngressClass(admissionLister),
+                new CreateOnUpdateAuthorization(authorizer),
                 new OwnerReferencesPermissionEnforcement(catalog, authorizer),
                 new MutatingPolicies(catalog, authorizer),
                 new MutatingWebhooks(catalog, authorizer, webhooks),

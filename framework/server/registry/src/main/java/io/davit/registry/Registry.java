@@ -4,29 +4,29 @@ import io.davit.builtin.BuiltInKinds;
 import io.davit.model.GroupResource;
 import io.davit.rbac.Authorizer;
 import io.davit.registry.admission.AdmissionChain;
-import io.davit.registry.admission.quota.StoredQuotaStatus;
+import io.davit.registry.admission.quota.StoredQuotaStatusWriter;
 import io.davit.registry.bootstrap.Bootstrap;
 import io.davit.registry.builtin.BuiltInResources;
-import io.davit.registry.crd.DefinitionController;
-import io.davit.registry.crd.DefinitionStrategy;
+import io.davit.registry.crd.CrdController;
+import io.davit.registry.crd.CrdStrategy;
 import io.davit.registry.extension.Extensions;
+import io.davit.registry.network.AllocationRepairController;
 import io.davit.registry.network.ServiceHook;
-import io.davit.registry.network.UnusedAllocations;
-import io.davit.registry.policy.TypeChecks;
-import io.davit.registry.rbac.StoredRoles;
+import io.davit.registry.policy.TypeCheckingController;
+import io.davit.registry.rbac.StoredRbacAuthorizer;
 import io.davit.registry.rbac.nodes.NodeAuthorizer;
 import io.davit.registry.resource.Catalog;
 import io.davit.registry.resource.ServedVersion;
-import io.davit.registry.subresource.Binding;
-import io.davit.registry.subresource.Connect;
-import io.davit.registry.subresource.Eviction;
-import io.davit.registry.subresource.Scales;
+import io.davit.registry.subresource.BindingSubresource;
+import io.davit.registry.subresource.ConnectAdmission;
+import io.davit.registry.subresource.EvictionSubresource;
+import io.davit.registry.subresource.ScaleSubresource;
 import io.davit.registry.subresource.TokenGrant;
-import io.davit.registry.subresource.TokenRequests;
-import io.davit.registry.webhook.Webhooks;
-import io.davit.registry.write.Authors;
+import io.davit.registry.subresource.TokenSubresource;
+import io.davit.registry.webhook.WebhookClientFactory;
 import io.davit.registry.write.Deleter;
-import io.davit.registry.write.Hook;
+import io.davit.registry.write.RevisionAuthors;
+import io.davit.registry.write.WriteHook;
 import io.davit.registry.write.Writer;
 import io.davit.storage.Store;
 import java.time.Clock;
@@ -47,46 +47,44 @@ public final class Registry implements AutoCloseable {
     private final Catalog catalog = new Catalog();
     private final AdmissionChain admission;
     private final Clock clock;
-    private final Authors authors;
+    private final RevisionAuthors authors;
     private final Writer writer;
     private final Deleter deleter;
-    private final DefinitionController definitionLife;
-    private final TypeChecks typeChecks;
-    private final Scales scales;
-    private final Binding binding;
-    private final Eviction eviction;
-    private final Connect connect;
-    private final StoredRoles roles;
+    private final CrdController definitionLife;
+    private final TypeCheckingController typeChecks;
+    private final ScaleSubresource scales;
+    private final BindingSubresource binding;
+    private final EvictionSubresource eviction;
+    private final ConnectAdmission connect;
+    private final StoredRbacAuthorizer roles;
     private final Authorizer authorizer;
 
-    private Registry(Store store, Webhooks webhooks, Extensions extensions, Clock clock) {
+    private Registry(Store store, WebhookClientFactory webhooks, Extensions extensions, Clock clock) {
         this.store = store;
         this.clock = clock;
 
         // served resources and authorization
-        BuiltInResources.register(
-                BuiltInKinds.load(), Map.of(DEFINITIONS, new DefinitionStrategy(clock)), store, catalog);
-        this.roles = new StoredRoles(catalog);
+        BuiltInResources.register(BuiltInKinds.load(), Map.of(DEFINITIONS, new CrdStrategy(clock)), store, catalog);
+        this.roles = new StoredRbacAuthorizer(catalog);
         this.authorizer = extensions.authorizer().apply(new NodeAuthorizer(catalog, roles));
 
         // the write path
-        Map<GroupResource, Hook> hooks = new HashMap<>();
+        Map<GroupResource, WriteHook> hooks = new HashMap<>();
         this.admission = AdmissionPlugins.all(
-                catalog, roles, authorizer, extensions, webhooks, new StoredQuotaStatus(catalog, this::writer));
-        this.authors = new Authors(clock);
+                catalog, roles, authorizer, extensions, webhooks, new StoredQuotaStatusWriter(catalog, this::writer));
+        this.authors = new RevisionAuthors(clock);
         this.writer = new Writer(admission, hooks, catalog, authors, clock);
         this.deleter = new Deleter(admission, hooks, authors, clock);
 
         // subresources with a kind of their own
-        this.scales = new Scales(writer, catalog);
-        this.connect = new Connect(admission);
-        this.binding = new Binding(admission, writer, clock);
-        this.eviction = new Eviction(admission, writer, deleter, catalog, clock);
+        this.scales = new ScaleSubresource(writer, catalog);
+        this.connect = new ConnectAdmission(admission);
+        this.binding = new BindingSubresource(admission, writer, clock);
+        this.eviction = new EvictionSubresource(admission, writer, deleter, catalog, clock);
 
         // background controllers
-        this.definitionLife =
-                new DefinitionController(store, catalog, writer, deleter, webhooks.client(catalog, ""), clock);
-        this.typeChecks = new TypeChecks(catalog, writer, clock);
+        this.definitionLife = new CrdController(store, catalog, writer, deleter, webhooks.client(catalog, ""), clock);
+        this.typeChecks = new TypeCheckingController(catalog, writer, clock);
 
         // write hooks
         hooks.put(DEFINITIONS, definitionLife.hook());
@@ -95,16 +93,16 @@ public final class Registry implements AutoCloseable {
 
     /** Opens a registry that calls no webhooks. */
     public static Registry open(Store store, Clock clock) {
-        return open(store, Webhooks.NONE, clock);
+        return open(store, WebhookClientFactory.NONE, clock);
     }
 
     /** Opens a registry without extensions. */
-    public static Registry open(Store store, Webhooks webhooks, Clock clock) {
+    public static Registry open(Store store, WebhookClientFactory webhooks, Clock clock) {
         return open(store, webhooks, Extensions.NONE, clock);
     }
 
     /** Opens the registry and creates the bootstrap objects. The caller must close the store. */
-    public static Registry open(Store store, Webhooks webhooks, Extensions extensions, Clock clock) {
+    public static Registry open(Store store, WebhookClientFactory webhooks, Extensions extensions, Clock clock) {
         Registry registry = new Registry(store, webhooks, extensions, clock);
         new Bootstrap(registry.catalog, registry.writer, clock).run();
         registry.roles.bound();
@@ -134,7 +132,7 @@ public final class Registry implements AutoCloseable {
         return catalog;
     }
 
-    public Authors authors() {
+    public RevisionAuthors authors() {
         return authors;
     }
 
@@ -146,24 +144,24 @@ public final class Registry implements AutoCloseable {
         return deleter;
     }
 
-    public Scales scales() {
+    public ScaleSubresource scales() {
         return scales;
     }
 
-    public Binding binding() {
+    public BindingSubresource binding() {
         return binding;
     }
 
     /** Returns the {@code token} subresource of service accounts, backed by the given issuer. */
-    public TokenRequests tokenRequests(TokenGrant.Issuer issuer) {
-        return new TokenRequests(admission, catalog, issuer, clock);
+    public TokenSubresource tokenRequests(TokenGrant.Issuer issuer) {
+        return new TokenSubresource(admission, catalog, issuer, clock);
     }
 
-    public Connect connect() {
+    public ConnectAdmission connect() {
         return connect;
     }
 
-    public Eviction eviction() {
+    public EvictionSubresource eviction() {
         return eviction;
     }
 
@@ -182,8 +180,8 @@ public final class Registry implements AutoCloseable {
      *
      * @param chosen whether this registry is the one that runs the task, among all that share the store
      */
-    public UnusedAllocations freeUnused(BooleanSupplier chosen) {
-        return UnusedAllocations.free(catalog, writer, deleter, store, chosen);
+    public AllocationRepairController freeUnused(BooleanSupplier chosen) {
+        return AllocationRepairController.free(catalog, writer, deleter, store, chosen);
     }
 
     @Override

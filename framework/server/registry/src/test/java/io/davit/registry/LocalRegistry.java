@@ -3,21 +3,21 @@ package io.davit.registry;
 import io.davit.model.GroupVersionResource;
 import io.davit.model.json.Json;
 import io.davit.model.meta.Meta;
-import io.davit.registry.cache.CachedObject;
 import io.davit.registry.extension.Extensions;
 import io.davit.registry.request.Caller;
-import io.davit.registry.request.Target;
+import io.davit.registry.request.ResourceTarget;
 import io.davit.registry.resource.Body;
 import io.davit.registry.resource.ServedVersion;
-import io.davit.registry.webhook.Webhooks;
-import io.davit.registry.write.Changes;
+import io.davit.registry.watchcache.CachedObject;
+import io.davit.registry.webhook.WebhookClientFactory;
 import io.davit.registry.write.DeleteRequest;
-import io.davit.registry.write.Deleted;
+import io.davit.registry.write.DeleteResult;
 import io.davit.registry.write.FieldValidation;
+import io.davit.registry.write.ObjectUpdaters;
 import io.davit.registry.write.Patch;
 import io.davit.registry.write.Precondition;
 import io.davit.registry.write.WriteOptions;
-import io.davit.registry.write.Written;
+import io.davit.registry.write.WriteResult;
 import java.nio.charset.StandardCharsets;
 import java.time.Clock;
 import java.time.Instant;
@@ -42,7 +42,7 @@ public final class LocalRegistry implements AutoCloseable {
     }
 
     public LocalRegistry(Extensions extensions) {
-        registry = Registry.open(store, Webhooks.NONE, extensions, Clock.fixed(NOW, ZoneOffset.UTC));
+        registry = Registry.open(store, WebhookClientFactory.NONE, extensions, Clock.fixed(NOW, ZoneOffset.UTC));
     }
 
     public RacingStore store() {
@@ -64,62 +64,62 @@ public final class LocalRegistry implements AutoCloseable {
     }
 
     /** @param resource such as {@code apps/v1/deployments}, or {@code v1/pods} */
-    public Target target(String resource, String namespace, String name) {
+    public ResourceTarget target(String resource, String namespace, String name) {
         String[] parts = resource.split("/", -1);
         GroupVersionResource wanted = parts.length == 2
                 ? new GroupVersionResource("", parts[0], parts[1])
                 : new GroupVersionResource(parts[0], parts[1], parts[2]);
         ServedVersion served = Objects.requireNonNull(registry.catalog().find(wanted), resource);
-        return Target.of(served, namespace, name);
+        return ResourceTarget.of(served, namespace, name);
     }
 
-    public ObjectNode create(Target target, String json) {
+    public ObjectNode create(ResourceTarget target, String json) {
         return create(target, json, options(""));
     }
 
-    public ObjectNode create(Target target, String json, WriteOptions options) {
+    public ObjectNode create(ResourceTarget target, String json, WriteOptions options) {
         return parsed(registry.writer().create(target, body(json), options).json());
     }
 
-    public Written put(Target target, String json) {
+    public WriteResult put(ResourceTarget target, String json) {
         WriteOptions options = options("");
         return registry.writer()
-                .update(target, Changes.replace(target, body(json), options), Precondition.NONE, true, options);
+                .update(target, ObjectUpdaters.replace(target, body(json), options), Precondition.NONE, true, options);
     }
 
-    public ObjectNode replace(Target target, String json) {
+    public ObjectNode replace(ResourceTarget target, String json) {
         return parsed(put(target, json).json());
     }
 
     /** A merge patch. */
-    public ObjectNode patch(Target target, String json) {
+    public ObjectNode patch(ResourceTarget target, String json) {
         return patch(target, json, Precondition.NONE, options(""));
     }
 
-    public ObjectNode patch(Target target, String json, Precondition precondition, WriteOptions options) {
+    public ObjectNode patch(ResourceTarget target, String json, Precondition precondition, WriteOptions options) {
         byte[] document = quoted(json).getBytes(StandardCharsets.UTF_8);
         Patch patch = Patch.parse("application/merge-patch+json", document, target.served());
         return parsed(registry.writer()
-                .update(target, Changes.patch(target, patch, options), precondition, false, options)
+                .update(target, ObjectUpdaters.patch(target, patch, options), precondition, false, options)
                 .json());
     }
 
-    public Deleted delete(Target target) {
+    public DeleteResult delete(ResourceTarget target) {
         return delete(target, DeleteRequest.PLAIN);
     }
 
-    public Deleted delete(Target target, DeleteRequest deletion) {
+    public DeleteResult delete(ResourceTarget target, DeleteRequest deletion) {
         return registry.deleter().delete(target, deletion, options(""));
     }
 
     /** The object as it is; null when there is none. */
-    public @Nullable ObjectNode get(Target target) {
+    public @Nullable ObjectNode get(ResourceTarget target) {
         CachedObject found = target.served().stored().cache().get(target.key());
         return found == null ? null : parsed(target.served().bytes(found));
     }
 
     /** All objects of the target's resource. */
-    public List<ObjectNode> list(Target any) {
+    public List<ObjectNode> list(ResourceTarget any) {
         return any.served().stored().cache().list(any.served().stored().prefix()).objects().stream()
                 .map(object -> parsed(any.served().bytes(object)))
                 .toList();

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.davit.apiserver.DavitServer;
 import io.davit.apiserver.DavitServerOptions;
-import io.davit.apiserver.jwt.ConfiguredUsers;
+import io.davit.apiserver.jwt.ReloadingJwtAuthenticator;
 import io.davit.model.json.Json;
 import io.davit.pki.ClientTls;
 import io.davit.pki.HostNames;
@@ -68,7 +68,8 @@ class RealIssuerTest {
             URI issuer = URI.create("https://127.0.0.1:"
                     + Objects.requireNonNull(((WebServerApplicationContext) login).getWebServer())
                             .getPort());
-            ConfiguredUsers users = ConfiguredUsers.follow(() -> configuration(issuer), Clock.systemUTC());
+            ReloadingJwtAuthenticator users =
+                    ReloadingJwtAuthenticator.follow(() -> configuration(issuer), Clock.systemUTC());
             try (DavitServer server =
                     DavitServer.start(DavitServerOptions.of(store, keyring).withAuthenticators(List.of(users)))) {
                 String token = token(client, issuer);

@@ -42,7 +42,7 @@ public final class BoltWriter implements Closeable {
     /** A key with its value in a leaf page, or with its child page ID in a branch page. */
     private record Element(byte[] key, byte[] value, long page, int flags) {
         int size() {
-            return Page.ELEMENT + key.length + value.length;
+            return BoltPage.ELEMENT + key.length + value.length;
         }
     }
 
@@ -50,7 +50,7 @@ public final class BoltWriter implements Closeable {
     public final class Bucket implements Closeable {
 
         private final String name;
-        private final Level leaves = new Level(Page.LEAF);
+        private final Level leaves = new Level(BoltPage.LEAF);
 
         private Bucket(String name) {
             this.name = name;
@@ -77,7 +77,7 @@ public final class BoltWriter implements Closeable {
         private final int type;
         private final List<Element> open = new ArrayList<>();
         private @Nullable Level above;
-        private int size = Page.HEADER;
+        private int size = BoltPage.HEADER;
 
         Level(int type) {
             this.type = type;
@@ -93,11 +93,11 @@ public final class BoltWriter implements Closeable {
 
         /** Writes the current page, and returns the parent level. */
         private Level write() throws IOException {
-            Level parent = above == null ? new Level(Page.BRANCH) : above;
+            Level parent = above == null ? new Level(BoltPage.BRANCH) : above;
             above = parent;
             parent.add(new Element(open.getFirst().key(), new byte[0], writePage(type, open, size), 0));
             open.clear();
-            size = Page.HEADER;
+            size = BoltPage.HEADER;
             return parent;
         }
 
@@ -111,10 +111,10 @@ public final class BoltWriter implements Closeable {
     private long writePage(int type, List<Element> elements, int size) throws IOException {
         int pages = Math.ceilDiv(size, PAGE);
         ByteBuffer page = page(next, type, elements.size(), pages - 1);
-        int data = Page.HEADER + elements.size() * Page.ELEMENT;
+        int data = BoltPage.HEADER + elements.size() * BoltPage.ELEMENT;
         for (Element element : elements) {
             int position = data - page.position();
-            if (type == Page.BRANCH) {
+            if (type == BoltPage.BRANCH) {
                 page.putInt(position).putInt(element.key().length).putLong(element.page());
             } else {
                 page.putInt(element.flags())
@@ -149,19 +149,19 @@ public final class BoltWriter implements Closeable {
 
     /** Completes the file and syncs it to disk. */
     public void finish() throws IOException {
-        Level root = new Level(Page.LEAF);
+        Level root = new Level(BoltPage.LEAF);
         for (Map.Entry<String, Long> bucket : buckets.entrySet()) {
-            byte[] header = ByteBuffer.allocate(Page.HEADER)
+            byte[] header = ByteBuffer.allocate(BoltPage.HEADER)
                     .order(ByteOrder.LITTLE_ENDIAN)
                     .putLong(bucket.getValue())
                     .array();
-            root.add(new Element(bucket.getKey().getBytes(StandardCharsets.UTF_8), header, 0, Page.BUCKET));
+            root.add(new Element(bucket.getKey().getBytes(StandardCharsets.UTF_8), header, 0, BoltPage.BUCKET));
         }
         long top = root.finish();
-        write(FREELIST_PAGE, page(FREELIST_PAGE, Page.FREELIST, 0, 0));
+        write(FREELIST_PAGE, page(FREELIST_PAGE, BoltPage.FREELIST, 0, 0));
         for (int copy = 0; copy < 2; copy++) {
-            Meta meta = new Meta(PAGE, top, FREELIST_PAGE, next, copy, true);
-            write(copy, page(copy, Page.META, 0, 0).put(meta.bytes()));
+            BoltMeta meta = new BoltMeta(PAGE, top, FREELIST_PAGE, next, copy, true);
+            write(copy, page(copy, BoltPage.META, 0, 0).put(meta.bytes()));
         }
         file.force(true);
     }

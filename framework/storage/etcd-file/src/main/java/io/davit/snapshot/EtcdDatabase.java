@@ -37,18 +37,18 @@ public final class EtcdDatabase implements Closeable {
 
     /** Returns etcd's revision at the time of the snapshot. */
     public long revision() {
-        Writes writes = new Writes(new Pages(file));
-        return Math.max(writes.last() ? writes.revision() : 1, compactedRevision());
+        RevisionCursor revisionCursor = new RevisionCursor(new PageTraversal(file));
+        return Math.max(revisionCursor.last() ? revisionCursor.revision() : 1, compactedRevision());
     }
 
     /** Returns the revision before which history has been compacted, or 0 if there was no compaction. */
     public long compactedRevision() {
-        return Writes.compacted(new Pages(file));
+        return RevisionCursor.compacted(new PageTraversal(file));
     }
 
     /** Returns all problems of the snapshot; empty if it can be restored. */
     public List<Finding> verify() {
-        return new Verification(file).findings();
+        return new SnapshotVerifier(file).findings();
     }
 
     /** Returns the latest value of a key; empty if the key does not exist. */
@@ -66,11 +66,11 @@ public final class EtcdDatabase implements Closeable {
         byte[] wanted = key.getBytes(StandardCharsets.UTF_8);
         long until = until(revision);
         KeyValue found = null;
-        Writes writes = new Writes(new Pages(file));
-        while (writes.next() && writes.revision() <= until) {
-            KeyValue write = writes.read();
+        RevisionCursor revisionCursor = new RevisionCursor(new PageTraversal(file));
+        while (revisionCursor.next() && revisionCursor.revision() <= until) {
+            KeyValue write = revisionCursor.read();
             if (Arrays.equals(write.rawKey(), wanted)) {
-                found = writes.isDeletion() ? null : write;
+                found = revisionCursor.isDeletion() ? null : write;
             }
         }
         return Optional.ofNullable(found);
@@ -91,13 +91,13 @@ public final class EtcdDatabase implements Closeable {
     public List<KeyValue> list(Predicate<String> wanted, long revision) {
         long until = until(revision);
         Map<String, KeyValue> live = new HashMap<>();
-        Writes writes = new Writes(new Pages(file));
-        while (writes.next() && writes.revision() <= until) {
-            KeyValue write = writes.read();
+        RevisionCursor revisionCursor = new RevisionCursor(new PageTraversal(file));
+        while (revisionCursor.next() && revisionCursor.revision() <= until) {
+            KeyValue write = revisionCursor.read();
             if (wanted.test(write.key())) {
                 // ISO 8859-1 maps each byte to one character, so binary keys are preserved.
                 String name = new String(write.rawKey(), StandardCharsets.ISO_8859_1);
-                if (writes.isDeletion()) {
+                if (revisionCursor.isDeletion()) {
                     live.remove(name);
                 } else {
                     live.put(name, write);
@@ -122,11 +122,11 @@ public final class EtcdDatabase implements Closeable {
     BitSet currentWrites(long revision, KeyStates states) {
         BitSet current = new BitSet();
         do {
-            Writes writes = new Writes(new Pages(file));
-            for (int position = 0; writes.next() && writes.revision() <= revision; position++) {
-                int place = states.find(writes.read().rawKey());
+            RevisionCursor revisionCursor = new RevisionCursor(new PageTraversal(file));
+            for (int position = 0; revisionCursor.next() && revisionCursor.revision() <= revision; position++) {
+                int place = states.find(revisionCursor.read().rawKey());
                 if (place != KeyStates.OTHER_PASS) {
-                    states.set(place, position, writes.isDeletion() ? 0 : 1);
+                    states.set(place, position, revisionCursor.isDeletion() ? 0 : 1);
                 }
             }
             states.forEachLive(position -> current.set((int) position));
@@ -137,7 +137,7 @@ public final class EtcdDatabase implements Closeable {
     /** Returns the leases that were granted and not revoked, ordered by ID. */
     public List<Lease> leases() {
         List<Lease> leases = new ArrayList<>();
-        new Pages(file).bucket("lease").ifPresent(bucket -> {
+        new PageTraversal(file).bucket("lease").ifPresent(bucket -> {
             while (bucket.nextValue()) {
                 leases.add(Lease.read(file, bucket.valueAt(), bucket.valueSize()));
             }
@@ -148,7 +148,7 @@ public final class EtcdDatabase implements Closeable {
     /** Returns the names of all buckets, such as {@code key}, {@code lease} and {@code auth}. */
     public List<String> buckets() {
         List<String> names = new ArrayList<>();
-        Cursor buckets = new Pages(file).buckets();
+        BucketCursor buckets = new PageTraversal(file).buckets();
         while (buckets.next()) {
             names.add(buckets.keyText());
         }
@@ -163,9 +163,9 @@ public final class EtcdDatabase implements Closeable {
 
     /** Reads the raw entries of a bucket in key order, for rewriting a database. A missing bucket has no entries. */
     public void each(String bucket, Entries entries) throws IOException {
-        Optional<Cursor> cursor = new Pages(file).bucket(bucket);
+        Optional<BucketCursor> cursor = new PageTraversal(file).bucket(bucket);
         while (cursor.isPresent() && cursor.get().nextValue()) {
-            Cursor entry = cursor.get();
+            BucketCursor entry = cursor.get();
             entries.entry(entry.key(), file.bytes(entry.valueAt(), (int) entry.valueSize()));
         }
     }

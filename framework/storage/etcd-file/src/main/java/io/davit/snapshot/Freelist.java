@@ -13,18 +13,18 @@ final class Freelist {
     /**
      * @param pages a traversal that has visited all buckets
      */
-    static void check(Pages pages) {
-        if (pages.meta().freelist() == Meta.NO_FREELIST) {
+    static void check(PageTraversal pages) {
+        if (pages.meta().freelist() == BoltMeta.NO_FREELIST) {
             return;
         }
         SnapshotFile file = pages.file();
         long start = pages.claim(pages.meta().freelist(), 0);
-        if (file.u16(start + 8) != Page.FREELIST) {
+        if (file.u16(start + 8) != BoltPage.FREELIST) {
             throw file.damaged(start, "expected the freelist page");
         }
         int small = file.u16(start + 10);
-        long first = start + Page.HEADER + (small == MANY ? Long.BYTES : 0);
-        long count = small == MANY ? file.s64(start + Page.HEADER) : small;
+        long first = start + BoltPage.HEADER + (small == MANY ? Long.BYTES : 0);
+        long count = small == MANY ? file.s64(start + BoltPage.HEADER) : small;
         BitSet met = pages.met();
         if (count < 0 || count > pages.meta().pages()) {
             throw file.damaged(start, "the freelist has more entries than there are pages");

@@ -45,7 +45,7 @@ public final class KeyValue {
         long lease = 0;
         long valueAt = at;
         int valueSize = 0;
-        Fields fields = new Fields(file, at, size);
+        ProtobufFields fields = new ProtobufFields(file, at, size);
         while (fields.next()) {
             switch ((int) fields.number()) {
                 case 1 -> key = file.bytes(fields.valueAt(), fields.size());

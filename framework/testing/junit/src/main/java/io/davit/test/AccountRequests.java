@@ -1,6 +1,6 @@
 package io.davit.test;
 
-import io.davit.generator.rbac.Remedy.Caller;
+import io.davit.generator.rbac.PermissionAdvice.Caller;
 import io.davit.rbac.Action;
 import io.davit.rbac.usage.EverybodysRights;
 import io.davit.rbac.usage.HeldRule;

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 record ApplicationOperators(
         Operators operators,
         SharedCluster cluster,
-        @Nullable TestedRights rights,
+        @Nullable TestedPermissions rights,
         boolean verifiesCaches) implements RunningOperators {
 
     @Override
@@ -43,7 +43,7 @@ record ApplicationOperators(
     }
 
     @Override
-    public Optional<Explanation> explain(Place resource) {
+    public Optional<Explanation> explain(ObjectRef resource) {
         String key = (resource.namespace() == null ? "" : resource.namespace() + "/") + resource.name();
         return operators.clusters().stream()
                 .flatMap(connected -> connected.operators().stream())
@@ -67,7 +67,8 @@ record ApplicationOperators(
         return rights == null
                 ? List.of()
                 : rights.unused().stream()
-                        .map(right -> RightsReport.describe(right) + " (" + String.join("; ", right.reasons()) + ")")
+                        .map(right ->
+                                PermissionReport.describe(right) + " (" + String.join("; ", right.reasons()) + ")")
                         .toList();
     }
 }

@@ -9,10 +9,10 @@ import java.util.List;
  */
 final class AppliedObjects {
 
-    private final List<Place> all = new ArrayList<>();
-    private final List<Place> made = new ArrayList<>();
+    private final List<ObjectRef> all = new ArrayList<>();
+    private final List<ObjectRef> made = new ArrayList<>();
 
-    synchronized void add(Place object, boolean existed) {
+    synchronized void add(ObjectRef object, boolean existed) {
         if (!all.contains(object)) {
             all.add(object);
         }
@@ -22,12 +22,12 @@ final class AppliedObjects {
     }
 
     /** Returns all objects, oldest first. */
-    synchronized List<Place> all() {
+    synchronized List<ObjectRef> all() {
         return List.copyOf(all);
     }
 
     /** Returns the objects that did not exist before, newest first. */
-    synchronized List<Place> made() {
+    synchronized List<ObjectRef> made() {
         return List.copyOf(made).reversed();
     }
 }

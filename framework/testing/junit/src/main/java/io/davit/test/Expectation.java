@@ -21,7 +21,7 @@ interface Expectation {
     Optional<String> unmet(@Nullable GenericKubernetesResource object);
 
     static Expectation ready(ObjectAccess objects) {
-        return existing(object -> Place.of(object).isCustom()
+        return existing(object -> ObjectRef.of(object).isCustom()
                 ? ReadyCondition.of(object)
                         .map(ready -> ready.isTrue() ? Optional.<String>empty() : Optional.of(ready.toString()))
                         .orElseGet(() -> Optional.of("it has no Ready condition for generation "

@@ -23,7 +23,7 @@ record ExploredApplication(
         ProvidedBeans outside,
         FirstState first,
         ApiServer server,
-        NextProcesses processes)
+        ProcessPool processes)
         implements AutoCloseable {
 
     /** How long a wait lasts before the run considers advancing the clock. */
@@ -50,7 +50,7 @@ record ExploredApplication(
                 outside,
                 new FirstState(outside.byName().values()),
                 ApiServer.of(own.getBean(TestRun.class).objects().client(), own.getBean(Config.class)),
-                new NextProcesses(own.getBean(MergedContextConfiguration.class)));
+                new ProcessPool(own.getBean(MergedContextConfiguration.class)));
     }
 
     /** Shared by all processes, so that each class is introspected only once. */
@@ -67,13 +67,13 @@ record ExploredApplication(
     }
 
     /** Returns the test class's permissions, which also apply in the runs. */
-    TestedRights rights() {
-        return own.getBean(TestedRights.class);
+    TestedPermissions rights() {
+        return own.getBean(TestedPermissions.class);
     }
 
     /** Returns the cluster to which the test's {@code @Autowired} fields delegate. */
-    PresentCluster cluster() {
-        return own.getBean(PresentCluster.class);
+    DelegatingTestCluster cluster() {
+        return own.getBean(DelegatingTestCluster.class);
     }
 
     /** Returns whether progress depends only on the operators, and not on real pods starting. */

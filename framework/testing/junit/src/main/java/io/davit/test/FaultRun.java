@@ -38,7 +38,7 @@ final class FaultRun implements RunningOperators, AutoCloseable {
     private final FaultPlan plan;
     private final String namespace;
     private final TestRun run;
-    private final UnchangedObjects objects;
+    private final ObjectReadCache objects;
     private final Surroundings surroundings;
     private final Ending before;
     private final boolean inherited;
@@ -61,7 +61,7 @@ final class FaultRun implements RunningOperators, AutoCloseable {
         this.inherited = left != null;
         this.namespace = left != null ? left.namespace() : TestNamespace.nameFor(application.test());
         this.run = application.run(this);
-        this.objects = new UnchangedObjects(SharedCluster.get(), run.objects());
+        this.objects = new ObjectReadCache(SharedCluster.get(), run.objects());
         this.deadline = System.nanoTime() + 2 * application.timeout().toNanos();
         this.surroundings =
                 new Surroundings(namespace, application.config(), application.json(), application.outside());
@@ -99,18 +99,18 @@ final class FaultRun implements RunningOperators, AutoCloseable {
     }
 
     @Override
-    public GenericKubernetesResource apply(Place object, Supplier<GenericKubernetesResource> request) {
+    public GenericKubernetesResource apply(ObjectRef object, Supplier<GenericKubernetesResource> request) {
         GenericKubernetesResource applied = change("apply", object, request);
         plan.applied(applied);
         return applied;
     }
 
     @Override
-    public void delete(Place object, Supplier<List<StatusDetails>> request) {
+    public void delete(ObjectRef object, Supplier<List<StatusDetails>> request) {
         change("delete", object, request);
     }
 
-    private <T> T change(String verb, Place object, Supplier<T> request) {
+    private <T> T change(String verb, ObjectRef object, Supplier<T> request) {
         // An apply names the run's namespace even if the kind is cluster-scoped.
         String where = Objects.requireNonNullElse(object.namespace(), namespace).replace(namespace, Write.HOME);
         String name = Objects.toString(object.name(), "").replace(namespace, Write.HOME);
@@ -138,13 +138,13 @@ final class FaultRun implements RunningOperators, AutoCloseable {
     }
 
     /** The existing objects that the operators have created, oldest first. */
-    List<Place> dependents() {
+    List<ObjectRef> dependents() {
         return plan.objects().stream()
                 .filter(Write::mayCreate)
                 .flatMap(write -> place(write).stream())
                 .distinct()
-                .filter(place -> !run.applied().all().contains(place)
-                        && objects.at(place).isPresent())
+                .filter(objectRef -> !run.applied().all().contains(objectRef)
+                        && objects.at(objectRef).isPresent())
                 .toList();
     }
 
@@ -180,7 +180,8 @@ final class FaultRun implements RunningOperators, AutoCloseable {
     }
 
     private Ending now() {
-        List<Item> items = places().flatMap(place -> item(place).stream()).toList();
+        List<Item> items =
+                places().flatMap(objectRef -> item(objectRef).stream()).toList();
         return Ending.of(items, namespace).with(outside().without(before));
     }
 
@@ -192,7 +193,7 @@ final class FaultRun implements RunningOperators, AutoCloseable {
         OperatorProcess process = alive;
         return process != null
                 && process.operators().isQuiet()
-                && places().allMatch(place -> isKnown(place, process.proxy()))
+                && places().allMatch(objectRef -> isKnown(objectRef, process.proxy()))
                 && process.isIdle()
                 && process.operators().isQuiet();
     }
@@ -207,13 +208,15 @@ final class FaultRun implements RunningOperators, AutoCloseable {
      * Returns whether the operators have received an object's current version, which on a busy machine may lag behind
      * their appearing idle.
      */
-    private boolean isKnown(Place place, ApiProxy proxy) {
-        if (place.namespace() != null && !place.namespace().equals(namespace)) {
+    private boolean isKnown(ObjectRef objectRef, ApiProxy proxy) {
+        if (objectRef.namespace() != null && !objectRef.namespace().equals(namespace)) {
             return true;
         }
-        return objects.at(place)
+        return objects.at(objectRef)
                 .map(it -> proxy.hasTold(
-                        place.apiVersion(), place.kind(), it.getMetadata().getResourceVersion()))
+                        objectRef.apiVersion(),
+                        objectRef.kind(),
+                        it.getMetadata().getResourceVersion()))
                 .orElse(true);
     }
 
@@ -225,7 +228,7 @@ final class FaultRun implements RunningOperators, AutoCloseable {
     }
 
     @Override
-    public synchronized Optional<Explanation> explain(Place resource) {
+    public synchronized Optional<Explanation> explain(ObjectRef resource) {
         return alive == null ? Optional.empty() : alive.operators().explain(resource);
     }
 
@@ -263,7 +266,7 @@ final class FaultRun implements RunningOperators, AutoCloseable {
     public void close() {
         application.cluster().leave();
         try {
-            application.own().getBean(TestNamespace.class).keep(new CleanUp(run, namespace).run());
+            application.own().getBean(TestNamespace.class).keep(new TestCleanup(run, namespace).run());
             if (leavesProcess && comesToRest()) {
                 // An in-flight write may have arrived after the namespace was discarded.
                 SharedCluster.get().discard(namespace);
@@ -344,27 +347,28 @@ final class FaultRun implements RunningOperators, AutoCloseable {
     }
 
     /** All objects that the operators or the test have written. */
-    private Stream<Place> places() {
+    private Stream<ObjectRef> places() {
         return Stream.concat(
                         plan.objects().stream().flatMap(write -> place(write).stream()), run.applied().all().stream())
                 .distinct();
     }
 
-    private Optional<Place> place(Write write) {
+    private Optional<ObjectRef> place(Write write) {
         return write.name().endsWith("*")
                 ? Optional.empty()
-                : Optional.of(new Place(
+                : Optional.of(new ObjectRef(
                         write.apiVersion(),
                         write.kind(),
                         write.namespace() == null ? null : write.namespace().replace(Write.HOME, namespace),
                         write.name().replace(Write.HOME, namespace)));
     }
 
-    private Optional<Item> item(Place place) {
-        boolean elsewhere = place.namespace() != null && !place.namespace().equals(namespace);
-        return objects.at(place)
+    private Optional<Item> item(ObjectRef objectRef) {
+        boolean elsewhere =
+                objectRef.namespace() != null && !objectRef.namespace().equals(namespace);
+        return objects.at(objectRef)
                 .map(it -> ClusterObject.of(
-                        (elsewhere ? place.namespace() + "/" : "") + place.name(),
+                        (elsewhere ? objectRef.namespace() + "/" : "") + objectRef.name(),
                         Objects.requireNonNull(run.objects().serialization().convertValue(it, JsonNode.class))));
     }
 }

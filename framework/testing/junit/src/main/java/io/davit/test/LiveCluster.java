@@ -74,26 +74,26 @@ final class LiveCluster implements TestCluster {
         boolean existed = target.get() != null;
         GenericKubernetesResource applied = run.operators()
                 .apply(
-                        new Place(wanted.getApiVersion(), wanted.getKind(), home, meta.getName()),
+                        new ObjectRef(wanted.getApiVersion(), wanted.getKind(), home, meta.getName()),
                         () -> target.fieldValidation(unknownFields)
                                 .forceConflicts()
                                 .fieldManager(MANAGER)
                                 .serverSideApply());
-        run.applied().add(Place.of(applied), existed);
+        run.applied().add(ObjectRef.of(applied), existed);
         return applied;
     }
 
     @Override
     public void delete(HasMetadata object) {
-        Place place = place(object);
-        run.operators().delete(place, () -> objects.at(place).delete());
+        ObjectRef objectRef = place(object);
+        run.operators().delete(objectRef, () -> objects.at(objectRef).delete());
     }
 
     @Override
     public <T extends HasMetadata> T get(Class<T> kind, String name) {
         return find(kind, name).orElseThrow(() -> {
-            Place place = place(kind, name);
-            return new AssertionError(place + " does not exist. " + new Findings(run).others(place));
+            ObjectRef objectRef = place(kind, name);
+            return new AssertionError(objectRef + " does not exist. " + new FailureDiagnostics(run).others(objectRef));
         });
     }
 
@@ -104,7 +104,7 @@ final class LiveCluster implements TestCluster {
 
     @Override
     public <T extends HasMetadata> List<T> list(Class<T> kind) {
-        Place any = place(kind, "");
+        ObjectRef any = place(kind, "");
         return objects.all(any.apiVersion(), any.kind(), any.namespace()).list().getItems().stream()
                 .sorted(Comparator.comparing(each -> each.getMetadata().getName()))
                 .map(each -> objects.typed(each, kind))
@@ -148,13 +148,13 @@ final class LiveCluster implements TestCluster {
         if (run.runsPods()) {
             return awaitController(kind, object);
         }
-        if (PretendedStatus.isOfPods(object) && hasNodes()) {
+        if (SimulatedStatus.isOfPods(object) && hasNodes()) {
             return awaitReady(object);
         }
-        if (PretendedStatus.isOfPods(object)
+        if (SimulatedStatus.isOfPods(object)
                 && !(object instanceof Pod)
                 && SharedCluster.get().hasControllerManager()) {
-            try (var _ = PretendedKubelet.start(objects, objects.tree(object))) {
+            try (var _ = SimulatedKubelet.start(objects, objects.tree(object))) {
                 return awaitController(kind, object);
             }
         }
@@ -162,12 +162,12 @@ final class LiveCluster implements TestCluster {
             return awaitReady(object); // The volume controller would reset a simulated phase.
         }
         awaitQuiet();
-        Place place = place(kind, name);
+        ObjectRef objectRef = place(kind, name);
         GenericKubernetesResource present =
-                Objects.requireNonNull(objects.at(place).get());
-        Object status = PretendedStatus.of(Place.of(present).isCustom() ? present : objects.typed(present, kind));
+                Objects.requireNonNull(objects.at(objectRef).get());
+        Object status = SimulatedStatus.of(ObjectRef.of(present).isCustom() ? present : objects.typed(present, kind));
         return objects.typed(
-                objects.at(place)
+                objects.at(objectRef)
                         .subresource("status")
                         .patch(
                                 PatchContext.of(PatchType.JSON_MERGE),
@@ -205,16 +205,16 @@ final class LiveCluster implements TestCluster {
         run.operators().advance(by);
     }
 
-    private <T extends HasMetadata> Place place(Class<T> kind, String name) {
+    private <T extends HasMetadata> ObjectRef place(Class<T> kind, String name) {
         objects.serialization().registerKubernetesResource(kind);
-        return Place.of(kind, namespace, name);
+        return ObjectRef.of(kind, namespace, name);
     }
 
     /** Works for objects that have not been sent yet. The namespace is ignored for cluster-scoped kinds. */
-    private Place place(HasMetadata object) {
-        Place own = Place.of(object);
+    private ObjectRef place(HasMetadata object) {
+        ObjectRef own = ObjectRef.of(object);
         return own.namespace() != null || !(object instanceof Namespaced || object instanceof GenericKubernetesResource)
                 ? own
-                : new Place(own.apiVersion(), own.kind(), namespace, own.name());
+                : new ObjectRef(own.apiVersion(), own.kind(), namespace, own.name());
     }
 }

@@ -22,7 +22,7 @@ record NamespaceContent(KubernetesClient client, String namespace) {
                                     .map(group -> group.getPreferredVersion().getGroupVersion()))
                     .anyMatch(apiVersion -> objects(apiVersion)
                             .anyMatch(object -> !object.getFinalizers().isEmpty()
-                                    || new Place(apiVersion, "", namespace, "").isCustom()));
+                                    || new ObjectRef(apiVersion, "", namespace, "").isCustom()));
         } catch (KubernetesClientException e) {
             return true; // such as an unavailable aggregated API
         }

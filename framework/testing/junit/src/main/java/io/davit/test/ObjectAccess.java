@@ -29,8 +29,9 @@ record ObjectAccess(
         this(client, serialization, new ConcurrentHashMap<>());
     }
 
-    Resource<GenericKubernetesResource> at(Place place) {
-        return all(place.apiVersion(), place.kind(), place.namespace()).withName(place.name());
+    Resource<GenericKubernetesResource> at(ObjectRef objectRef) {
+        return all(objectRef.apiVersion(), objectRef.kind(), objectRef.namespace())
+                .withName(objectRef.name());
     }
 
     NonNamespaceOperation<GenericKubernetesResource, GenericKubernetesResourceList, Resource<GenericKubernetesResource>>

@@ -1,8 +1,8 @@
 package io.davit.test;
 
-import io.davit.generator.rbac.Right;
-import io.davit.generator.rbac.Rights;
-import io.davit.generator.rbac.Scope;
+import io.davit.generator.rbac.Permission;
+import io.davit.generator.rbac.PermissionScope;
+import io.davit.generator.rbac.RbacGenerator;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
@@ -49,7 +49,7 @@ final class OperatorAccount implements DisposableBean {
 
     private final KubernetesClient administrator;
     private final String name;
-    private final List<Right> rights;
+    private final List<Permission> rights;
     private final boolean unlimited;
     private final List<HasMetadata> made = new ArrayList<>();
     private @Nullable HasMetadata stays;
@@ -60,10 +60,10 @@ final class OperatorAccount implements DisposableBean {
      * @param name the name of the account and of the only namespace that the operators watch
      * @param unlimited whether the account gets all permissions
      */
-    OperatorAccount(KubernetesClient administrator, String name, Collection<Right> rights, boolean unlimited) {
+    OperatorAccount(KubernetesClient administrator, String name, Collection<Permission> rights, boolean unlimited) {
         this.administrator = administrator;
         this.name = name;
-        this.rights = Rights.merged(rights);
+        this.rights = RbacGenerator.merged(rights);
         this.unlimited = unlimited;
     }
 
@@ -92,9 +92,9 @@ final class OperatorAccount implements DisposableBean {
                 .build());
         if (unlimited) {
             make(everywhere(name + "-everything", EVERYTHING));
-        } else if (has(Scope.CLUSTER)) {
+        } else if (has(PermissionScope.CLUSTER)) {
             String role = name + "-cluster";
-            make(role(role, Scope.CLUSTER));
+            make(role(role, PermissionScope.CLUSTER));
             make(everywhere(role, role));
         }
         return onlyWith(token(), config);
@@ -136,8 +136,8 @@ final class OperatorAccount implements DisposableBean {
 
     /** Grants the permissions in the watched namespace, once it exists. */
     void admit() {
-        if (has(Scope.WATCHED)) {
-            make(role(name, Scope.WATCHED));
+        if (has(PermissionScope.WATCHED)) {
+            make(role(name, PermissionScope.WATCHED));
             administrator
                     .resource(new RoleBindingBuilder()
                             .withMetadata(named(name))
@@ -149,16 +149,17 @@ final class OperatorAccount implements DisposableBean {
                             .build())
                     .create();
         }
-        Stream.of(Scope.values())
-                .flatMap(scope ->
-                        rights.stream().filter(right -> right.scope() == scope).limit(1))
+        Stream.of(PermissionScope.values())
+                .flatMap(scope -> rights.stream()
+                        .filter(permission -> permission.scope() == scope)
+                        .limit(1))
                 .forEach(this::await);
     }
 
     /** Some clusters apply a new role with a delay, and deny the first requests. */
-    private void await(Right right) {
+    private void await(Permission permission) {
         long end = System.nanoTime() + PATIENCE.toNanos();
-        while (!isGranted(right)) {
+        while (!isGranted(permission)) {
             if (System.nanoTime() > end) {
                 throw new IllegalStateException("the cluster did not apply the role of the service account %s/%s in %s"
                         .formatted(HOME, name, PATIENCE));
@@ -172,8 +173,8 @@ final class OperatorAccount implements DisposableBean {
         }
     }
 
-    private boolean isGranted(Right right) {
-        String[] resource = right.resource().split("/", 2);
+    private boolean isGranted(Permission permission) {
+        String[] resource = permission.resource().split("/", 2);
         return administrator
                 .authorization()
                 .v1()
@@ -183,11 +184,14 @@ final class OperatorAccount implements DisposableBean {
                         .withUser(user(name))
                         .withNewResourceAttributes()
                         .withNamespace(name)
-                        .withVerb(right.verbs().getFirst())
-                        .withGroup(right.group())
+                        .withVerb(permission.verbs().getFirst())
+                        .withGroup(permission.group())
                         .withResource(resource[0])
                         .withSubresource(resource.length > 1 ? resource[1] : null)
-                        .withName(right.names().isEmpty() ? null : right.names().getFirst())
+                        .withName(
+                                permission.names().isEmpty()
+                                        ? null
+                                        : permission.names().getFirst())
                         .endResourceAttributes()
                         .endSpec()
                         .build())
@@ -197,7 +201,7 @@ final class OperatorAccount implements DisposableBean {
 
     /** Grants the permissions in all namespaces, so that they outlive the watched namespace and its RoleBinding. */
     void stay() {
-        if (has(Scope.WATCHED) && stays == null) {
+        if (has(PermissionScope.WATCHED) && stays == null) {
             HasMetadata binding = everywhere(name, name);
             make(binding);
             stays = binding;
@@ -214,20 +218,20 @@ final class OperatorAccount implements DisposableBean {
         }
     }
 
-    private boolean has(Scope scope) {
-        return rights.stream().anyMatch(right -> right.scope() == scope);
+    private boolean has(PermissionScope scope) {
+        return rights.stream().anyMatch(permission -> permission.scope() == scope);
     }
 
-    private HasMetadata role(String role, Scope scope) {
+    private HasMetadata role(String role, PermissionScope scope) {
         return new ClusterRoleBuilder()
                 .withMetadata(named(role))
                 .withRules(rights.stream()
-                        .filter(right -> right.scope() == scope)
-                        .map(right -> new PolicyRuleBuilder()
-                                .withApiGroups(right.group())
-                                .withResources(right.resource())
-                                .withResourceNames(right.names())
-                                .withVerbs(right.verbs())
+                        .filter(permission -> permission.scope() == scope)
+                        .map(permission -> new PolicyRuleBuilder()
+                                .withApiGroups(permission.group())
+                                .withResources(permission.resource())
+                                .withResourceNames(permission.names())
+                                .withVerbs(permission.verbs())
                                 .build())
                         .toList())
                 .build();

@@ -58,7 +58,7 @@ record OperatorProcess(
     }
 
     /** Returns when the context has started; its operators may need a moment more. */
-    static OperatorProcess start(NextProcess next, Surroundings found, ApiProxy proxy) {
+    static OperatorProcess start(PreparedProcess next, Surroundings found, ApiProxy proxy) {
         ConfigurableApplicationContext context = next.start(found.through(proxy));
         return new OperatorProcess(
                 context,

@@ -31,7 +31,7 @@ record OperatorTestCustomizer(Class<?> home, List<Class<?>> operators) implement
     @Override
     public void customizeContext(ConfigurableApplicationContext context, MergedContextConfiguration configuration) {
         SharedCluster cluster = SharedCluster.get();
-        NextProcess process = NextProcess.current();
+        PreparedProcess process = PreparedProcess.current();
         String namespace = TestNamespace.nameFor(home);
         Map<String, Object> properties =
                 new ConcurrentHashMap<>(Map.of(NAMESPACES, namespace, "davit.operator.leader-election.enabled", false));
@@ -40,7 +40,7 @@ record OperatorTestCustomizer(Class<?> home, List<Class<?>> operators) implement
                 .getPropertySources()
                 .addLast(new MapPropertySource(
                         "davit-test-defaults", Map.of("spring.test.print-condition-evaluation-report", false)));
-        context.addBeanFactoryPostProcessor(new ChosenOperators(operators));
+        context.addBeanFactoryPostProcessor(new OperatorSelection(operators));
 
         BeanDefinitionRegistry beans = (BeanDefinitionRegistry) context.getBeanFactory();
         RootBeanDefinition clusterConfig = new RootBeanDefinition(
@@ -88,13 +88,13 @@ record OperatorTestCustomizer(Class<?> home, List<Class<?>> operators) implement
         beans.registerBeanDefinition(
                 "davitTestPresentCluster",
                 new RootBeanDefinition(
-                        PresentCluster.class,
-                        () -> new PresentCluster(new LiveCluster(context.getBean(TestRun.class), namespace))));
+                        DelegatingTestCluster.class,
+                        () -> new DelegatingTestCluster(new LiveCluster(context.getBean(TestRun.class), namespace))));
         beans.registerBeanDefinition(
                 "davitTestCluster",
                 new RootBeanDefinition(
                         TestCluster.class,
-                        () -> context.getBean(PresentCluster.class).cluster()));
+                        () -> context.getBean(DelegatingTestCluster.class).cluster()));
     }
 
     /** Registers the operators' service account and the recorder of its requests. */
@@ -106,12 +106,12 @@ record OperatorTestCustomizer(Class<?> home, List<Class<?>> operators) implement
         beans.registerBeanDefinition(
                 "davitTestRights",
                 new RootBeanDefinition(
-                        TestedRights.class, () -> cluster.rights().begin(application, namespace)));
+                        TestedPermissions.class, () -> cluster.rights().begin(application, namespace)));
         beans.registerBeanDefinition(
                 "davitTestObserver",
                 new RootBeanDefinition(
                         Interceptor.class,
-                        () -> observer(cluster, namespace, application.getBean(TestedRights.class))));
+                        () -> observer(cluster, namespace, application.getBean(TestedPermissions.class))));
         beans.registerBeanDefinition(
                 "davitTestAccount",
                 new RootBeanDefinition(
@@ -119,11 +119,11 @@ record OperatorTestCustomizer(Class<?> home, List<Class<?>> operators) implement
                         () -> new OperatorAccount(
                                 cluster.client(),
                                 namespace,
-                                application.getBean(TestedRights.class).forAccount(),
+                                application.getBean(TestedPermissions.class).forAccount(),
                                 cluster.rights().finds())));
     }
 
-    private Interceptor observer(SharedCluster cluster, String namespace, TestedRights rights) {
+    private Interceptor observer(SharedCluster cluster, String namespace, TestedPermissions rights) {
         boolean recorded = cluster.record(OperatorAccount.user(namespace), rights.requests());
         String base = URI.create(cluster.config().getMasterUrl()).getPath();
         return rights.observer(home, base.endsWith("/") ? base.substring(0, base.length() - 1) : base, !recorded);
@@ -141,7 +141,7 @@ record OperatorTestCustomizer(Class<?> home, List<Class<?>> operators) implement
                 new ApplicationOperators(
                         beans.getBean(Operators.class),
                         cluster,
-                        beans.getBean(TestedRights.class),
+                        beans.getBean(TestedPermissions.class),
                         !(cluster instanceof EmbeddedCluster)),
                 new AppliedObjects());
     }

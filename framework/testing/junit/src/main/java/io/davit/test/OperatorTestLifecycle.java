@@ -27,7 +27,7 @@ final class OperatorTestLifecycle implements TestExecutionListener {
     public void afterTestMethod(TestContext context) {
         if (TestContextAnnotationUtils.hasAnnotation(context.getTestClass(), OperatorTest.class)
                 && context.hasApplicationContext()) {
-            Refusals.refuse(
+            DeniedRequests.refuse(
                     context.getApplicationContext().getBean(TestRun.class).operators());
         }
     }

@@ -6,8 +6,8 @@ import io.davit.rbac.Authorizer;
 import io.davit.rbac.Decision;
 import io.davit.rbac.Rights;
 import io.davit.rbac.User;
+import io.davit.registry.rbac.CreateOnUpdateAuthorization;
 import io.davit.registry.rbac.OwnerReferencesPermissionEnforcement;
-import io.davit.registry.rbac.RightToCreate;
 import java.util.Map;
 import java.util.Set;
 
@@ -15,7 +15,8 @@ import java.util.Set;
 record RecordingAuthorizer(Authorizer usual, Map<String, AccountRequests> accounts) implements Authorizer {
 
     /** These admission checks authorize verbs beyond the request's own, and deny the request without them. */
-    private static final Set<Class<?>> STRICT = Set.of(RightToCreate.class, OwnerReferencesPermissionEnforcement.class);
+    private static final Set<Class<?>> STRICT =
+            Set.of(CreateOnUpdateAuthorization.class, OwnerReferencesPermissionEnforcement.class);
 
     @Override
     public Decision decide(User user, Action action) {

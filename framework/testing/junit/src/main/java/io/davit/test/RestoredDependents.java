@@ -24,11 +24,12 @@ record RestoredDependents(ObjectAccess objects, List<GenericKubernetesResource> 
     private static final List<String> JOB_UID_LABELS = List.of("controller-uid", "batch.kubernetes.io/controller-uid");
 
     /** Call while the operators are down. */
-    static RestoredDependents restore(ObjectAccess objects, List<Place> dependents) {
+    static RestoredDependents restore(ObjectAccess objects, List<ObjectRef> dependents) {
         RestoredDependents restored = new RestoredDependents(
                 objects,
                 dependents.stream()
-                        .flatMap(place -> Stream.ofNullable(objects.at(place).get()))
+                        .flatMap(objectRef ->
+                                Stream.ofNullable(objects.at(objectRef).get()))
                         .filter(object -> !object.isMarkedForDeletion())
                         .toList());
         restored.backup.reversed().forEach(restored::delete);
@@ -39,16 +40,17 @@ record RestoredDependents(ObjectAccess objects, List<GenericKubernetesResource> 
     /** @throws AssertionError if the operators have replaced the data of a restored Secret, such as a generated password */
     void verifySecrets() {
         for (GenericKubernetesResource before : backup) {
-            GenericKubernetesResource now =
-                    is(before, "v1", "Secret") ? objects.at(Place.of(before)).get() : null;
+            GenericKubernetesResource now = is(before, "v1", "Secret")
+                    ? objects.at(ObjectRef.of(before)).get()
+                    : null;
             if (now != null && !Objects.equals(before.get("data"), now.get("data"))) {
-                throw new AssertionError("the operators replaced the data of the restored " + Place.of(before));
+                throw new AssertionError("the operators replaced the data of the restored " + ObjectRef.of(before));
             }
         }
     }
 
     private void delete(GenericKubernetesResource object) {
-        var resource = objects.at(Place.of(object));
+        var resource = objects.at(ObjectRef.of(object));
         if (is(object, "v1", "Namespace")) {
             // Its content would be deleted with it, so it only loses its owners.
             resource.patch(MERGE, "{\"metadata\":{\"ownerReferences\":null}}");
@@ -56,7 +58,7 @@ record RestoredDependents(ObjectAccess objects, List<GenericKubernetesResource> 
         }
         resource.withGracePeriod(0).delete();
         if (!object.getFinalizers().isEmpty()) {
-            patchIfFound(Place.of(object), "", "{\"metadata\":{\"finalizers\":null}}");
+            patchIfFound(ObjectRef.of(object), "", "{\"metadata\":{\"finalizers\":null}}");
         }
         resource.waitUntilCondition(
                 Objects::isNull, SharedCluster.get().timeout().toMillis(), TimeUnit.MILLISECONDS);
@@ -78,25 +80,25 @@ record RestoredDependents(ObjectAccess objects, List<GenericKubernetesResource> 
             claim.remove(List.of("uid", "resourceVersion"));
         }
         JsonNode status = copy.get("status");
-        Place place = Place.of(object);
-        GenericKubernetesResource created = objects.all(place.apiVersion(), place.kind(), place.namespace())
+        ObjectRef objectRef = ObjectRef.of(object);
+        GenericKubernetesResource created = objects.all(objectRef.apiVersion(), objectRef.kind(), objectRef.namespace())
                 .resource(objects.serialization().convertValue(copy, GenericKubernetesResource.class))
                 .create();
         if (status instanceof ObjectNode fields && !fields.isEmpty()) {
             if (fields.has("observedGeneration")) {
                 fields.put("observedGeneration", created.getMetadata().getGeneration());
             }
-            patchIfFound(place, "status", objects.serialization().asJson(Map.of("status", fields)));
+            patchIfFound(objectRef, "status", objects.serialization().asJson(Map.of("status", fields)));
         }
     }
 
     /** The object may be gone, and its kind may lack the subresource. */
-    private void patchIfFound(Place place, String subresource, String patch) {
+    private void patchIfFound(ObjectRef objectRef, String subresource, String patch) {
         try {
             if (subresource.isEmpty()) {
-                objects.at(place).patch(MERGE, patch);
+                objects.at(objectRef).patch(MERGE, patch);
             } else {
-                objects.at(place).subresource(subresource).patch(MERGE, patch);
+                objects.at(objectRef).subresource(subresource).patch(MERGE, patch);
             }
         } catch (KubernetesClientException e) {
             if (e.getCode() != HttpURLConnection.HTTP_NOT_FOUND) {

@@ -4,10 +4,10 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.davit.generator.crd.Definitions;
+import io.davit.generator.crd.CrdGenerator;
 import io.davit.operator.Conversion;
 import io.davit.operator.runtime.api.KubernetesJson;
-import io.davit.webhook.review.Conversions;
+import io.davit.webhook.review.ConversionReviews;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.apiextensions.v1.CustomResourceDefinition;
 import io.fabric8.kubernetes.api.model.apiextensions.v1.JSONSchemaProps;
@@ -40,7 +40,7 @@ public final class RoundTrip {
     private static final long SEED = 20_260_101;
 
     private final ObjectMapper mapper = new KubernetesJson().mapper();
-    private final Conversions conversions = new Conversions(mapper);
+    private final ConversionReviews conversions = new ConversionReviews(mapper);
     private final Class<? extends CustomResource<?, ?>> stored;
     private final Class<? extends CustomResource<?, ?>> other;
     private final Map<String, Function<RandomGenerator, ?>> given = new HashMap<>();
@@ -74,7 +74,7 @@ public final class RoundTrip {
     /** Converts 10,000 objects of each version. */
     public void losesNothing() {
         CustomResourceDefinition definition =
-                Definitions.of(List.of(stored, other)).getFirst();
+                CrdGenerator.of(List.of(stored, other)).getFirst();
         losesNothing(definition, stored, other);
         losesNothing(definition, other, stored);
     }

@@ -26,17 +26,17 @@ interface RunningOperators {
     Optional<String> problem();
 
     /** Returns the explanation of the resource's last reconciliation, or empty if there was none. */
-    Optional<Explanation> explain(Place resource);
+    Optional<Explanation> explain(ObjectRef resource);
 
     void advance(Duration by);
 
     /** Runs an apply of the test. A fault may be injected around it. */
-    default GenericKubernetesResource apply(Place object, Supplier<GenericKubernetesResource> request) {
+    default GenericKubernetesResource apply(ObjectRef object, Supplier<GenericKubernetesResource> request) {
         return request.get();
     }
 
     /** Runs a delete of the test. A fault may be injected around it. */
-    default void delete(Place object, Supplier<List<StatusDetails>> request) {
+    default void delete(ObjectRef object, Supplier<List<StatusDetails>> request) {
         var _ = request.get();
     }
 

@@ -16,15 +16,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** The cluster that all operator tests in this JVM share. It starts with the first test. */
-abstract sealed class SharedCluster implements AutoCloseable permits EmbeddedCluster, GivenCluster, K3sCluster {
+abstract sealed class SharedCluster implements AutoCloseable permits EmbeddedCluster, ExistingCluster, K3sCluster {
 
     private static final Logger LOG = LoggerFactory.getLogger(SharedCluster.class);
 
     private static @Nullable SharedCluster running;
 
     private final TestSettings settings;
-    private final TestDefinitions definitions = new TestDefinitions();
-    private final RightsReport rights = new RightsReport();
+    private final TestCrds definitions = new TestCrds();
+    private final PermissionReport rights = new PermissionReport();
     private @Nullable KubernetesClient client;
 
     SharedCluster(TestSettings settings) {
@@ -47,7 +47,7 @@ abstract sealed class SharedCluster implements AutoCloseable permits EmbeddedClu
                     TestSettings.WEBHOOK_ADDRESS);
         }
         if (settings.kubeconfig() != null) {
-            return new GivenCluster(settings.kubeconfig(), settings);
+            return new ExistingCluster(settings.kubeconfig(), settings);
         }
         return settings.k3s() == null ? new EmbeddedCluster(settings) : K3sCluster.start(settings.k3s(), settings);
     }
@@ -132,11 +132,11 @@ abstract sealed class SharedCluster implements AutoCloseable permits EmbeddedClu
     }
 
     /** Returns the permission usage aggregated over all tests. */
-    RightsReport rights() {
+    PermissionReport rights() {
         return rights;
     }
 
-    TestDefinitions definitions() {
+    TestCrds definitions() {
         return definitions;
     }
 

@@ -30,7 +30,7 @@ final class TestNamespace implements SmartLifecycle, ApplicationListener<Context
     private final ConfigurableListableBeanFactory beans;
     private final OperatorAccount account;
     private volatile boolean exists;
-    private volatile @Nullable MissingRights refusal;
+    private volatile @Nullable MissingPermissionsError refusal;
 
     TestNamespace(TestRun run, String name, ConfigurableListableBeanFactory beans, OperatorAccount account) {
         this.run = run;
@@ -114,22 +114,22 @@ final class TestNamespace implements SmartLifecycle, ApplicationListener<Context
         if (exists) {
             exists = false;
             account.stay();
-            keep(new CleanUp(run, name).run());
+            keep(new TestCleanup(run, name).run());
         }
     }
 
     /** Stores the denied requests of a cleanup, which are null if there were none. */
-    void keep(@Nullable MissingRights refused) {
+    void keep(@Nullable MissingPermissionsError refused) {
         if (refusal == null) {
             refusal = refused;
         }
     }
 
     /**
-     * @throws MissingRights if an operator request was denied during a cleanup
+     * @throws MissingPermissionsError if an operator request was denied during a cleanup
      */
     void refuse() {
-        MissingRights refused = refusal;
+        MissingPermissionsError refused = refusal;
         if (refused != null) {
             throw refused;
         }

@@ -1,6 +1,6 @@
 package io.davit.test;
 
-import io.davit.apiserver.files.SavedText;
+import io.davit.apiserver.files.TextFiles;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
@@ -27,6 +27,6 @@ public record TestNodes(int count, String manifests) {
         if (!Files.isRegularFile(file)) {
             throw new IllegalArgumentException("expected a number such as 1, or a file with Node manifests");
         }
-        return new TestNodes(0, SavedText.read("the nodes' file", file));
+        return new TestNodes(0, TextFiles.read("the nodes' file", file));
     }
 }

@@ -13,7 +13,7 @@ import java.time.Duration;
 record TestRun(
         Class<?> test,
         ObjectAccess objects,
-        TestDefinitions definitions,
+        TestCrds definitions,
         boolean runsPods,
         boolean collectsGarbage,
         Duration timeout,

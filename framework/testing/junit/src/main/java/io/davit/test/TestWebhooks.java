@@ -46,7 +46,7 @@ record TestWebhooks(SharedCluster cluster, String name, Map<String, Object> prop
     /** Skips CRDs that the tests did not install, because a conversion webhook applies to the whole cluster. */
     @Override
     public void postProcessBeanFactory(ConfigurableListableBeanFactory beans) {
-        if (!(cluster instanceof GivenCluster) || cluster.settings().webhooks() == null) {
+        if (!(cluster instanceof ExistingCluster) || cluster.settings().webhooks() == null) {
             return;
         }
         List<String> converted = OperatedKinds.of(beans).converted().stream()
@@ -54,7 +54,7 @@ record TestWebhooks(SharedCluster cluster, String name, Map<String, Object> prop
                 .distinct()
                 .toList();
         List<String> foreign = converted.stream()
-                .filter(crd -> TestDefinitions.isForeign(crd, cluster.client()))
+                .filter(crd -> TestCrds.isForeign(crd, cluster.client()))
                 .toList();
         if (foreign.isEmpty()) {
             return;

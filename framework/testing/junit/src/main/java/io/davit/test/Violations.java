@@ -4,7 +4,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.davit.cel.Budget;
 import io.davit.cel.rule.Rules;
-import io.davit.generator.crd.Definitions;
+import io.davit.generator.crd.CrdGenerator;
 import io.davit.model.error.FieldErrors;
 import io.davit.model.error.FieldPath;
 import io.davit.model.json.Json;
@@ -12,7 +12,7 @@ import io.davit.operator.runtime.api.KubernetesJson;
 import io.davit.schema.Defaulter;
 import io.davit.schema.Schema;
 import io.davit.schema.Validator;
-import io.davit.webhook.review.Constraints;
+import io.davit.webhook.review.ConstraintCheck;
 import io.davit.webhook.review.JakartaConstraints;
 import io.fabric8.kubernetes.client.CustomResource;
 import jakarta.validation.NoProviderFoundException;
@@ -56,7 +56,7 @@ public final class Violations {
     }
 
     private static Schema schema(Class<?> kind) {
-        return Schema.read(json(Definitions.of(List.of(kind))
+        return Schema.read(json(CrdGenerator.of(List.of(kind))
                 .getFirst()
                 .getSpec()
                 .getVersions()
@@ -75,12 +75,12 @@ public final class Violations {
     }
 
     /** Without a validator, the application's webhook checks no constraints. */
-    private static Constraints constraints() {
+    private static ConstraintCheck constraints() {
         try {
             return new JakartaConstraints(
                     Validation.buildDefaultValidatorFactory().getValidator());
         } catch (NoProviderFoundException e) {
-            return Constraints.none();
+            return ConstraintCheck.none();
         }
     }
 }

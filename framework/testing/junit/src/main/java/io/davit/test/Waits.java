@@ -32,9 +32,9 @@ final class Waits {
      * @param otherwise completes the failure message "WebPage hello …", such as {@code is not ready}
      */
     @Nullable
-    GenericKubernetesResource until(Place place, Expectation expectation, String otherwise) {
+    GenericKubernetesResource until(ObjectRef objectRef, Expectation expectation, String otherwise) {
         AtomicReference<String> instead = new AtomicReference<>("its state is unknown");
-        CompletableFuture<List<GenericKubernetesResource>> met = objects.at(place)
+        CompletableFuture<List<GenericKubernetesResource>> met = objects.at(objectRef)
                 .informOnCondition(found -> {
                     Optional<String> unmet = expectation.unmet(found.isEmpty() ? null : found.getFirst());
                     unmet.ifPresent(instead::set);
@@ -44,7 +44,7 @@ final class Waits {
         int times = 1;
         try {
             while (true) {
-                Refusals.refuse(run.operators());
+                DeniedRequests.refuse(run.operators());
                 Optional<List<GenericKubernetesResource>> found = await(met);
                 if (found.isPresent()) {
                     return found.get().isEmpty() ? null : found.get().getFirst();
@@ -52,7 +52,12 @@ final class Waits {
                 if (System.nanoTime() - began > times * run.timeout().toNanos()) {
                     if (!run.operators().help()) {
                         throw new AssertionError("%s %s after %s: %s%s"
-                                .formatted(place, otherwise, seconds(times), instead, new Findings(run).about(place)));
+                                .formatted(
+                                        objectRef,
+                                        otherwise,
+                                        seconds(times),
+                                        instead,
+                                        new FailureDiagnostics(run).about(objectRef)));
                     }
                     times++;
                 }
@@ -88,11 +93,11 @@ final class Waits {
         long began = System.nanoTime();
         int times = 1;
         for (int quiet = 0; quiet < looks; quiet = run.operators().isQuiet() ? quiet + 1 : 0) {
-            Refusals.refuse(run.operators());
+            DeniedRequests.refuse(run.operators());
             if (System.nanoTime() - began > times * run.timeout().toNanos()) {
                 if (!run.operators().help()) {
-                    throw new AssertionError(
-                            "the operators are still busy after " + seconds(times) + new Findings(run).ofOperators());
+                    throw new AssertionError("the operators are still busy after " + seconds(times)
+                            + new FailureDiagnostics(run).ofOperators());
                 }
                 times++;
             }
@@ -103,7 +108,7 @@ final class Waits {
                 throw new AssertionError("interrupted while waiting for the operators", e);
             }
         }
-        new Findings(run).fight().ifPresent(fight -> {
+        new FailureDiagnostics(run).fight().ifPresent(fight -> {
             throw new AssertionError("the operators are idle only because a write loop was throttled: " + fight);
         });
     }

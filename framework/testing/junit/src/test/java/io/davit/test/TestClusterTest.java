@@ -61,7 +61,7 @@ class TestClusterTest {
             }
 
             @Override
-            public Optional<Explanation> explain(Place resource) {
+            public Optional<Explanation> explain(ObjectRef resource) {
                 return Optional.empty();
             }
 

@@ -1,9 +1,9 @@
 package io.davit.repository;
 
 import com.github.luben.zstd.Zstd;
-import io.davit.repository.blobstore.Place;
-import io.davit.repository.blobstore.Place.Stored;
-import io.davit.repository.crypto.Secrets;
+import io.davit.repository.blobstore.BlobStore;
+import io.davit.repository.blobstore.BlobStore.BlobInfo;
+import io.davit.repository.crypto.DerivedKeys;
 import io.davit.repository.error.RepositoryException;
 import io.davit.repository.error.RepositoryException.Reason;
 import io.davit.repository.transfer.Parallel;
@@ -24,16 +24,16 @@ public final class Journal {
     private static final String FOLDER = "journals/";
     private static final int COMPRESSION = 3;
 
-    private final Place place;
-    private final Secrets secrets;
+    private final BlobStore blobStore;
+    private final DerivedKeys derivedKeys;
     private final String prefix;
 
     /**
      * @param name a name that is meaningless without the key
      */
-    Journal(Place place, Secrets secrets, String name) {
-        this.place = place;
-        this.secrets = secrets;
+    Journal(BlobStore blobStore, DerivedKeys derivedKeys, String name) {
+        this.blobStore = blobStore;
+        this.derivedKeys = derivedKeys;
         this.prefix = FOLDER + name;
     }
 
@@ -44,12 +44,12 @@ public final class Journal {
      */
     public boolean add(long number, byte[] record) {
         String file = file(number);
-        return place.create(file, secrets.seal(file, Zstd.compress(record, COMPRESSION)));
+        return blobStore.create(file, derivedKeys.seal(file, Zstd.compress(record, COMPRESSION)));
     }
 
     public NavigableSet<Long> numbers() {
         NavigableSet<Long> numbers = new TreeSet<>();
-        for (Stored file : place.list(prefix)) {
+        for (BlobInfo file : blobStore.list(prefix)) {
             numbers.add(HexFormat.fromHexDigitsToLong(
                     file.name(), prefix.length(), file.name().length()));
         }
@@ -61,7 +61,7 @@ public final class Journal {
      */
     public byte[] read(long number) {
         String file = file(number);
-        byte[] packed = secrets.open(place, file, place.read(file));
+        byte[] packed = derivedKeys.open(blobStore, file, blobStore.read(file));
         return Zstd.decompress(packed, (int) Zstd.getFrameContentSize(packed));
     }
 
@@ -70,7 +70,7 @@ public final class Journal {
      * blob store's concurrency.
      */
     public Stream<Optional<byte[]>> read(Collection<Long> numbers) {
-        return Parallel.stream(place.requests(), numbers, this::readable);
+        return Parallel.stream(blobStore.requests(), numbers, this::readable);
     }
 
     private Optional<byte[]> readable(long number) {
@@ -85,8 +85,8 @@ public final class Journal {
     }
 
     public void delete(Collection<Long> numbers) {
-        Parallel.map(place.requests(), List.copyOf(numbers), number -> {
-            place.delete(file(number));
+        Parallel.map(blobStore.requests(), List.copyOf(numbers), number -> {
+            blobStore.delete(file(number));
             return number;
         });
     }

@@ -1,29 +1,29 @@
 package io.davit.repository;
 
-import io.davit.repository.blobstore.Place;
-import io.davit.repository.blobstore.ReadOnlyPlace;
-import io.davit.repository.crypto.Documents;
-import io.davit.repository.crypto.Key;
+import io.davit.repository.blobstore.BlobStore;
+import io.davit.repository.blobstore.ReadOnlyBlobStore;
+import io.davit.repository.crypto.DerivedKeys;
+import io.davit.repository.crypto.EncryptedDocuments;
+import io.davit.repository.crypto.KeyEncryptionKey;
 import io.davit.repository.crypto.KeyFiles;
-import io.davit.repository.crypto.Secrets;
 import io.davit.repository.error.RepositoryException;
 import io.davit.repository.error.RepositoryException.Reason;
-import io.davit.repository.gc.Collected;
-import io.davit.repository.gc.Collection;
-import io.davit.repository.index.Contents;
-import io.davit.repository.pack.Blocks;
-import io.davit.repository.run.Catalog;
+import io.davit.repository.gc.CollectionResult;
+import io.davit.repository.gc.PackCollector;
+import io.davit.repository.index.IndexReader;
+import io.davit.repository.pack.BlockReader;
 import io.davit.repository.run.ClusterChoice;
-import io.davit.repository.run.Inspection;
+import io.davit.repository.run.DefaultRunReader;
+import io.davit.repository.run.IntegrityCheck;
 import io.davit.repository.run.Manifest;
 import io.davit.repository.run.Origin;
-import io.davit.repository.run.Reader;
 import io.davit.repository.run.Run;
+import io.davit.repository.run.RunCatalog;
 import io.davit.repository.run.RunId;
 import io.davit.repository.run.RunReader;
+import io.davit.repository.run.RunSlot;
+import io.davit.repository.run.RunSlotNames;
 import io.davit.repository.run.RunWriter;
-import io.davit.repository.run.Slot;
-import io.davit.repository.run.SlotNames;
 import io.davit.repository.run.Verification;
 import java.time.Duration;
 import java.time.Instant;
@@ -43,53 +43,53 @@ public final class Repository implements AutoCloseable {
 
     private static final Duration GRACE = Duration.ofDays(1);
 
-    private final Place place;
+    private final BlobStore blobStore;
     private final InstantSource clock;
     private final KeyFiles keys;
-    private final Secrets secrets;
-    private final Documents documents;
-    private final Catalog catalog;
-    private final SlotNames names;
+    private final DerivedKeys derivedKeys;
+    private final EncryptedDocuments documents;
+    private final RunCatalog catalog;
+    private final RunSlotNames names;
     private final Optional<Function<List<Run>, Origin>> identity;
 
     private Repository(Repository other, Function<List<Run>, Origin> identity) {
-        this.place = other.place;
+        this.blobStore = other.blobStore;
         this.clock = other.clock;
         this.keys = other.keys;
-        this.secrets = other.secrets;
+        this.derivedKeys = other.derivedKeys;
         this.documents = other.documents;
         this.catalog = other.catalog;
         this.names = other.names;
         this.identity = Optional.of(identity);
     }
 
-    private Repository(Place place, Key key, InstantSource clock) {
+    private Repository(BlobStore blobStore, KeyEncryptionKey key, InstantSource clock) {
         this.identity = Optional.empty();
-        this.place = place;
+        this.blobStore = blobStore;
         this.clock = clock;
-        this.keys = new KeyFiles(place);
-        this.secrets = new Secrets(keys.open(key));
-        this.documents = new Documents(place, secrets);
-        this.catalog = new Catalog(place, documents);
-        this.names = new SlotNames(secrets);
+        this.keys = new KeyFiles(blobStore);
+        this.derivedKeys = new DerivedKeys(keys.open(key));
+        this.documents = new EncryptedDocuments(blobStore, derivedKeys);
+        this.catalog = new RunCatalog(blobStore, documents);
+        this.names = new RunSlotNames(derivedKeys);
     }
 
     /** Opens the repository in a blob store, and initializes one if the store is empty. */
-    public static Repository open(Place place, Key key, InstantSource clock) {
-        KeyFiles keys = new KeyFiles(place);
+    public static Repository open(BlobStore blobStore, KeyEncryptionKey key, InstantSource clock) {
+        KeyFiles keys = new KeyFiles(blobStore);
         if (!keys.exist()) {
             keys.first(key);
         }
-        return new Repository(place, key, clock);
+        return new Repository(blobStore, key, clock);
     }
 
     /** Opens an existing repository, for commands that only read. */
-    public static Repository openExisting(Place place, Key key, InstantSource clock) {
-        if (!new KeyFiles(place).exist()) {
+    public static Repository openExisting(BlobStore blobStore, KeyEncryptionKey key, InstantSource clock) {
+        if (!new KeyFiles(blobStore).exist()) {
             throw new RepositoryException(
-                    Reason.Missing, "there is no repository in " + place + "; check the location");
+                    Reason.Missing, "there is no repository in " + blobStore + "; check the location");
         }
-        return new Repository(place, key, clock);
+        return new Repository(blobStore, key, clock);
     }
 
     /**
@@ -108,7 +108,7 @@ public final class Repository implements AutoCloseable {
 
     /** Returns whether all writes are rejected. */
     public boolean isReadOnly() {
-        return place instanceof ReadOnlyPlace;
+        return blobStore instanceof ReadOnlyBlobStore;
     }
 
     /**
@@ -119,7 +119,7 @@ public final class Repository implements AutoCloseable {
      * @throws RepositoryException with {@link Reason#Exists} if the run is there
      */
     public RunWriter begin(RunId id) {
-        return new Beginning(place, secrets, documents, catalog, names, clock)
+        return new RunInitializer(blobStore, derivedKeys, documents, catalog, names, clock)
                 .begin(id, identity.map(each -> each.apply(runs(id.series()))));
     }
 
@@ -185,7 +185,7 @@ public final class Repository implements AutoCloseable {
                                     + " Specify the run to restore: %s, or the older verified %s")
                             .formatted(
                                     name,
-                                    place,
+                                    blobStore,
                                     slot(newer.id()).verifications(),
                                     name,
                                     chosen.id().name()));
@@ -234,7 +234,7 @@ public final class Repository implements AutoCloseable {
 
     /** Returns a run. If only its verification record is corrupt, it counts as unverified. */
     public Optional<Run> run(RunId id) {
-        Catalog.Listing listing = catalog.list(names.of(id));
+        RunCatalog.Listing listing = catalog.list(names.of(id));
         List<Run> readable = listing.readable();
         if (readable.isEmpty() && !listing.problems().isEmpty()) {
             throw listing.problems().getFirst();
@@ -244,7 +244,8 @@ public final class Repository implements AutoCloseable {
 
     public RunReader read(RunId id) {
         Manifest manifest = catalog.manifest(slot(id));
-        return new Reader(manifest.run(), new Contents(new Blocks(place, secrets), manifest.list()));
+        return new DefaultRunReader(
+                manifest.run(), new IndexReader(new BlockReader(blobStore, derivedKeys), manifest.list()));
     }
 
     /** Records the result of verifying a run. */
@@ -254,14 +255,14 @@ public final class Repository implements AutoCloseable {
 
     /** Returns the journal that is stored alongside the runs of a series. */
     public Journal journal(String series) {
-        return new Journal(place, secrets, names.ofSeries(series));
+        return new Journal(blobStore, derivedKeys, names.ofSeries(series));
     }
 
     /** Deletes a run if it exists, even a corrupt one. Its data is reclaimed by {@link #collectGarbage}. */
     public void delete(RunId id) {
-        for (Slot slot : catalog.slots(names.of(id))) {
-            place.delete(slot.manifest());
-            place.list(slot.verifications()).forEach(file -> place.delete(file.name()));
+        for (RunSlot slot : catalog.slots(names.of(id))) {
+            blobStore.delete(slot.manifest());
+            blobStore.list(slot.verifications()).forEach(file -> blobStore.delete(file.name()));
         }
     }
 
@@ -269,7 +270,7 @@ public final class Repository implements AutoCloseable {
      * Marks unreferenced data, and deletes data that was marked at least a day ago. Safe to run concurrently with
      * writers.
      */
-    public Collected collectGarbage() {
+    public CollectionResult collectGarbage() {
         return collectGarbage(GRACE);
     }
 
@@ -279,8 +280,8 @@ public final class Repository implements AutoCloseable {
      * @param grace how long unreferenced data is kept for readers that still use it; writers that have been inactive
      *     for this long are abandoned
      */
-    public Collected collectGarbage(Duration grace) {
-        return new Collection(place, documents, catalog, clock.instant(), grace).run();
+    public CollectionResult collectGarbage(Duration grace) {
+        return new PackCollector(blobStore, documents, catalog, clock.instant(), grace).run();
     }
 
     /**
@@ -288,30 +289,30 @@ public final class Repository implements AutoCloseable {
      * all data.
      */
     public List<RepositoryException> problems() {
-        return new Inspection(place, catalog).problems();
+        return new IntegrityCheck(blobStore, catalog).problems();
     }
 
     /** Returns the total size of the blob store's contents. */
     public long storedBytes() {
-        return place.list("").stream().mapToLong(Place.Stored::size).sum();
+        return blobStore.list("").stream().mapToLong(BlobStore.BlobInfo::size).sum();
     }
 
     /** Adds a key that can open the repository. */
-    public void addKey(Key key) {
-        keys.add(key, secrets);
+    public void addKey(KeyEncryptionKey key) {
+        keys.add(key, derivedKeys);
     }
 
     /** Revokes all keys except this one. */
-    public void removeOtherKeys(Key key) {
+    public void removeOtherKeys(KeyEncryptionKey key) {
         keys.removeAllBut(key);
     }
 
     @Override
     public void close() {
-        place.close();
+        blobStore.close();
     }
 
-    private Slot slot(RunId id) {
+    private RunSlot slot(RunId id) {
         return catalog.slots(names.of(id)).stream().findFirst().orElseThrow(() -> missing(id));
     }
 

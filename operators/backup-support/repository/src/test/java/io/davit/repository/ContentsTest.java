@@ -3,19 +3,19 @@ package io.davit.repository;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.davit.repository.blobstore.MemoryPlace;
-import io.davit.repository.chunk.Hash;
-import io.davit.repository.crypto.Key;
-import io.davit.repository.crypto.Secrets;
-import io.davit.repository.index.Contents;
-import io.davit.repository.index.EntryList;
-import io.davit.repository.index.Item;
+import io.davit.repository.blobstore.InMemoryBlobStore;
+import io.davit.repository.chunk.ContentHash;
+import io.davit.repository.crypto.DerivedKeys;
+import io.davit.repository.crypto.KeyEncryptionKey;
+import io.davit.repository.index.IndexEntry;
+import io.davit.repository.index.IndexReader;
+import io.davit.repository.index.IndexWriter;
 import io.davit.repository.index.ListWriter;
-import io.davit.repository.pack.Blocks;
-import io.davit.repository.pack.KnownChunks;
-import io.davit.repository.pack.Location;
-import io.davit.repository.pack.Packer;
-import io.davit.repository.pack.Placed;
+import io.davit.repository.pack.BlockReader;
+import io.davit.repository.pack.ChunkIndex;
+import io.davit.repository.pack.ChunkLocation;
+import io.davit.repository.pack.PackWriter;
+import io.davit.repository.pack.PendingChunk;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -25,14 +25,14 @@ import org.junit.jupiter.api.Test;
 
 class ContentsTest {
 
-    private final MemoryPlace place = new MemoryPlace();
-    private final Secrets secrets = new Secrets(new byte[Key.LENGTH]);
-    private final Packer packer = new Packer(place, secrets, 1, new KnownChunks(), Map.of());
-    private final Map<Hash, Location> written = new HashMap<>();
+    private final InMemoryBlobStore place = new InMemoryBlobStore();
+    private final DerivedKeys derivedKeys = new DerivedKeys(new byte[KeyEncryptionKey.LENGTH]);
+    private final PackWriter packWriter = new PackWriter(place, derivedKeys, 1, new ChunkIndex(), Map.of());
+    private final Map<ContentHash, ChunkLocation> written = new HashMap<>();
 
-    private Location store(byte[] chunk) {
-        Hash hash = Hash.of(chunk, chunk.length);
-        Location location = packer.store(hash, chunk, true).location();
+    private ChunkLocation store(byte[] chunk) {
+        ContentHash hash = ContentHash.of(chunk, chunk.length);
+        ChunkLocation location = packWriter.store(hash, chunk, true).location();
         written.put(hash, location);
         return location;
     }
@@ -42,7 +42,7 @@ class ContentsTest {
         ListWriter list = new ListWriter();
         for (int from = 0; from < content.length; from += size) {
             byte[] chunk = Arrays.copyOfRange(content, from, Math.min(content.length, from + size));
-            list.hash(Hash.of(chunk, chunk.length)).location(store(chunk));
+            list.hash(ContentHash.of(chunk, chunk.length)).location(store(chunk));
         }
         return list.take();
     }
@@ -51,15 +51,16 @@ class ContentsTest {
     @Test
     void visitsAllChunksOfAContentOfManyGigabytes() throws IOException {
         byte[] content = "as if it were many gigabytes".getBytes(UTF_8);
-        Location top = store(cut(cut(content, 3), 50));
-        Item large = new Item("large", content.length, Hash.of(content, content.length), 2, new Placed(top));
-        EntryList.Root list = new EntryList(packer).write(List.of(large).iterator());
-        packer.finish();
+        ChunkLocation top = store(cut(cut(content, 3), 50));
+        IndexEntry large = new IndexEntry(
+                "large", content.length, ContentHash.of(content, content.length), 2, new PendingChunk(top));
+        IndexWriter.Root list = new IndexWriter(packWriter).write(List.of(large).iterator());
+        packWriter.finish();
 
-        Contents contents = new Contents(new Blocks(place, secrets), list);
-        Map<Hash, Location> visited = new HashMap<>();
-        contents.visit(visited::put);
+        IndexReader indexReader = new IndexReader(new BlockReader(place, derivedKeys), list);
+        Map<ContentHash, ChunkLocation> visited = new HashMap<>();
+        indexReader.visit(visited::put);
         assertThat(visited).containsAllEntriesOf(written).hasSize(written.size() + 1);
-        assertThat(contents.open(large).readAllBytes()).isEqualTo(content);
+        assertThat(indexReader.open(large).readAllBytes()).isEqualTo(content);
     }
 }

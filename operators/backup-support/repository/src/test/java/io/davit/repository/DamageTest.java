@@ -5,18 +5,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.davit.model.json.Json;
-import io.davit.repository.blobstore.MemoryPlace;
-import io.davit.repository.blobstore.Place.Stored;
-import io.davit.repository.crypto.Key;
+import io.davit.repository.blobstore.BlobStore.BlobInfo;
+import io.davit.repository.blobstore.InMemoryBlobStore;
+import io.davit.repository.crypto.KeyEncryptionKey;
 import io.davit.repository.error.RepositoryException;
 import io.davit.repository.error.RepositoryException.Reason;
-import io.davit.repository.gc.Condemned;
+import io.davit.repository.gc.UnreferencedPacks;
 import io.davit.repository.pack.PackId;
 import io.davit.repository.run.Run;
 import io.davit.repository.run.RunId;
 import io.davit.repository.run.RunReader;
+import io.davit.repository.run.RunSlot;
 import io.davit.repository.run.RunWriter;
-import io.davit.repository.run.Slot;
 import io.davit.repository.run.Verification;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -31,12 +31,12 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class DamageTest {
 
-    private static final Key KEY = Key.of(Key.random());
+    private static final KeyEncryptionKey KEY = KeyEncryptionKey.of(KeyEncryptionKey.random());
     private static final RunId MONDAY = new RunId("shop/nightly", "monday");
     private static final RunId TUESDAY = new RunId("shop/nightly", "tuesday");
     private static final RunId WEDNESDAY = new RunId("shop/nightly", "wednesday");
 
-    private final MemoryPlace place = new MemoryPlace();
+    private final InMemoryBlobStore place = new InMemoryBlobStore();
     private Instant now = Instant.parse("2026-12-21T01:00:00Z");
     private Repository repository;
     private String firstPack;
@@ -47,7 +47,7 @@ class DamageTest {
         repository = Repository.open(place, KEY, () -> now);
         write(MONDAY, "one", "two");
         firstPack = place.list(PackId.FOLDER).getFirst().name();
-        firstManifest = place.list(Slot.MANIFESTS).getFirst().name();
+        firstManifest = place.list(RunSlot.MANIFESTS).getFirst().name();
         now = now.plus(Duration.ofDays(1));
         write(TUESDAY, "three", "four");
     }
@@ -99,7 +99,7 @@ class DamageTest {
     @Test
     void noFileTakesThePlaceOfAnother() {
         String lastPack = place.list(PackId.FOLDER).stream()
-                .map(Stored::name)
+                .map(BlobInfo::name)
                 .filter(pack -> !pack.equals(firstPack))
                 .findFirst()
                 .orElseThrow();
@@ -153,7 +153,7 @@ class DamageTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"keys/", Slot.VERIFICATIONS, Condemned.FOLDER})
+    @ValueSource(strings = {"keys/", RunSlot.VERIFICATIONS, UnreferencedPacks.FOLDER})
     void anyOtherDamagedFileLeavesRunsGoodAndLetsNewOnesBegin(String folder) {
         repository.add(MONDAY, new Verification(now, true, 2, "equal"));
         write(WEDNESDAY, "five");
@@ -183,7 +183,7 @@ class DamageTest {
     void aRunWhoseVerificationIsDamagedIsAProblemUntilItIsTestedAgain() {
         Verification verification = new Verification(now, true, 2, "equal");
         repository.add(MONDAY, verification);
-        String file = place.list(Slot.VERIFICATIONS).getFirst().name();
+        String file = place.list(RunSlot.VERIFICATIONS).getFirst().name();
         flip(file);
         assertThat(repository.runs()).extracting(Run::id).containsExactly(TUESDAY);
         assertThat(repository.problems())
@@ -220,15 +220,18 @@ class DamageTest {
 
     @Test
     void onlyTheRightKeysOpen() {
-        assertFails(() -> Repository.open(place, Key.of(Key.random()), () -> now), Reason.WrongKey, "this key");
+        assertFails(
+                () -> Repository.open(place, KeyEncryptionKey.of(KeyEncryptionKey.random()), () -> now),
+                Reason.WrongKey,
+                "this key");
 
-        Key password = Key.ofPassword("correct horse battery");
+        KeyEncryptionKey password = KeyEncryptionKey.ofPassword("correct horse battery");
         repository.addKey(password);
         assertThat(Repository.open(place, password, () -> now).runs()).hasSize(2);
 
         repository.removeOtherKeys(password);
         assertFails(() -> Repository.open(place, KEY, () -> now), Reason.WrongKey, "this key");
-        Key wrong = Key.ofPassword("correct horse batterx");
+        KeyEncryptionKey wrong = KeyEncryptionKey.ofPassword("correct horse batterx");
         assertFails(() -> Repository.open(place, wrong, () -> now), Reason.WrongKey, "this key");
         assertThat(Repository.open(place, password, () -> now).runs()).hasSize(2);
     }
@@ -241,13 +244,16 @@ class DamageTest {
 
     @Test
     void aKeyServiceThatIsAwayIsUnavailable() {
-        Key away = Key.ofKms(Path.of("none.sock"));
+        KeyEncryptionKey away = KeyEncryptionKey.ofKms(Path.of("none.sock"));
         assertFails(() -> repository.addKey(away), Reason.Unavailable, "no KMS plugin listens at none.sock");
     }
 
     @Test
     void nothingIsThereToRead() {
-        assertFails(() -> Repository.openExisting(new MemoryPlace(), KEY, () -> now), Reason.Missing, "no repository");
+        assertFails(
+                () -> Repository.openExisting(new InMemoryBlobStore(), KEY, () -> now),
+                Reason.Missing,
+                "no repository");
         assertFails(() -> repository.read(WEDNESDAY), Reason.Missing, "shop/nightly/wednesday");
     }
 }

@@ -4,9 +4,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.davit.repository.blobstore.MemoryPlace;
-import io.davit.repository.blobstore.Place;
-import io.davit.repository.crypto.Key;
+import io.davit.repository.blobstore.BlobStore;
+import io.davit.repository.blobstore.InMemoryBlobStore;
+import io.davit.repository.crypto.KeyEncryptionKey;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,8 +16,9 @@ import org.junit.jupiter.api.Test;
 
 class JournalTest {
 
-    private final MemoryPlace place = new MemoryPlace();
-    private final Repository repository = Repository.open(place, Key.of(Key.random()), InstantSource.system());
+    private final InMemoryBlobStore place = new InMemoryBlobStore();
+    private final Repository repository =
+            Repository.open(place, KeyEncryptionKey.of(KeyEncryptionKey.random()), InstantSource.system());
 
     @Test
     void theFirstOfTwoWritersCounts() {
@@ -60,7 +61,7 @@ class JournalTest {
         journal.add(1, "one".getBytes(UTF_8));
         journal.add(2, "two".getBytes(UTF_8));
         List<String> files =
-                place.list("journals/").stream().map(Place.Stored::name).toList();
+                place.list("journals/").stream().map(BlobStore.BlobInfo::name).toList();
         place.files.put(files.getLast(), place.read(files.getFirst()));
 
         assertThatThrownBy(() -> journal.read(2)).hasMessageContaining("is damaged");

@@ -4,18 +4,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.davit.model.json.Json;
-import io.davit.repository.blobstore.MemoryPlace;
-import io.davit.repository.chunk.Cutter;
-import io.davit.repository.crypto.Key;
+import io.davit.repository.blobstore.InMemoryBlobStore;
+import io.davit.repository.chunk.Chunker;
+import io.davit.repository.crypto.DerivedKeys;
+import io.davit.repository.crypto.KeyEncryptionKey;
 import io.davit.repository.crypto.KeyFiles;
-import io.davit.repository.crypto.Secrets;
 import io.davit.repository.error.RepositoryException;
 import io.davit.repository.run.Run;
 import io.davit.repository.run.RunId;
 import io.davit.repository.run.RunReader;
+import io.davit.repository.run.RunSlot;
+import io.davit.repository.run.RunSlotNames;
 import io.davit.repository.run.RunWriter;
-import io.davit.repository.run.Slot;
-import io.davit.repository.run.SlotNames;
 import io.davit.repository.run.Verification;
 import java.time.Duration;
 import java.time.Instant;
@@ -34,7 +34,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Whichever single file is damaged or removed, a restore is exact or fails and names the file. {@code -Ddavit.damage.seeds} tries more repositories. */
 class RandomDamageTest {
 
-    private static final Key KEY = Key.of(Key.random());
+    private static final KeyEncryptionKey KEY = KeyEncryptionKey.of(KeyEncryptionKey.random());
     private static final String SERIES = "shop/nightly";
 
     private enum Damage {
@@ -46,7 +46,7 @@ class RandomDamageTest {
         OVERWRITE
     }
 
-    private final MemoryPlace place = new MemoryPlace();
+    private final InMemoryBlobStore place = new InMemoryBlobStore();
     private final Map<RunId, Map<String, byte[]>> written = new HashMap<>();
     private Instant now = Instant.parse("2026-12-21T01:00:00Z");
 
@@ -109,7 +109,7 @@ class RandomDamageTest {
         RunId next = write("next", Map.of("a", new byte[1]));
         open().collectGarbage();
         assertThat(open().newestVerified(SERIES, Assertions::fail).map(Run::id)).contains(next);
-        assertThat(place.list(Slot.of(manifest).verifications())).isEmpty();
+        assertThat(place.list(RunSlot.of(manifest).verifications())).isEmpty();
     }
 
     @Test
@@ -120,8 +120,8 @@ class RandomDamageTest {
     }
 
     private String manifestOf(RunId id) {
-        SlotNames names = new SlotNames(new Secrets(new KeyFiles(place).open(KEY)));
-        return place.list(Slot.MANIFESTS + names.of(id)).getFirst().name();
+        RunSlotNames names = new RunSlotNames(new DerivedKeys(new KeyFiles(place).open(KEY)));
+        return place.list(RunSlot.MANIFESTS + names.of(id)).getFirst().name();
     }
 
     private Repository open() {
@@ -137,7 +137,7 @@ class RandomDamageTest {
             for (int change = 0; change < 10; change++) {
                 contents.put("objects/" + random.nextInt(20), bytes(random, random.nextInt(2000)));
             }
-            contents.put("volumes/" + random.nextInt(2), bytes(random, random.nextInt(2 * Cutter.SMALLEST)));
+            contents.put("volumes/" + random.nextInt(2), bytes(random, random.nextInt(2 * Chunker.SMALLEST)));
             last = write("run-" + run, contents);
         }
         open().collectGarbage();

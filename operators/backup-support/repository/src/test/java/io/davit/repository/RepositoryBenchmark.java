@@ -3,9 +3,9 @@ package io.davit.repository;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.davit.model.json.Json;
-import io.davit.repository.blobstore.DirectoryPlace;
-import io.davit.repository.blobstore.Place;
-import io.davit.repository.crypto.Key;
+import io.davit.repository.blobstore.BlobStore;
+import io.davit.repository.blobstore.FileBlobStore;
+import io.davit.repository.crypto.KeyEncryptionKey;
 import io.davit.repository.run.Run;
 import io.davit.repository.run.RunId;
 import io.davit.repository.run.RunReader;
@@ -49,13 +49,14 @@ final class RepositoryBenchmark {
         int runs = arguments.length > 1 ? Integer.parseInt(arguments[1]) : 30;
         int megabytes = arguments.length > 2 ? Integer.parseInt(arguments[2]) : 256;
         Path directory = Files.createTempDirectory("davit-repository");
-        Place place = new DirectoryPlace(directory);
-        try (Repository repository = Repository.open(place, Key.of(Key.random()), Instant::now)) {
+        BlobStore blobStore = new FileBlobStore(directory);
+        try (Repository repository =
+                Repository.open(blobStore, KeyEncryptionKey.of(KeyEncryptionKey.random()), Instant::now)) {
             RepositoryBenchmark benchmark = new RepositoryBenchmark(count);
             benchmark.days(repository, runs);
             stream(repository, megabytes);
         } finally {
-            place.list("").forEach(file -> place.delete(file.name()));
+            blobStore.list("").forEach(file -> blobStore.delete(file.name()));
         }
     }
 

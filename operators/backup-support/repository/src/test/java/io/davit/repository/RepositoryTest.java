@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.davit.model.json.Json;
-import io.davit.repository.blobstore.DirectoryPlace;
-import io.davit.repository.crypto.Key;
+import io.davit.repository.blobstore.FileBlobStore;
+import io.davit.repository.crypto.KeyEncryptionKey;
 import io.davit.repository.error.RepositoryException;
 import io.davit.repository.error.RepositoryException.Reason;
-import io.davit.repository.gc.Collected;
+import io.davit.repository.gc.CollectionResult;
 import io.davit.repository.index.Entry;
 import io.davit.repository.run.Run;
 import io.davit.repository.run.RunId;
@@ -33,7 +33,7 @@ class RepositoryTest {
 
     private static final RunId MONDAY = new RunId("shop/nightly", "monday");
     private static final RunId TUESDAY = new RunId("shop/nightly", "tuesday");
-    private static final Key KEY = Key.of(Key.random());
+    private static final KeyEncryptionKey KEY = KeyEncryptionKey.of(KeyEncryptionKey.random());
 
     @TempDir
     private Path directory;
@@ -43,7 +43,7 @@ class RepositoryTest {
 
     @BeforeEach
     void open() {
-        repository = Repository.open(new DirectoryPlace(directory), KEY, () -> now);
+        repository = Repository.open(new FileBlobStore(directory), KEY, () -> now);
     }
 
     private Run write(RunId id, String... contents) {
@@ -163,9 +163,9 @@ class RepositoryTest {
         write(TUESDAY, "two");
         repository.delete(MONDAY);
 
-        assertThat(repository.collectGarbage()).isEqualTo(new Collected(1, 0, 0));
+        assertThat(repository.collectGarbage()).isEqualTo(new CollectionResult(1, 0, 0));
         now = now.plus(Duration.ofHours(23));
-        assertThat(repository.collectGarbage()).isEqualTo(new Collected(0, 0, 0));
+        assertThat(repository.collectGarbage()).isEqualTo(new CollectionResult(0, 0, 0));
         now = now.plus(Duration.ofHours(1));
         assertThat(repository.collectGarbage().deleted()).isEqualTo(1);
         assertThat(read(TUESDAY, "objects/0")).isEqualTo("two");

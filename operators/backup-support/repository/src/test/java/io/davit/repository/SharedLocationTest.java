@@ -4,13 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.davit.model.json.Json;
-import io.davit.repository.blobstore.MemoryPlace;
-import io.davit.repository.crypto.Key;
+import io.davit.repository.blobstore.InMemoryBlobStore;
+import io.davit.repository.crypto.KeyEncryptionKey;
 import io.davit.repository.run.Origin;
 import io.davit.repository.run.Run;
 import io.davit.repository.run.RunId;
+import io.davit.repository.run.RunSlot;
 import io.davit.repository.run.RunWriter;
-import io.davit.repository.run.Slot;
 import io.davit.repository.run.Verification;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -23,12 +23,12 @@ class SharedLocationTest {
     private static final String SERIES = "shop/nightly";
     private static final RunId MONDAY = new RunId(SERIES, "monday");
 
-    private final MemoryPlace place = new MemoryPlace();
+    private final InMemoryBlobStore place = new InMemoryBlobStore();
     private final List<String> warnings = new ArrayList<>();
     private Instant now = Instant.EPOCH;
 
     /** Like the CLI and earlier releases, it has no cluster. */
-    private final Repository plain = Repository.open(place, Key.of(Key.random()), () -> now);
+    private final Repository plain = Repository.open(place, KeyEncryptionKey.of(KeyEncryptionKey.random()), () -> now);
 
     private final Repository west = plain.usedBy(_ -> new Origin("west", 1));
     private final Repository east = plain.usedBy(_ -> new Origin("east", 1));
@@ -110,7 +110,7 @@ class SharedLocationTest {
         write(plain, "monday", true);
         List<String> earlier = List.copyOf(place.files.keySet());
         write(plain, "tuesday", true);
-        place.files.keySet().removeIf(file -> file.startsWith(Slot.VERIFICATIONS) && !earlier.contains(file));
+        place.files.keySet().removeIf(file -> file.startsWith(RunSlot.VERIFICATIONS) && !earlier.contains(file));
 
         assertThatThrownBy(() -> newest(west))
                 .hasMessageContainingAll("tuesday", "verifications/", "the older verified monday");

@@ -1,12 +1,12 @@
 package io.davit.backup.application;
 
-import io.davit.backup.BackupLocations;
+import io.davit.backup.BackupController;
+import io.davit.backup.BackupLocationController;
 import io.davit.backup.BackupOperators;
-import io.davit.backup.BackupPlans;
-import io.davit.backup.BackupRuns;
-import io.davit.backup.LeftoverPods;
-import io.davit.backup.Restores;
-import io.davit.copies.location.Home;
+import io.davit.backup.BackupRunController;
+import io.davit.backup.OrphanedPodCleaner;
+import io.davit.backup.RestoreController;
+import io.davit.copies.location.DefaultLocation;
 import io.davit.operator.runtime.api.KubernetesJson;
 import io.davit.operator.runtime.schedule.OperatorClock;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -43,7 +43,7 @@ public class BackupApplication {
         return BackupOperators.of(
                 client,
                 json,
-                new Home(properties.directory(), properties.keyFile()),
+                new DefaultLocation(properties.directory(), properties.keyFile()),
                 mover.toDataMover(),
                 properties.maxConcurrentRuns(),
                 clock,
@@ -51,27 +51,27 @@ public class BackupApplication {
     }
 
     @Bean(initMethod = "start")
-    LeftoverPods leftoverPods(KubernetesClient client, KubernetesJson json) {
-        return new LeftoverPods(client, json);
+    OrphanedPodCleaner leftoverPods(KubernetesClient client, KubernetesJson json) {
+        return new OrphanedPodCleaner(client, json);
     }
 
     @Bean
-    BackupPlans backupPlans(BackupOperators operators) {
+    BackupController backupPlans(BackupOperators operators) {
         return operators.backups();
     }
 
     @Bean
-    BackupRuns backupRuns(BackupOperators operators) {
+    BackupRunController backupRuns(BackupOperators operators) {
         return operators.runs();
     }
 
     @Bean
-    Restores restores(BackupOperators operators) {
+    RestoreController restores(BackupOperators operators) {
         return operators.restores();
     }
 
     @Bean
-    BackupLocations backupLocations(BackupOperators operators) {
+    BackupLocationController backupLocations(BackupOperators operators) {
         return operators.locations();
     }
 }

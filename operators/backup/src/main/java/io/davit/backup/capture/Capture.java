@@ -25,8 +25,8 @@ public final class Capture {
     private static final String FILE_WARNINGS = "fileWarnings";
 
     private final ApiClient api;
-    private final ObjectsAtOnce objects;
-    private final ApplicationData data;
+    private final ObjectCapture objects;
+    private final DataCapture data;
 
     /**
      * @param api a client for the same cluster as {@code client}
@@ -37,8 +37,8 @@ public final class Capture {
 
     public Capture(KubernetesClient client, ApiClient api, DataMover mover) {
         this.api = api;
-        this.objects = new ObjectsAtOnce(api);
-        this.data = new ApplicationData(client, api, mover);
+        this.objects = new ObjectCapture(api);
+        this.data = new DataCapture(client, api, mover);
     }
 
     /**
@@ -47,11 +47,11 @@ public final class Capture {
      * @param progress receives a description of the current step
      * @throws BackupException if a source cannot be backed up, in which case the run must not be committed
      */
-    public Captured copy(Backup backup, RunWriter run, Consumer<String> progress) {
+    public CaptureResult copy(Backup backup, RunWriter run, Consumer<String> progress) {
         String home = backup.getMetadata().getNamespace();
         List<Source> sources = sources(backup.getSpec());
         refuseSameNames(sources, home);
-        Captured captured = objects.copy(
+        CaptureResult captureResult = objects.copy(
                 sources.stream()
                         .filter(source -> source.volume() == null && source.command() == null)
                         .toList(),
@@ -59,25 +59,28 @@ public final class Capture {
                 run,
                 progress);
         try {
-            sources.forEach(source -> copyData(source, home, run, captured, progress));
-            return captured;
+            sources.forEach(source -> copyData(source, home, run, captureResult, progress));
+            return captureResult;
         } catch (RuntimeException e) {
-            giveUp(api, captured, home, e);
+            giveUp(api, captureResult, home, e);
             throw e;
         }
     }
 
-    private void copyData(Source source, String home, RunWriter run, Captured captured, Consumer<String> progress) {
+    private void copyData(
+            Source source, String home, RunWriter run, CaptureResult captureResult, Consumer<String> progress) {
         if (source.volume() != null) {
             progress.accept("backing up volume " + source.volume().claimName());
             data.copy(
                             source.volume(),
                             home,
                             run,
-                            snapshot ->
-                                    captured.facts().withArray("/" + SNAPSHOTS).add(snapshot))
+                            snapshot -> captureResult
+                                    .facts()
+                                    .withArray("/" + SNAPSHOTS)
+                                    .add(snapshot))
                     .forEach(warning ->
-                            captured.facts().withArray("/" + FILE_WARNINGS).add(warning));
+                            captureResult.facts().withArray("/" + FILE_WARNINGS).add(warning));
         }
         if (source.command() != null) {
             progress.accept("running command " + source.command().name());
@@ -131,9 +134,9 @@ public final class Capture {
      * @param home the namespace of the Backup
      * @param cause receives cleanup failures as suppressed exceptions
      */
-    public static void giveUp(ApiClient api, Captured captured, String home, RuntimeException cause) {
+    public static void giveUp(ApiClient api, CaptureResult captureResult, String home, RuntimeException cause) {
         try {
-            release(api, captured.facts(), home);
+            release(api, captureResult.facts(), home);
         } catch (RuntimeException e) {
             cause.addSuppressed(e);
         }
@@ -141,7 +144,7 @@ public final class Capture {
 
     private static void release(ApiClient api, JsonNode facts, String home) {
         for (JsonNode snapshot : facts.path(SNAPSHOTS)) {
-            Snapshots.release(api, snapshot.asString(), home);
+            CsiSnapshotter.release(api, snapshot.asString(), home);
         }
     }
 

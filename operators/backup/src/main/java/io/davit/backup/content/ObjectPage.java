@@ -41,7 +41,7 @@ public final class ObjectPage {
      *
      * @throws IOException if it is not a list, or is truncated
      */
-    public static Head cut(ServerResource resource, InputStream page, Visitor visitor) throws IOException {
+    public static Head split(ServerResource resource, InputStream page, Visitor visitor) throws IOException {
         Head head = new Head("", "");
         RecordingInputStream recorded = new RecordingInputStream(page);
         try (JsonParser parser = JSON.createParser(recorded)) {

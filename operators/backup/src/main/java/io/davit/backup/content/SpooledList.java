@@ -64,7 +64,7 @@ public final class SpooledList {
         Head head;
         do {
             try (InputStream page = api.open(url.apply(query), "application/json")) {
-                head = ObjectPage.cut(resource, page, (path, json) -> {
+                head = ObjectPage.split(resource, page, (path, json) -> {
                     write(batch, path, json);
                     if (batch.size() >= BATCH) {
                         list.flush(batch, spool);

@@ -1,6 +1,6 @@
 package io.davit.backup.git;
 
-import io.davit.copies.location.Locations;
+import io.davit.copies.location.LocationResolver;
 import io.davit.crds.backup.Backup;
 import io.davit.crds.backup.BackupLocation;
 import io.davit.operator.Resources;
@@ -16,10 +16,10 @@ import org.jspecify.annotations.Nullable;
 /** Handles BackupLocations that are Git repositories. The files represent only the latest run. */
 public final class GitLocations {
 
-    private final Locations locations;
+    private final LocationResolver locations;
     private final InstantSource clock;
 
-    public GitLocations(Locations locations, InstantSource clock) {
+    public GitLocations(LocationResolver locations, InstantSource clock) {
         this.locations = locations;
         this.clock = clock;
     }
@@ -30,12 +30,12 @@ public final class GitLocations {
 
     /** Starts an export if the Backup's location is a Git repository. */
     public Optional<RunWriter> begin(Backup backup, RunId id) {
-        return of(backup).map(location -> GitFiles.begin(git(location), login(location), id, clock));
+        return of(backup).map(location -> GitExporter.begin(git(location), login(location), id, clock));
     }
 
     /** Checks that the location is usable. */
     public void check(BackupLocation location) {
-        GitFiles.check(git(location), login(location));
+        GitExporter.check(git(location), login(location));
     }
 
     private Optional<BackupLocation> of(Backup backup) {
@@ -49,13 +49,14 @@ public final class GitLocations {
         return Objects.requireNonNull(location.getSpec().git());
     }
 
-    private @Nullable GitLogin login(BackupLocation location) {
+    private @Nullable GitCredentials login(BackupLocation location) {
         LocalObjectReference reference = git(location).secretRef();
         if (reference == null) {
             return null;
         }
         Secret secret = locations.secret(location, reference);
         boolean named = secret.getData() != null && secret.getData().containsKey("username");
-        return new GitLogin(named ? Resources.text(secret, "username") : "git", Resources.text(secret, "password"));
+        return new GitCredentials(
+                named ? Resources.text(secret, "username") : "git", Resources.text(secret, "password"));
     }
 }

@@ -33,7 +33,7 @@ record GitRemote(String url, String branch, @Nullable UsernamePasswordCredential
      * Validates the settings. A BackupLocation is untrusted, so its URL must not give access to the operator's files or
      * programs.
      */
-    static GitRemote of(BackupLocation.Git settings, @Nullable GitLogin login) {
+    static GitRemote of(BackupLocation.Git settings, @Nullable GitCredentials login) {
         URI uri;
         try {
             uri = new URI(settings.url());

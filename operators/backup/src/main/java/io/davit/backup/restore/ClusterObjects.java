@@ -2,7 +2,7 @@ package io.davit.backup.restore;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.davit.backup.content.Extensions;
+import io.davit.backup.content.ExtensionResources;
 import io.davit.backup.content.ObjectJson;
 import io.davit.backup.content.ObjectPage;
 import io.davit.backup.content.ObjectPath;
@@ -105,7 +105,7 @@ final class ClusterObjects {
         try {
             return get(object);
         } catch (KubernetesClientException e) {
-            if (Extensions.isUnavailable(object.resource(), e)) {
+            if (ExtensionResources.isUnavailable(object.resource(), e)) {
                 unavailable.put(object.resource(), e);
             }
             throw e;
@@ -134,7 +134,7 @@ final class ClusterObjects {
                     .filter(found -> uid(found).equals(reference.path("uid").asText()))
                     .isPresent();
         } catch (KubernetesClientException e) {
-            if (Extensions.isUnavailable(owner.orElseThrow().resource(), e)) {
+            if (ExtensionResources.isUnavailable(owner.orElseThrow().resource(), e)) {
                 return false;
             }
             throw e;

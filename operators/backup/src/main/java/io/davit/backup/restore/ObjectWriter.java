@@ -6,9 +6,9 @@ import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.davit.backup.content.ObjectJson;
 import io.davit.backup.content.ObjectPath;
-import io.davit.backup.restore.Planned.Action;
-import io.davit.backup.restore.Planned.Present;
-import io.davit.backup.restore.Tally.Done;
+import io.davit.backup.restore.PlannedAction.Action;
+import io.davit.backup.restore.PlannedAction.Present;
+import io.davit.backup.restore.RestoreProgress.Outcome;
 import io.davit.copies.BackupException;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.nio.charset.StandardCharsets;
@@ -36,28 +36,28 @@ final class ObjectWriter {
             "jobs.batch", List.of("selector", "template"));
 
     private final ClusterObjects cluster;
-    private final Contents contents;
-    private final Choice choice;
-    private final Owners owners;
-    private final Plan plan;
+    private final ObjectPreparer objectPreparer;
+    private final RestoreFilter restoreFilter;
+    private final OwnerReferenceMapper owners;
+    private final RestorePlan plan;
     private final VolumeBinding binding;
-    private final Tally tally;
+    private final RestoreProgress restoreProgress;
 
     ObjectWriter(
             ClusterObjects cluster,
-            Contents contents,
-            Choice choice,
-            Owners owners,
-            Plan plan,
+            ObjectPreparer objectPreparer,
+            RestoreFilter restoreFilter,
+            OwnerReferenceMapper owners,
+            RestorePlan plan,
             VolumeBinding binding,
-            Tally tally) {
+            RestoreProgress restoreProgress) {
         this.cluster = cluster;
-        this.contents = contents;
-        this.choice = choice;
+        this.objectPreparer = objectPreparer;
+        this.restoreFilter = restoreFilter;
         this.owners = owners;
         this.plan = plan;
         this.binding = binding;
-        this.tally = tally;
+        this.restoreProgress = restoreProgress;
     }
 
     /**
@@ -75,10 +75,10 @@ final class ObjectWriter {
      * @param owners its current owner references
      * @param again whether a retry may succeed
      */
-    record Result(Planned planned, Done done, String detail, String uid, JsonNode owners, boolean again) {
+    record Result(PlannedAction planned, Outcome done, String detail, String uid, JsonNode owners, boolean again) {
 
-        static Result without(Planned planned, Done done, String detail, boolean again) {
-            return new Result(planned, done, detail, "", MissingNode.getInstance(), again);
+        static Result without(PlannedAction planned, Outcome outcome, String detail, boolean again) {
+            return new Result(planned, outcome, detail, "", MissingNode.getInstance(), again);
         }
 
         Result noting(String more) {
@@ -91,7 +91,7 @@ final class ObjectWriter {
      * @param reassign whether a new Service may be assigned different node ports
      * @throws NodePortTaken if it needs different ports and {@code reassign} is false
      */
-    Result restore(Planned planned, boolean reassign) {
+    Result restore(PlannedAction planned, boolean reassign) {
         try {
             Result result = checked(planned.action() == Action.CREATE ? create(planned, reassign) : attempt(planned));
             if (!result.uid().isEmpty()) {
@@ -101,35 +101,37 @@ final class ObjectWriter {
         } catch (KubernetesClientException e) {
             return failed(planned, e);
         } catch (BackupException e) {
-            return Result.without(planned, Done.Failed, Objects.toString(e.getMessage()), false);
+            return Result.without(planned, Outcome.Failed, Objects.toString(e.getMessage()), false);
         }
     }
 
     /** Rebinds a PVC, and reports the node ports of a Service that was not written. */
     private Result checked(Result result) {
-        Planned planned = result.planned();
+        PlannedAction planned = result.planned();
         if (result.uid().isEmpty()) {
             return result;
         }
         if (planned.to().resource().equals(VolumeBinding.CLAIMS)) {
             return result.noting(
-                    binding.rebind(planned, contents.read(planned.entry()), result.done() == Done.Created));
+                    binding.rebind(planned, objectPreparer.read(planned.entry()), result.done() == Outcome.Created));
         }
-        if (planned.to().resource().equals(SERVICES) && (result.done() == Done.Kept || result.done() == Done.Skipped)) {
+        if (planned.to().resource().equals(SERVICES)
+                && (result.done() == Outcome.Kept || result.done() == Outcome.Skipped)) {
             cluster.get(planned.to()).ifPresent(service -> reportPorts(planned, service));
         }
         return result;
     }
 
-    private List<String> reportPorts(Planned planned, JsonNode service) {
-        List<String> changes = ServiceAddresses.changedPorts(contents.read(planned.entry()), service);
+    private List<String> reportPorts(PlannedAction planned, JsonNode service) {
+        List<String> changes = ServiceAddresses.changedPorts(objectPreparer.read(planned.entry()), service);
         if (!changes.isEmpty()) {
-            tally.warn(planned.to(), "has different node ports than in the backup: " + String.join(", ", changes));
+            restoreProgress.warn(
+                    planned.to(), "has different node ports than in the backup: " + String.join(", ", changes));
         }
         return changes;
     }
 
-    private Result failed(Planned planned, KubernetesClientException cause) {
+    private Result failed(PlannedAction planned, KubernetesClientException cause) {
         boolean unknown = cause.getCode() == ClusterObjects.NOT_FOUND
                 && !cluster.serves(planned.to().resource());
         String why = unknown
@@ -137,42 +139,42 @@ final class ObjectWriter {
                         + ": install its CRD or API service, then restore again"
                 : Objects.toString(cause.getMessage());
         boolean again = TRANSIENT.contains(cause.getCode()) || cause.getCode() == ClusterObjects.NOT_FOUND;
-        return Result.without(planned, Done.Failed, why, again);
+        return Result.without(planned, Outcome.Failed, why, again);
     }
 
-    private Result attempt(Planned planned) {
+    private Result attempt(PlannedAction planned) {
         return switch (planned.action()) {
             case CREATE -> create(planned, true);
             case UNDECIDED -> attempt(plan.decide(planned));
             case UPDATE -> update(planned);
             case RECREATE -> recreate(planned);
-            case KEEP -> there(planned, Done.Kept);
-            case SKIP -> there(planned, Done.Skipped);
-            case REFUSE -> Result.without(planned, Done.Failed, planned.detail(), false);
-            case LEAVE_OUT -> Result.without(planned, Done.Omitted, planned.detail(), false);
+            case KEEP -> there(planned, Outcome.Kept);
+            case SKIP -> there(planned, Outcome.Skipped);
+            case REFUSE -> Result.without(planned, Outcome.Failed, planned.detail(), false);
+            case LEAVE_OUT -> Result.without(planned, Outcome.Omitted, planned.detail(), false);
         };
     }
 
-    private static Result there(Planned planned, Done done) {
+    private static Result there(PlannedAction planned, Outcome outcome) {
         Present present = Objects.requireNonNull(planned.present());
-        return new Result(planned, done, planned.detail(), present.uid(), present.owners(), false);
+        return new Result(planned, outcome, planned.detail(), present.uid(), present.owners(), false);
     }
 
     /** Recreates an object. Nothing is deleted until a dry run shows that the cluster accepts the backed-up object. */
-    private Result recreate(Planned planned) {
+    private Result recreate(PlannedAction planned) {
         ObjectNode body = newObject(planned);
         if (planned.to().resource().equals(SERVICES)) {
             // The existing object still holds these addresses.
-            OwnFields.removeAddresses(body.withObject("/spec"));
+            ServerPopulatedFields.removeAddresses(body.withObject("/spec"));
         }
         cluster.tryToCreate(planned.to(), body);
         cluster.delete(planned.to(), Objects.requireNonNull(planned.present()).uid());
         Result made = create(planned, true);
-        return new Result(planned, Done.Recreated, planned.detail(), made.uid(), made.owners(), false)
+        return new Result(planned, Outcome.Recreated, planned.detail(), made.uid(), made.owners(), false)
                 .noting(made.detail());
     }
 
-    private ObjectNode newObject(Planned planned) {
+    private ObjectNode newObject(PlannedAction planned) {
         ObjectNode body = wanted(planned);
         ArrayNode references = owners.references(planned.owners(), planned.to());
         if (!references.isEmpty()) {
@@ -181,13 +183,13 @@ final class ObjectWriter {
         return body;
     }
 
-    private ObjectNode wanted(Planned planned) {
-        return contents.wanted(planned, warning -> tally.warn(planned.to(), warning));
+    private ObjectNode wanted(PlannedAction planned) {
+        return objectPreparer.wanted(planned, warning -> restoreProgress.warn(planned.to(), warning));
     }
 
     /** Sends the request, and retries a Service without the addresses that are already allocated or out of range. */
     private static ObjectNode send(
-            Planned planned, ObjectNode body, boolean reassign, UnaryOperator<ObjectNode> request) {
+            PlannedAction planned, ObjectNode body, boolean reassign, UnaryOperator<ObjectNode> request) {
         if (!planned.to().resource().equals(SERVICES)) {
             return request.apply(body);
         }
@@ -206,18 +208,18 @@ final class ObjectWriter {
         }
     }
 
-    private Result create(Planned planned, boolean reassign) {
+    private Result create(PlannedAction planned, boolean reassign) {
         if (planned.action() == Action.CREATE && planned.present() != null) {
             cluster.awaitGone(planned.to(), planned.present().uid());
         }
         ObjectNode body = newObject(planned);
         String detail = planned.to().resource().equals(VolumeBinding.CLAIMS)
-                ? binding.prepare(planned, contents.read(planned.entry()), body)
+                ? binding.prepare(planned, objectPreparer.read(planned.entry()), body)
                 : "";
         for (int attempt = 1; ; attempt++) {
             try {
                 ObjectNode created = send(planned, body, reassign, each -> cluster.create(planned.to(), each));
-                return written(planned, Done.Created, detail, created);
+                return written(planned, Outcome.Created, detail, created);
             } catch (KubernetesClientException e) {
                 if (e.getCode() == ClusterObjects.CONFLICT) {
                     Optional<ObjectNode> present = cluster.get(planned.to());
@@ -240,9 +242,10 @@ final class ObjectWriter {
      * service account) or a response was lost. It is overwritten regardless of the policy, since the restore itself
      * caused its creation.
      */
-    private Result madeMeanwhile(Planned planned, ObjectNode present) {
-        List<String> differences = contents.differences(planned.from(), contents.read(planned.entry()), present);
-        Planned again = new Planned(
+    private Result madeMeanwhile(PlannedAction planned, ObjectNode present) {
+        List<String> differences =
+                objectPreparer.differences(planned.from(), objectPreparer.read(planned.entry()), present);
+        PlannedAction again = new PlannedAction(
                 planned.entry(),
                 planned.from(),
                 planned.to(),
@@ -255,7 +258,7 @@ final class ObjectWriter {
         return attempt(again);
     }
 
-    private Result update(Planned planned) {
+    private Result update(PlannedAction planned) {
         for (int attempt = 1; ; attempt++) {
             Optional<ObjectNode> present = cluster.get(planned.to());
             if (present.isEmpty()) {
@@ -265,7 +268,7 @@ final class ObjectWriter {
             keep(planned.to(), present.get(), body);
             try {
                 ObjectNode updated = send(planned, body, true, each -> cluster.replace(planned.to(), each));
-                return written(planned, Done.Updated, planned.detail(), updated);
+                return written(planned, Outcome.Updated, planned.detail(), updated);
             } catch (KubernetesClientException e) {
                 boolean changed = e.getCode() == ClusterObjects.CONFLICT || TRANSIENT.contains(e.getCode());
                 if (!changed || attempt == TRIES) {
@@ -297,34 +300,35 @@ final class ObjectWriter {
         }
         if (path.resource().equals(SERVICES)) {
             // Cluster IPs are immutable, and are preserved if omitted.
-            OwnFields.removeClusterIps(spec);
+            ServerPopulatedFields.removeClusterIps(spec);
             spec.remove("healthCheckNodePort");
         }
     }
 
-    private Result written(Planned planned, Done done, String detail, ObjectNode answer) {
+    private Result written(PlannedAction planned, Outcome outcome, String detail, ObjectNode answer) {
         String uid = ClusterObjects.uid(answer);
         JsonNode has = answer.path("metadata").path("ownerReferences");
-        if (choice.statusOf().contains(planned.from().resource())) {
+        if (restoreFilter.statusOf().contains(planned.from().resource())) {
             restoreStatus(planned);
         }
-        ForeignSchedules.warning(planned.to(), answer).ifPresent(warning -> tally.warn(planned.to(), warning));
-        Result result = new Result(planned, done, detail, uid, has, false);
+        ForeignSchedules.warning(planned.to(), answer)
+                .ifPresent(warning -> restoreProgress.warn(planned.to(), warning));
+        Result result = new Result(planned, outcome, detail, uid, has, false);
         if (!planned.to().resource().equals(SERVICES)) {
             return result;
         }
         List<String> changes = new ArrayList<>(reportPorts(planned, answer));
-        changes.addAll(ServiceAddresses.changedIps(contents.read(planned.entry()), answer));
+        changes.addAll(ServiceAddresses.changedIps(objectPreparer.read(planned.entry()), answer));
         return result.noting(String.join(", ", changes));
     }
 
-    private void restoreStatus(Planned planned) {
-        JsonNode copy = contents.read(planned.entry()).path(OwnFields.STATUS);
+    private void restoreStatus(PlannedAction planned) {
+        JsonNode copy = objectPreparer.read(planned.entry()).path(ServerPopulatedFields.STATUS);
         if (copy.isMissingNode()) {
             return;
         }
         ObjectNode status = ObjectJson.object();
-        status.set(OwnFields.STATUS, copy);
+        status.set(ServerPopulatedFields.STATUS, copy);
         try {
             cluster.merge(planned.to(), "/status", status);
         } catch (KubernetesClientException e) {
@@ -337,18 +341,18 @@ final class ObjectWriter {
 
     /** Runs after all objects exist: sets the remaining owner references and restores managed fields. */
     Optional<Result> finish(Result result) {
-        Planned planned = result.planned();
-        if (result.done() == Done.Skipped) {
+        PlannedAction planned = result.planned();
+        if (result.done() == Outcome.Skipped) {
             // It may have been orphaned deliberately.
             return Optional.empty();
         }
         try {
             ArrayNode references = owners.references(planned.owners(), planned.to());
-            if (Owners.together(result.owners(), references).size()
+            if (OwnerReferenceMapper.together(result.owners(), references).size()
                     > result.owners().size()) {
                 restoreOwners(result, references);
             }
-            if (result.done() != Done.Kept) {
+            if (result.done() != Outcome.Kept) {
                 restoreManagers(planned);
             }
             return Optional.empty();
@@ -358,7 +362,7 @@ final class ObjectWriter {
                 return Optional.empty();
             }
             return Optional.of(Result.without(
-                    planned, Done.Failed, "cannot restore its owner references: " + e.getMessage(), false));
+                    planned, Outcome.Failed, "cannot restore its owner references: " + e.getMessage(), false));
         }
     }
 
@@ -370,7 +374,7 @@ final class ObjectWriter {
             ObjectNode patch = ObjectJson.object();
             patch.withObject("/metadata")
                     .put("uid", result.uid())
-                    .set("ownerReferences", Owners.together(has, references));
+                    .set("ownerReferences", OwnerReferenceMapper.together(has, references));
             cluster.merge(result.planned().to(), "", patch);
         }
     }
@@ -379,9 +383,10 @@ final class ObjectWriter {
      * Restores managed fields, so that the original manager's next server-side apply does not conflict with the
      * restore.
      */
-    private void restoreManagers(Planned planned) {
+    private void restoreManagers(PlannedAction planned) {
         ArrayNode managers = ObjectJson.object().arrayNode();
-        for (JsonNode manager : contents.read(planned.entry()).path("metadata").path("managedFields")) {
+        for (JsonNode manager :
+                objectPreparer.read(planned.entry()).path("metadata").path("managedFields")) {
             if (!manager.has("subresource")) {
                 managers.add(manager);
             }

@@ -41,7 +41,7 @@ final class ServiceAddresses {
                 spec.remove(HEALTH_CHECK);
             }
             if (field.startsWith("spec.clusterIP") || field.startsWith("spec.ipFamilies")) {
-                OwnFields.removeClusterIps(spec);
+                ServerPopulatedFields.removeClusterIps(spec);
             }
             if (field.startsWith("spec.ipFamilies")) {
                 spec.remove("ipFamilies");

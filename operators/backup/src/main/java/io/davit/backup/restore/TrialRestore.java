@@ -2,7 +2,7 @@ package io.davit.backup.restore;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.davit.backup.content.Differences;
+import io.davit.backup.content.FieldDiff;
 import io.davit.backup.content.ObjectJson;
 import io.davit.backup.content.ObjectPath;
 import io.davit.operator.runtime.api.ApiClient;
@@ -112,7 +112,7 @@ public final class TrialRestore {
         for (String name : needed) {
             ObjectPath path = new ObjectPath("", "v1", NAMESPACES, null, name);
             if (stored.get(path).isEmpty()) {
-                stored.create(path, Plan.namespace(name));
+                stored.create(path, RestorePlan.namespace(name));
             }
         }
     }
@@ -148,7 +148,7 @@ public final class TrialRestore {
         ObjectNode wanted =
                 normalized(item.resource(), ObjectJson.read(item.entry().path(), run.read(item.entry())));
         ObjectPath path = item.path();
-        if (ClusterOwned.isDefaultServiceCidr(path)) {
+        if (ClusterOwnedObjects.isDefaultServiceCidr(path)) {
             // This server already has a ServiceCIDR of that name, with different immutable ranges.
             path = path.named("source");
             wanted.withObject("/metadata").put("name", path.name());
@@ -157,7 +157,7 @@ public final class TrialRestore {
             try {
                 ObjectNode created = normalized(item.resource(), write(server, path, wanted));
                 List<String> lost =
-                        Differences.lost(wanted, created, item.resource().equals("secrets"));
+                        FieldDiff.lost(wanted, created, item.resource().equals("secrets"));
                 return lost.isEmpty() ? Optional.empty() : Optional.of("differs: " + String.join(", ", lost));
             } catch (KubernetesClientException e) {
                 boolean unanswered = e.getCode() < 400 || e.getCode() == 429 || e.getCode() == 504;
@@ -197,9 +197,9 @@ public final class TrialRestore {
     /** Removes server-populated fields and those that depend on the source cluster's network. */
     private static ObjectNode normalized(String resource, ObjectNode object) {
         JsonNode owners = object.path("metadata").path(OWNERS);
-        OwnFields.removeCommon(object);
-        OwnFields.removeSpecial(resource, object);
-        object.remove(OwnFields.STATUS);
+        ServerPopulatedFields.removeCommon(object);
+        ServerPopulatedFields.removeSpecial(resource, object);
+        object.remove(ServerPopulatedFields.STATUS);
         if (owners.isArray()) {
             object.withObject("/metadata").set(OWNERS, owners);
         }

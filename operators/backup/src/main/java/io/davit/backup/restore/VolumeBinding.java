@@ -5,7 +5,7 @@ import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.davit.backup.content.ObjectJson;
 import io.davit.backup.content.ObjectPath;
-import io.davit.backup.restore.Planned.Action;
+import io.davit.backup.restore.PlannedAction.Action;
 import io.davit.repository.crypto.Spool;
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.client.KubernetesClientException;
@@ -37,17 +37,21 @@ final class VolumeBinding {
     private static final int TRIES = 3;
 
     private final ClusterObjects cluster;
-    private final Volumes volumes;
-    private final Tally tally;
+    private final RestorableVolumes volumes;
+    private final RestoreProgress restoreProgress;
     private final Set<String> restored;
     private @Nullable List<Unclaimed> unclaimed;
 
     private record Unclaimed(String name, String storageClass, BigDecimal bytes) {}
 
-    VolumeBinding(ClusterObjects cluster, Volumes volumes, List<Planned> planned, Tally tally) {
+    VolumeBinding(
+            ClusterObjects cluster,
+            RestorableVolumes volumes,
+            List<PlannedAction> planned,
+            RestoreProgress restoreProgress) {
         this.cluster = cluster;
         this.volumes = volumes;
-        this.tally = tally;
+        this.restoreProgress = restoreProgress;
         this.restored = planned.stream()
                 .filter(each ->
                         each.action() == Action.CREATE && each.to().resource().equals(VOLUMES))
@@ -61,7 +65,7 @@ final class VolumeBinding {
      * @param backup the PVC as it was backed up
      * @return how it differs from the backup; empty if it does not
      */
-    String prepare(Planned planned, JsonNode backup, ObjectNode claim) {
+    String prepare(PlannedAction planned, JsonNode backup, ObjectNode claim) {
         String name = backup.at(VOLUME_NAME).asText();
         if (name.isEmpty() || volumes.hasSnapshot(planned.from())) {
             volumes.awaitData(planned, claim);
@@ -79,7 +83,7 @@ final class VolumeBinding {
         }
         claim.withObject("/spec").put("volumeName", name);
         if (hasData && (released || (free && isProvisioned(volume)))) {
-            tally.warn(
+            restoreProgress.warn(
                     planned.to(),
                     "PV %s keeps its current files; conflictPolicies: {volumes: Recreate} restores those of the backup"
                             .formatted(name));
@@ -92,7 +96,7 @@ final class VolumeBinding {
     /**
      * @param exposed whether the original's PV is unclaimed, so that the restored PVC could be bound to it
      */
-    private String replace(Planned planned, JsonNode backup, ObjectNode claim, String obstacle, boolean exposed) {
+    private String replace(PlannedAction planned, JsonNode backup, ObjectNode claim, String obstacle, boolean exposed) {
         volumes.awaitData(planned, claim);
         String name = backup.at(VOLUME_NAME).asText();
         String cause = "PV %s %s".formatted(name, obstacle);
@@ -108,7 +112,7 @@ final class VolumeBinding {
                 ? provisioned
                 : !storageClass.path("provisioner").asText().equals("kubernetes.io/no-provisioner");
         if (dynamic && storageClass.isMissingNode()) {
-            tally.warn(planned.to(), "its StorageClass %s was not found".formatted(className));
+            restoreProgress.warn(planned.to(), "its StorageClass %s was not found".formatted(className));
         }
         boolean pooled = annotations.has("pv.kubernetes.io/bound-by-controller") && !(dynamic && provisioned);
         if (hasData && pooled && !exposed) {
@@ -117,7 +121,8 @@ final class VolumeBinding {
         Optional<String> other = dynamic ? unclaimedFor(backup) : Optional.empty();
         if (dynamic && other.isEmpty()) {
             if (!hasData) {
-                tally.warn(planned.to(), "gets an empty volume: %s, and its files are not restored".formatted(cause));
+                restoreProgress.warn(
+                        planned.to(), "gets an empty volume: %s, and its files are not restored".formatted(cause));
             }
             return "gets a new volume: " + cause;
         }
@@ -129,7 +134,7 @@ final class VolumeBinding {
                         cause,
                         other.map(", and the unclaimed PV %s may hold other data"::formatted)
                                 .orElse(""));
-        tally.warn(planned.to(), detail);
+        restoreProgress.warn(planned.to(), detail);
         return detail;
     }
 
@@ -139,7 +144,7 @@ final class VolumeBinding {
      * @param created whether {@link #prepare} has reported what else the PVC is waiting for
      * @return a description of the change; empty if there was none
      */
-    String rebind(Planned planned, JsonNode backup, boolean created) {
+    String rebind(PlannedAction planned, JsonNode backup, boolean created) {
         for (int attempt = 1; ; attempt++) {
             JsonNode claim = get(planned.to());
             String name = claim.at(VOLUME_NAME).asText();
@@ -156,7 +161,7 @@ final class VolumeBinding {
             if (!isReleasedBy(planned.to(), volume)
                     || !name.equals(backup.at(VOLUME_NAME).asText())) {
                 if (!created) {
-                    tally.warn(planned.to(), "is pending: PV %s %s".formatted(name, obstacle(volume)));
+                    restoreProgress.warn(planned.to(), "is pending: PV %s %s".formatted(name, obstacle(volume)));
                 }
                 return "";
             }
@@ -168,7 +173,7 @@ final class VolumeBinding {
                 return "bound to the Released PV %s again".formatted(name);
             } catch (KubernetesClientException e) {
                 if (e.getCode() != ClusterObjects.CONFLICT || attempt == TRIES) {
-                    tally.warn(
+                    restoreProgress.warn(
                             planned.to(),
                             "is pending until spec.claimRef.uid is removed from the Released PV %s: %s"
                                     .formatted(name, e.getMessage()));

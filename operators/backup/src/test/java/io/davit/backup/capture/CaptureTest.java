@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.davit.backup.Backups;
-import io.davit.backup.MemoryRun;
+import io.davit.backup.BackupFixtures;
+import io.davit.backup.InMemoryRun;
 import io.davit.backup.content.ObjectJson;
 import io.davit.backup.content.ObjectPath;
 import io.davit.copies.BackupException;
@@ -103,7 +103,7 @@ class CaptureTest {
     private static Map<String, JsonNode> state(String revision) {
         Map<String, JsonNode> state = new TreeMap<>();
         for (ServerResource resource : Discovery.read(api).resources()) {
-            if (resource.can("create", "list") && !LeftOut.isResource(ObjectPath.resource(resource))) {
+            if (resource.can("create", "list") && !DefaultExclusions.isResource(ObjectPath.resource(resource))) {
                 String url = resource.path(null) + "?resourceVersionMatch=Exact&resourceVersion=" + revision;
                 for (JsonNode item :
                         api.read(url, "application/json", JsonNode.class).path("items")) {
@@ -112,7 +112,7 @@ class CaptureTest {
                             resource,
                             metadata.path("namespace").asText(null),
                             metadata.path("name").asText());
-                    if (!LeftOut.isObject(path)
+                    if (!DefaultExclusions.isObject(path)
                             && !metadata.path("labels").has("kube-aggregator.kubernetes.io/automanaged")) {
                         state.put(path.path(), item);
                     }
@@ -142,15 +142,16 @@ class CaptureTest {
                     }
                 }))
                 .toList();
-        MemoryRun run = new MemoryRun();
+        InMemoryRun run = new InMemoryRun();
         List<String> told = new ArrayList<>();
 
-        Captured captured = new Capture(client, api).copy(Backups.of(Backups.cluster()), run, told::add);
+        CaptureResult captureResult =
+                new Capture(client, api).copy(BackupFixtures.of(BackupFixtures.cluster()), run, told::add);
 
         over.set(true);
         writers.forEach(CompletableFuture::join);
-        assertThat(captured.skew()).isZero();
-        Map<String, JsonNode> expected = state(captured.revision().orElseThrow());
+        assertThat(captureResult.skew()).isZero();
+        Map<String, JsonNode> expected = state(captureResult.revision().orElseThrow());
         Map<String, JsonNode> copied = new TreeMap<>();
         run.paths().forEach(path -> copied.put(path, ObjectJson.read(path, run.get(path))));
         assertThat(copied.keySet()).isEqualTo(expected.keySet());
@@ -161,7 +162,7 @@ class CaptureTest {
                             assertThat(copy.get(field.getKey())).as(path).isEqualTo(field.getValue()));
             assertThat(copy.path("kind").asText()).as(path).isNotEmpty();
         });
-        assertThat(captured.objects()).isEqualTo(expected.size()).isGreaterThan(4_000);
+        assertThat(captureResult.objects()).isEqualTo(expected.size()).isGreaterThan(4_000);
         assertThat(copied.keySet().stream()
                         .map(path -> ObjectPath.parse(path).orElseThrow().resource())
                         .distinct())
@@ -193,18 +194,22 @@ class CaptureTest {
                 ObjectJson.readAny(
                         "{\"apiVersion\":\"example.com/v1\",\"kind\":\"Boat100\",\"metadata\":{\"name\":\"a\"}}"),
                 JsonNode.class);
-        MemoryRun run = new MemoryRun();
+        InMemoryRun run = new InMemoryRun();
 
-        Captured captured = new Capture(client, api)
-                .copy(Backups.of(Backups.namespace("pond"), Backups.namespace("pond")), run, any -> {});
+        CaptureResult captureResult = new Capture(client, api)
+                .copy(
+                        BackupFixtures.of(BackupFixtures.namespace("pond"), BackupFixtures.namespace("pond")),
+                        run,
+                        any -> {});
 
         assertThat(run.paths())
                 .containsExactly(
                         "objects/apiextensions.k8s.io/v1/customresourcedefinitions/boats100.example.com",
                         "objects/core/v1/namespaces/pond",
                         "objects/example.com/v1/boats100/pond/a");
-        assertThat(captured.objects()).isEqualTo(3);
-        assertThat(captured.facts()
+        assertThat(captureResult.objects()).isEqualTo(3);
+        assertThat(captureResult
+                        .facts()
                         .path("resources")
                         .path("boats100.example.com")
                         .asInt())
@@ -214,12 +219,13 @@ class CaptureTest {
     @Test
     void whatIsGoneAtTheRevisionHasEverythingReadAgain() {
         ServerResource gone = new ServerResource("example.com", "v1", "wrecks", "Wreck", true, Set.of("list"));
-        List<ListPart> parts = List.of(new ListPart(gone, null, "", null, false));
-        Revisions revisions = new Revisions(api, new Spool());
-        String present = revisions.present();
+        List<ListRequest> parts = List.of(new ListRequest(gone, null, "", null, false));
+        ConsistentLister consistentLister = new ConsistentLister(api, new Spool());
+        String present = consistentLister.present();
 
-        assertThatThrownBy(() -> revisions.read(parts, present, true)).isInstanceOf(Revisions.Outdated.class);
-        assertThatThrownBy(() -> revisions.read(parts, present, false))
+        assertThatThrownBy(() -> consistentLister.read(parts, present, true))
+                .isInstanceOf(ConsistentLister.Outdated.class);
+        assertThatThrownBy(() -> consistentLister.read(parts, present, false))
                 .isInstanceOf(BackupException.class)
                 .hasMessageContaining("add wrecks.example.com to excludedResources");
     }
@@ -227,7 +233,7 @@ class CaptureTest {
     @Test
     void aNamespaceThatIsGoneIsNoEmptyCopy() {
         assertThatThrownBy(() -> new Capture(client, api)
-                        .copy(Backups.of(Backups.namespace("atlantis")), new MemoryRun(), any -> {}))
+                        .copy(BackupFixtures.of(BackupFixtures.namespace("atlantis")), new InMemoryRun(), any -> {}))
                 .isInstanceOf(BackupException.class)
                 .hasMessageContaining("cannot back up namespace atlantis");
     }
@@ -243,7 +249,7 @@ class CaptureTest {
         api.tell("DELETE", "/api/v1/namespaces/titanic", "application/json", null);
 
         assertThatThrownBy(() -> new Capture(client, api)
-                        .copy(Backups.of(Backups.namespace("titanic")), new MemoryRun(), any -> {}))
+                        .copy(BackupFixtures.of(BackupFixtures.namespace("titanic")), new InMemoryRun(), any -> {}))
                 .isInstanceOf(BackupException.class)
                 .hasMessageContaining("titanic: it does not exist or is being deleted");
     }
@@ -254,7 +260,10 @@ class CaptureTest {
                 new Backup.Command("orders", null, null, null, "postgres", null, List.of("pg_dump"), null);
 
         assertThatThrownBy(() -> new Capture(client, api)
-                        .copy(Backups.of(Backups.command(dump), Backups.command(dump)), new MemoryRun(), any -> {}))
+                        .copy(
+                                BackupFixtures.of(BackupFixtures.command(dump), BackupFixtures.command(dump)),
+                                new InMemoryRun(),
+                                any -> {}))
                 .isInstanceOf(BackupException.class)
                 .hasMessageContaining("two commands in spec.sources are named orders");
     }

@@ -24,7 +24,7 @@ class ObjectPageTest {
 
     private static Map<String, String> cut(String page) throws IOException {
         Map<String, String> objects = new LinkedHashMap<>();
-        ObjectPage.cut(
+        ObjectPage.split(
                 MAPS, stream(page), (path, json) -> objects.put(path.path(), new String(json, StandardCharsets.UTF_8)));
         return objects;
     }
@@ -50,7 +50,8 @@ class ObjectPageTest {
         String page = """
                 {"items":[{"metadata":{"name":"a"}}],"metadata":{"continue":"next","resourceVersion":"9"}}""";
 
-        assertThat(ObjectPage.cut(MAPS, stream(page), (path, json) -> {})).isEqualTo(new ObjectPage.Head("9", "next"));
+        assertThat(ObjectPage.split(MAPS, stream(page), (path, json) -> {}))
+                .isEqualTo(new ObjectPage.Head("9", "next"));
     }
 
     private static InputStream stream(String page) {

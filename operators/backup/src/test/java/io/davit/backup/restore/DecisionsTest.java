@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.davit.backup.content.DataPath;
-import io.davit.backup.content.Differences;
+import io.davit.backup.content.FieldDiff;
 import io.davit.backup.content.ObjectJson;
 import io.davit.backup.content.ObjectPath;
-import io.davit.backup.restore.Planned.Action;
+import io.davit.backup.restore.PlannedAction.Action;
 import io.davit.crds.backup.Restore;
 import io.davit.crds.backup.Restore.ConflictPolicy;
 import io.fabric8.kubernetes.api.model.LabelSelector;
@@ -39,7 +39,7 @@ class DecisionsTest {
     })
     void thePolicyDecidesOnlyWhereSomethingDiffers(
             boolean present, boolean equal, ConflictPolicy policy, Action action) {
-        assertThat(Plan.action(present, equal, policy)).isEqualTo(action);
+        assertThat(RestorePlan.action(present, equal, policy)).isEqualTo(action);
     }
 
     @Test
@@ -52,14 +52,14 @@ class DecisionsTest {
                 .isTrue();
     }
 
-    private static Choice choice(@Nullable List<String> namespaces) {
-        return Choice.of(new Restore.Spec(
+    private static RestoreFilter choice(@Nullable List<String> namespaces) {
+        return RestoreFilter.of(new Restore.Spec(
                 "nightly", null, null, namespaces, null, null, null, null, ConflictPolicy.Skip, null, null, false));
     }
 
     @Test
     void whatHoldsOtherThingsIsNeverDeleted() {
-        Choice choice = Choice.of(new Restore.Spec(
+        RestoreFilter restoreFilter = RestoreFilter.of(new Restore.Spec(
                 "nightly",
                 null,
                 null,
@@ -73,21 +73,21 @@ class DecisionsTest {
                 null,
                 false));
 
-        assertThat(choice.policyOfObject("deployments.apps")).isEqualTo(ConflictPolicy.Recreate);
-        assertThat(choice.policyOfObject("secrets")).isEqualTo(ConflictPolicy.Fail);
+        assertThat(restoreFilter.policyOfObject("deployments.apps")).isEqualTo(ConflictPolicy.Recreate);
+        assertThat(restoreFilter.policyOfObject("secrets")).isEqualTo(ConflictPolicy.Fail);
         for (String holder : List.of(
                 "namespaces",
                 "persistentvolumeclaims",
                 "customresourcedefinitions.apiextensions.k8s.io",
                 "serviceaccounts",
                 "clusterrolebindings.rbac.authorization.k8s.io")) {
-            assertThat(choice.policyOfObject(holder)).isEqualTo(ConflictPolicy.Update);
+            assertThat(restoreFilter.policyOfObject(holder)).isEqualTo(ConflictPolicy.Update);
         }
     }
 
     @Test
     void onlyAPolicyOfTheirOwnOverwritesData() {
-        Choice choice = Choice.of(new Restore.Spec(
+        RestoreFilter restoreFilter = RestoreFilter.of(new Restore.Spec(
                 "nightly",
                 null,
                 null,
@@ -101,22 +101,22 @@ class DecisionsTest {
                 null,
                 false));
 
-        assertThat(choice.policyOfData(DataPath.VOLUMES)).isEqualTo(ConflictPolicy.Skip);
-        assertThat(choice.policyOfData(DataPath.COMMANDS)).isEqualTo(ConflictPolicy.Update);
+        assertThat(restoreFilter.policyOfData(DataPath.VOLUMES)).isEqualTo(ConflictPolicy.Skip);
+        assertThat(restoreFilter.policyOfData(DataPath.COMMANDS)).isEqualTo(ConflictPolicy.Update);
     }
 
     @Test
     void labelsChooseTheClaimsWhoseFilesAreRestored() {
         LabelSelector web = new LabelSelector(List.of(), Map.of("app", "web"));
-        Choice choice = Choice.of(new Restore.Spec(
+        RestoreFilter restoreFilter = RestoreFilter.of(new Restore.Spec(
                 "nightly", null, null, null, null, web, null, null, ConflictPolicy.Skip, null, null, false));
         Set<String> restored = Set.of("persistentvolumeclaims/shop/files");
 
-        assertThat(choice.wants(new DataPath(DataPath.VOLUMES, "shop", "files"), restored))
+        assertThat(restoreFilter.wants(new DataPath(DataPath.VOLUMES, "shop", "files"), restored))
                 .isTrue();
-        assertThat(choice.wants(new DataPath(DataPath.VOLUMES, "shop", "others"), restored))
+        assertThat(restoreFilter.wants(new DataPath(DataPath.VOLUMES, "shop", "others"), restored))
                 .isFalse();
-        assertThat(choice.wants(new DataPath(DataPath.COMMANDS, "shop", "files"), restored))
+        assertThat(restoreFilter.wants(new DataPath(DataPath.COMMANDS, "shop", "files"), restored))
                 .isFalse();
     }
 
@@ -125,26 +125,27 @@ class DecisionsTest {
         JsonNode backup = json("{\"spec\":{\"replicas\":3,\"names\":[\"a\",\"b\"]},\"same\":1.0}");
         JsonNode present = json("{\"spec\":{\"replicas\":2,\"names\":[\"a\",\"c\"],\"more\":{}},\"same\":1}");
 
-        assertThat(Differences.between(backup, present, false))
+        assertThat(FieldDiff.between(backup, present, false))
                 .containsExactly(
                         "spec.more (0 fields, was nothing)", "spec.names[1] (c, was b)", "spec.replicas (2, was 3)");
-        assertThat(Differences.between(backup, present, true))
+        assertThat(FieldDiff.between(backup, present, true))
                 .containsExactly("spec.more", "spec.names[1]", "spec.replicas");
     }
 
     @Test
     void whatWasOverDoesNotBeginAgain() {
-        assertThat(Ended.why("pods", json("{\"status\":{\"phase\":\"Succeeded\"}}")))
+        assertThat(FinishedObjects.why("pods", json("{\"status\":{\"phase\":\"Succeeded\"}}")))
                 .contains("finished");
-        assertThat(Ended.why("pods", json("{\"status\":{\"phase\":\"Running\"}}")))
+        assertThat(FinishedObjects.why("pods", json("{\"status\":{\"phase\":\"Running\"}}")))
                 .isEmpty();
-        assertThat(Ended.why("pods", json("{\"metadata\":{\"ownerReferences\":[{\"kind\":\"Job\"}]}}")))
+        assertThat(FinishedObjects.why("pods", json("{\"metadata\":{\"ownerReferences\":[{\"kind\":\"Job\"}]}}")))
                 .contains("Job");
-        assertThat(Ended.why(
+        assertThat(FinishedObjects.why(
                         "jobs.batch",
                         json("{\"status\":{\"conditions\":[{\"type\":\"Complete\",\"status\":\"True\"}]}}")))
                 .contains("finished");
-        assertThat(Ended.why("secrets", json("{\"metadata\":{\"deletionTimestamp\":\"2026-01-01T00:00:00Z\"}}")))
+        assertThat(FinishedObjects.why(
+                        "secrets", json("{\"metadata\":{\"deletionTimestamp\":\"2026-01-01T00:00:00Z\"}}")))
                 .contains("deleted");
     }
 
@@ -156,11 +157,11 @@ class DecisionsTest {
             ObjectNode service = service(random);
             ObjectNode again = service(random);
             for (ObjectNode each : List.of(service, again)) {
-                OwnFields.removeCommon(each);
-                OwnFields.removeSpecial("services", each);
-                each.remove(OwnFields.STATUS);
+                ServerPopulatedFields.removeCommon(each);
+                ServerPopulatedFields.removeSpecial("services", each);
+                each.remove(ServerPopulatedFields.STATUS);
             }
-            assertThat(Differences.between(service, again, false)).isEmpty();
+            assertThat(FieldDiff.between(service, again, false)).isEmpty();
         }
     }
 

@@ -7,8 +7,8 @@ import static org.assertj.core.api.InstanceOfAssertFactories.STRING;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.davit.backup.Backups;
-import io.davit.backup.MemoryRun;
+import io.davit.backup.BackupFixtures;
+import io.davit.backup.InMemoryRun;
 import io.davit.backup.capture.Capture;
 import io.davit.backup.content.ObjectJson;
 import io.davit.crds.backup.Restore;
@@ -45,7 +45,7 @@ import org.springframework.test.context.ContextConfiguration;
 
 /** A restore changes only what it was asked to, and reports what it could not bring back as it was. */
 @OperatorTest
-@ContextConfiguration(classes = RestorationTest.Application.class)
+@ContextConfiguration(classes = ClusterRestorerTest.Application.class)
 class RestoreSafetyTest {
 
     private TestCluster cluster;
@@ -70,22 +70,22 @@ class RestoreSafetyTest {
         api = new ApiClient(client, new KubernetesJson(), Duration.ofMinutes(1));
     }
 
-    private MemoryRun backUp() {
-        MemoryRun run = new MemoryRun();
+    private InMemoryRun backUp() {
+        InMemoryRun run = new InMemoryRun();
         run.commit(new Capture(client, api)
-                .copy(Backups.of(Backups.namespace(namespace)), run, any -> {})
+                .copy(BackupFixtures.of(BackupFixtures.namespace(namespace)), run, any -> {})
                 .facts());
         return run;
     }
 
-    private Restore.Status restore(MemoryRun run, String spec) {
+    private Restore.Status restore(InMemoryRun run, String spec) {
         Restore restore = new KubernetesJson().serialization().unmarshal("""
                 apiVersion: davit.io/v1
                 kind: Restore
                 metadata: {name: back}
                 spec: {backup: nightly, %s}
                 """.formatted(spec), Restore.class);
-        Restore.Status status = new Restoration(client, api).restore(restore, run, any -> {});
+        Restore.Status status = new ClusterRestorer(client, api).restore(restore, run, any -> {});
         assertThat(status.failed()).as(status.toString()).isZero();
         return status;
     }
@@ -95,7 +95,7 @@ class RestoreSafetyTest {
     }
 
     /** Backs up a PVC that is bound to the PV of the namespace's name, beside a smaller PV that fits, too. */
-    private MemoryRun backUpClaim() {
+    private InMemoryRun backUpClaim() {
         for (String volume : new String[] {namespace + ": 2Gi", namespace + "-payroll: 1Gi"}) {
             cluster.apply("""
                     apiVersion: v1
@@ -150,7 +150,7 @@ class RestoreSafetyTest {
 
     @Test
     void bindsAClaimToItsAvailableVolume() {
-        MemoryRun run = backUpClaim();
+        InMemoryRun run = backUpClaim();
         deleteClaim();
         patchVolume("{\"claimRef\":null}");
 
@@ -160,7 +160,7 @@ class RestoreSafetyTest {
 
     @Test
     void rebindsAReleasedVolume() {
-        MemoryRun run = backUpClaim();
+        InMemoryRun run = backUpClaim();
         deleteClaim();
 
         assertThat(restore(run, "").changes())
@@ -171,7 +171,7 @@ class RestoreSafetyTest {
 
     @Test
     void reportsAClaimWhoseVolumeBelongsToAnother() {
-        MemoryRun run = backUpClaim();
+        InMemoryRun run = backUpClaim();
         deleteClaim();
         patchVolume("{\"claimRef\":{\"name\":\"other\"}}");
 
@@ -184,7 +184,7 @@ class RestoreSafetyTest {
 
     @Test
     void aMappedClaimTakesNeitherTheOriginalVolumeNorAnother() {
-        MemoryRun run = backUpClaim();
+        InMemoryRun run = backUpClaim();
         String path = "/api/v1/persistentvolumes/" + namespace;
         ObjectNode volume = ObjectJson.read(path, api.readBytes(path, "application/json"));
         volume.withObject("/metadata/labels").put("tier", "gold");
@@ -248,7 +248,7 @@ class RestoreSafetyTest {
                 - {kind: User, name: "system:serviceaccount:%1$s:ci"}
                 - {kind: Group, name: "system:serviceaccounts:%1$s2"}
                 """.formatted(namespace, encode(release)));
-        MemoryRun run = backUp();
+        InMemoryRun run = backUp();
 
         Restore.Status status = restore(run, mapping());
 
@@ -302,7 +302,7 @@ class RestoreSafetyTest {
                   ports: [{name: a, port: 80, nodePort: 30080}, {name: b, port: 81, nodePort: 30081}]
                 """);
         Service before = cluster.get(Service.class, "front");
-        MemoryRun run = backUp();
+        InMemoryRun run = backUp();
         cluster.delete(before);
         cluster.awaitGone(before);
         cluster.apply("""
@@ -338,7 +338,7 @@ class RestoreSafetyTest {
     @Test
     void countsUnchangedObjectsAndOmitsOneShotObjects() {
         cluster.apply("apiVersion: v1\nkind: ConfigMap\nmetadata: {name: prices}");
-        MemoryRun run = backUp();
+        InMemoryRun run = backUp();
         long objects = run.paths().count();
         cluster.delete(cluster.get(ConfigMap.class, "prices"));
         run.add("objects/davit.io/v1/etcdrestores/" + namespace + "/last-year", "{}".getBytes(UTF_8));
@@ -356,7 +356,7 @@ class RestoreSafetyTest {
     @Test
     void warnsOfFiltersThatMatchNothing() {
         cluster.apply("apiVersion: v1\nkind: ConfigMap\nmetadata: {name: prices}");
-        MemoryRun run = backUp();
+        InMemoryRun run = backUp();
 
         assertThat(restore(run, "selector: {matchLabels: {app: none}}").warnings())
                 .singleElement(STRING)

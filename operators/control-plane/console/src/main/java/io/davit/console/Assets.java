@@ -36,7 +36,7 @@ final class Assets {
 
         private Asset(String name, byte[] content) {
             this.type = TYPES.getOrDefault(name.substring(name.lastIndexOf('.') + 1), "");
-            this.tag = "W/\"" + Secrets.digest(content).substring(0, 20) + "\"";
+            this.tag = "W/\"" + RandomSecrets.digest(content).substring(0, 20) + "\"";
             this.plain = content;
             this.gzipped = gzip(content);
         }
@@ -66,7 +66,7 @@ final class Assets {
 
     private static byte[] verified(String resource, String checksum) {
         return read(resource)
-                .filter(content -> Secrets.digest(content).equals(checksum))
+                .filter(content -> RandomSecrets.digest(content).equals(checksum))
                 .orElseThrow(() ->
                         new IllegalStateException(resource + " is missing, or its checksum is not in libraries.lock"));
     }

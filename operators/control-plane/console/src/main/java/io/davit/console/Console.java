@@ -24,7 +24,7 @@ import tools.jackson.databind.node.ObjectNode;
  */
 public final class Console implements Frontend, Authenticator {
 
-    public static final String PATH = Routes.ROOT;
+    public static final String PATH = ConsoleRoutes.ROOT;
 
     /**
      * The path to which an authenticated client POSTs for a one-time {@code code} that signs a browser in as that
@@ -34,15 +34,15 @@ public final class Console implements Frontend, Authenticator {
 
     public static final Duration CODE_LIFETIME = Duration.ofMinutes(2);
 
-    private final Routes routes;
+    private final ConsoleRoutes routes;
 
-    private Console(Answers answers, Clock clock) {
-        this.routes = new Routes(new OnServer(answers), true, CODE_LIFETIME, clock);
+    private Console(QueryHandler queryHandler, Clock clock) {
+        this.routes = new ConsoleRoutes(new OnServer(queryHandler), true, CODE_LIFETIME, clock);
     }
 
     /** Returns the server options with the console added. */
-    public static DavitServerOptions addTo(DavitServerOptions options, Answers answers) {
-        Console console = new Console(answers, options.clock());
+    public static DavitServerOptions addTo(DavitServerOptions options, QueryHandler queryHandler) {
+        Console console = new Console(queryHandler, options.clock());
         // first, so that a session secret is never sent to a token webhook
         List<Authenticator> all = new ArrayList<>(List.of(console));
         all.addAll(options.authenticators());
@@ -58,7 +58,7 @@ public final class Console implements Frontend, Authenticator {
         Optional<String> secret = routes.sessions().extract(visit);
         return secret.isEmpty() || routes.authorize(visit, secret.get())
                 ? null
-                : Replies.refuse(visit, Statuses.unauthorized());
+                : Responses.refuse(visit, Statuses.unauthorized());
     }
 
     /** Authenticates sessions that were created without a token, for example with a client certificate. */
@@ -71,7 +71,7 @@ public final class Console implements Frontend, Authenticator {
                 .orElse(null);
     }
 
-    private record OnServer(Answers answers) implements Routes.Host {
+    private record OnServer(QueryHandler answers) implements ConsoleRoutes.Host {
 
         @Override
         public ObjectNode describe() {

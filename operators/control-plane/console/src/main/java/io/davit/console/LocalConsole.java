@@ -34,8 +34,8 @@ public final class LocalConsole implements AutoCloseable {
     /** Only one sign-in code exists at a time, printed on the user's terminal. It is valid until used. */
     private static final Duration CODE_LIFETIME = Duration.ofDays(365);
 
-    private final Routes routes;
-    private final Forwarder forwarder;
+    private final ConsoleRoutes routes;
+    private final ClusterProxy clusterProxy;
     private final DisposableServer server;
     private final Consumer<String> nextCode;
 
@@ -53,10 +53,10 @@ public final class LocalConsole implements AutoCloseable {
      * @param port 0 picks a free port
      * @param nextCode receives a new sign-in code whenever one has been used
      */
-    public LocalConsole(Cluster cluster, int port, Answers answers, Consumer<String> nextCode) {
+    public LocalConsole(Cluster cluster, int port, QueryHandler queryHandler, Consumer<String> nextCode) {
         this.nextCode = nextCode;
-        this.routes = new Routes(new OnLoopback(answers), false, CODE_LIFETIME, Clock.systemUTC());
-        this.forwarder = new Forwarder(cluster);
+        this.routes = new ConsoleRoutes(new OnLoopback(queryHandler), false, CODE_LIFETIME, Clock.systemUTC());
+        this.clusterProxy = new ClusterProxy(cluster);
         this.server = HttpServer.create()
                 .host(LOOPBACK)
                 .port(port)
@@ -65,7 +65,7 @@ public final class LocalConsole implements AutoCloseable {
     }
 
     public URI url() {
-        return URI.create("http://" + LOOPBACK + ":" + server.port() + Routes.ROOT);
+        return URI.create("http://" + LOOPBACK + ":" + server.port() + ConsoleRoutes.ROOT);
     }
 
     /** Returns a new one-time sign-in code. */
@@ -76,27 +76,27 @@ public final class LocalConsole implements AutoCloseable {
     private Mono<Void> handle(HttpServerRequest request, HttpServerResponse response) {
         Visit visit = new Visit(request.uri(), request, response, Mono.empty());
         if (visit.target().equals("/")) {
-            return Replies.redirect(visit, Routes.ROOT);
+            return Responses.redirect(visit, ConsoleRoutes.ROOT);
         }
         Mono<Void> own = routes.answer(visit);
         if (own != null) {
             return own;
         }
-        return routes.authorize(visit) ? forwarder.forward(visit) : Replies.refuse(visit, Statuses.unauthorized());
+        return routes.authorize(visit) ? clusterProxy.forward(visit) : Responses.refuse(visit, Statuses.unauthorized());
     }
 
     @Override
     public void close() {
         server.disposeNow();
-        forwarder.close();
+        clusterProxy.close();
     }
 
-    private final class OnLoopback implements Routes.Host {
+    private final class OnLoopback implements ConsoleRoutes.Host {
 
-        private final Answers answers;
+        private final QueryHandler queryHandler;
 
-        OnLoopback(Answers answers) {
-            this.answers = answers;
+        OnLoopback(QueryHandler queryHandler) {
+            this.queryHandler = queryHandler;
         }
 
         @Override
@@ -116,7 +116,7 @@ public final class LocalConsole implements AutoCloseable {
 
         @Override
         public JsonNode answer(String topic, Query query, Visitor visitor) {
-            return answers.answer(topic, query, visitor);
+            return queryHandler.answer(topic, query, visitor);
         }
     }
 }

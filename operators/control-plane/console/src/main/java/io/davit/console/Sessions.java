@@ -28,26 +28,26 @@ final class Sessions {
 
     private static final String TOKEN = "davit-console.";
 
-    private final Grants grants;
+    private final ExpiringSecretStore store;
     private final boolean secure;
 
     /** @param secure whether the page is served over TLS */
     Sessions(boolean secure, Clock clock) {
-        this.grants = new Grants(LIFETIME, clock);
+        this.store = new ExpiringSecretStore(LIFETIME, clock);
         this.secure = secure;
     }
 
     /** Creates a session, sets its cookie and returns its key. */
     String begin(Visit visit, Visitor visitor) {
-        String cookie = Secrets.token();
-        String key = Secrets.token();
-        grants.add(TOKEN + cookie + "." + key, visitor);
+        String cookie = RandomSecrets.token();
+        String key = RandomSecrets.token();
+        store.add(TOKEN + cookie + "." + key, visitor);
         setCookie(visit, cookie, "");
         return key;
     }
 
     void end(Visit visit, String secret) {
-        if (grants.take(secret).isPresent()) {
+        if (store.take(secret).isPresent()) {
             setCookie(visit, "", "; Max-Age=0");
         }
     }
@@ -77,7 +77,7 @@ final class Sessions {
     }
 
     Optional<Visitor> find(String secret) {
-        return secret.startsWith(TOKEN) ? grants.find(secret) : Optional.empty();
+        return secret.startsWith(TOKEN) ? store.find(secret) : Optional.empty();
     }
 
     private static String extractProtocol(HttpHeaders headers) {

@@ -1,49 +1,49 @@
 package io.davit.controllers;
 
-import io.davit.controllers.accounts.DefaultServiceAccounts;
-import io.davit.controllers.accounts.RootCertificates;
-import io.davit.controllers.accounts.TokenSecrets;
-import io.davit.controllers.accounts.UnusedTokens;
+import io.davit.controllers.accounts.LegacyTokenCleaner;
+import io.davit.controllers.accounts.RootCaPublisher;
+import io.davit.controllers.accounts.ServiceAccountController;
+import io.davit.controllers.accounts.ServiceAccountTokenController;
 import io.davit.controllers.bootstrap.BootstrapSigner;
 import io.davit.controllers.bootstrap.TokenCleaner;
-import io.davit.controllers.certificates.CertificateApproval;
-import io.davit.controllers.certificates.CertificateCleaning;
-import io.davit.controllers.certificates.CertificateSigning;
-import io.davit.controllers.devices.DeviceClaims;
-import io.davit.controllers.disruption.Budgets;
-import io.davit.controllers.endpoints.EndpointSlices;
-import io.davit.controllers.endpoints.EndpointsOfServices;
-import io.davit.controllers.endpoints.MirroredEndpoints;
-import io.davit.controllers.flowcontrol.FlowSchemaStatus;
+import io.davit.controllers.certificates.CsrApprovingController;
+import io.davit.controllers.certificates.CsrCleanerController;
+import io.davit.controllers.certificates.CsrSigningController;
+import io.davit.controllers.devices.ResourceClaimController;
+import io.davit.controllers.disruption.DisruptionController;
+import io.davit.controllers.endpoints.EndpointSliceController;
+import io.davit.controllers.endpoints.EndpointSliceMirroringController;
+import io.davit.controllers.endpoints.EndpointsController;
+import io.davit.controllers.flowcontrol.FlowSchemaStatusController;
 import io.davit.controllers.garbage.GarbageCollector;
-import io.davit.controllers.jobs.FinishedJobs;
-import io.davit.controllers.namespaces.NamespaceDeletion;
+import io.davit.controllers.jobs.TtlAfterFinishedController;
+import io.davit.controllers.namespaces.NamespaceController;
 import io.davit.controllers.nodes.AttachDetachController;
-import io.davit.controllers.nodes.DeviceTaintEviction;
+import io.davit.controllers.nodes.DeviceTaintEvictionController;
 import io.davit.controllers.nodes.EvictionRates;
-import io.davit.controllers.nodes.NodeLife;
-import io.davit.controllers.nodes.NodeTtl;
-import io.davit.controllers.nodes.PodGarbage;
-import io.davit.controllers.nodes.TaintEviction;
-import io.davit.controllers.quotas.QuotaUsage;
-import io.davit.controllers.resources.AllObjects;
-import io.davit.controllers.roles.AggregatedRoles;
+import io.davit.controllers.nodes.NodeLifecycleController;
+import io.davit.controllers.nodes.PodGcController;
+import io.davit.controllers.nodes.TaintEvictionController;
+import io.davit.controllers.nodes.TtlController;
+import io.davit.controllers.quotas.ResourceQuotaController;
+import io.davit.controllers.resources.MetadataInformers;
+import io.davit.controllers.roles.ClusterRoleAggregationController;
 import io.davit.controllers.servicecidrs.ServiceCidrController;
-import io.davit.controllers.storage.EphemeralVolumes;
-import io.davit.controllers.storage.VolumeBinding;
-import io.davit.controllers.volumes.ClaimProtection;
+import io.davit.controllers.volumes.EphemeralVolumeController;
 import io.davit.controllers.volumes.ExpandController;
-import io.davit.controllers.volumes.VolumeAttributesClassProtection;
-import io.davit.controllers.volumes.VolumeProtection;
-import io.davit.controllers.workloads.cronjobs.CronJobs;
-import io.davit.controllers.workloads.daemonsets.DaemonSets;
-import io.davit.controllers.workloads.deployments.Deployments;
-import io.davit.controllers.workloads.jobs.Jobs;
-import io.davit.controllers.workloads.replicas.Replicas;
-import io.davit.controllers.workloads.statefulsets.StatefulSets;
+import io.davit.controllers.volumes.PersistentVolumeController;
+import io.davit.controllers.volumes.PvProtectionController;
+import io.davit.controllers.volumes.PvcProtectionController;
+import io.davit.controllers.volumes.VacProtectionController;
+import io.davit.controllers.workloads.cronjobs.CronJobController;
+import io.davit.controllers.workloads.daemonsets.DaemonSetController;
+import io.davit.controllers.workloads.deployments.DeploymentController;
+import io.davit.controllers.workloads.jobs.JobController;
+import io.davit.controllers.workloads.replicas.ReplicaSetController;
+import io.davit.controllers.workloads.statefulsets.StatefulSetController;
 import io.davit.operator.runtime.api.KubernetesJson;
-import io.davit.operator.runtime.cluster.Accounts;
-import io.davit.operator.runtime.cluster.Beans;
+import io.davit.operator.runtime.cluster.ControllerTokens;
+import io.davit.operator.runtime.cluster.OperatorBeans;
 import io.davit.operator.runtime.cluster.OperatorCluster;
 import io.davit.operator.runtime.cluster.Settings;
 import io.davit.operator.runtime.connection.Connections;
@@ -92,56 +92,56 @@ public final class ControlPlane implements AutoCloseable {
 
     /**
      * Returns the controllers that every cluster needs, such as the garbage collector. Certificates are signed only if
-     * {@link CertificateSigning#by} provides a CA.
+     * {@link CsrSigningController#by} provides a CA.
      */
     public static List<Controller> controllers() {
-        AllObjects objects = new AllObjects();
+        MetadataInformers objects = new MetadataInformers();
         return List.of(
-                new CertificateApproval(),
-                new CertificateCleaning(),
-                new CertificateSigning(null),
-                new AggregatedRoles(),
-                new FlowSchemaStatus(),
+                new CsrApprovingController(),
+                new CsrCleanerController(),
+                new CsrSigningController(null),
+                new ClusterRoleAggregationController(),
+                new FlowSchemaStatusController(),
                 new GarbageCollector(objects),
-                new NamespaceDeletion(objects),
-                new QuotaUsage(objects),
-                new RootCertificates(),
-                new DefaultServiceAccounts(),
-                new TokenSecrets(),
-                new UnusedTokens(),
-                new ClaimProtection(objects),
-                new VolumeProtection(),
-                new VolumeAttributesClassProtection(),
+                new NamespaceController(objects),
+                new ResourceQuotaController(objects),
+                new RootCaPublisher(),
+                new ServiceAccountController(),
+                new ServiceAccountTokenController(),
+                new LegacyTokenCleaner(),
+                new PvcProtectionController(objects),
+                new PvProtectionController(),
+                new VacProtectionController(),
                 new ServiceCidrController(),
-                new FinishedJobs());
+                new TtlAfterFinishedController());
     }
 
     /** Returns the workload controllers, and those that pods depend on. */
     public static List<Controller> workloads() {
         return List.of(
-                new CronJobs(),
-                new DaemonSets(),
-                new Deployments(),
-                new DeviceClaims(),
-                new DeviceTaintEviction(),
-                new Budgets(),
-                new EndpointsOfServices(),
-                new EndpointSlices(),
-                new MirroredEndpoints(),
-                new Jobs(),
-                new EphemeralVolumes(),
+                new CronJobController(),
+                new DaemonSetController(),
+                new DeploymentController(),
+                new ResourceClaimController(),
+                new DeviceTaintEvictionController(),
+                new DisruptionController(),
+                new EndpointsController(),
+                new EndpointSliceController(),
+                new EndpointSliceMirroringController(),
+                new JobController(),
+                new EphemeralVolumeController(),
                 new AttachDetachController(),
                 new ExpandController(),
                 new BootstrapSigner(),
                 new TokenCleaner(),
-                new NodeLife(EvictionRates.USUAL),
-                new NodeTtl(),
-                new VolumeBinding(),
-                new PodGarbage(PodGarbage.USUAL_THRESHOLD),
-                Replicas.ofReplicaSets(),
-                Replicas.ofReplicationControllers(),
-                new StatefulSets(),
-                new TaintEviction());
+                new NodeLifecycleController(EvictionRates.USUAL),
+                new TtlController(),
+                new PersistentVolumeController(),
+                new PodGcController(PodGcController.USUAL_THRESHOLD),
+                ReplicaSetController.ofReplicaSets(),
+                ReplicaSetController.ofReplicationControllers(),
+                new StatefulSetController(),
+                new TaintEvictionController());
     }
 
     /**
@@ -172,7 +172,7 @@ public final class ControlPlane implements AutoCloseable {
                 config,
                 http.apply(config),
                 accounts::createIn,
-                settings(new Accounts(accounts.tokens()), lease),
+                settings(new ControllerTokens(accounts.tokens()), lease),
                 controllers,
                 new OperatorClock(Clock.systemUTC()),
                 new Telemetry(ObservationRegistry.NOOP, meters));
@@ -189,7 +189,7 @@ public final class ControlPlane implements AutoCloseable {
                 config,
                 Connections.http(config),
                 client -> {},
-                settings(Accounts.SHARED, Optional.empty()),
+                settings(ControllerTokens.SHARED, Optional.empty()),
                 controllers,
                 clock,
                 Telemetry.none());
@@ -217,7 +217,7 @@ public final class ControlPlane implements AutoCloseable {
                     settings,
                     clock,
                     telemetry,
-                    new Beans(Map.of(), controllers, List.of()));
+                    new OperatorBeans(Map.of(), controllers, List.of()));
             return start(cluster);
         } catch (RuntimeException e) {
             client.close();
@@ -235,7 +235,7 @@ public final class ControlPlane implements AutoCloseable {
         }
     }
 
-    private static Settings settings(Accounts accounts, Optional<Settings.Lease> lease) {
+    private static Settings settings(ControllerTokens accounts, Optional<Settings.Lease> lease) {
         return new Settings(
                 Set.of(),
                 50,

@@ -2,7 +2,7 @@ package io.davit.controllers;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.davit.controllers.accounts.DefaultServiceAccounts;
+import io.davit.controllers.accounts.ServiceAccountController;
 import io.davit.test.DavitExtension;
 import io.davit.test.RunningDavit;
 import java.time.Duration;
@@ -26,7 +26,7 @@ class StartupTest {
         davit.client().resource(QUOTA).create();
         davit.client().resource(QUOTA).updateStatus();
 
-        try (ControlPlane plane = ControlPlane.start(davit.config("admin"), List.of(new DefaultServiceAccounts()))) {
+        try (ControlPlane plane = ControlPlane.start(davit.config("admin"), List.of(new ServiceAccountController()))) {
             assertThat(plane.awaitReady(Duration.ofMillis(200))).contains("ServiceAccount default/default");
 
             davit.client().resource(QUOTA).delete();

@@ -37,12 +37,12 @@ final class MetricsApi implements HttpHandler {
     private static final long KIBI = 1024;
 
     private final KubernetesClient client;
-    private final Usage usage;
-    private final FrontProxies proxies;
+    private final KubeletScraper kubeletScraper;
+    private final RequestHeaderAuthentication proxies;
 
-    MetricsApi(KubernetesClient client, Usage usage, FrontProxies proxies) {
+    MetricsApi(KubernetesClient client, KubeletScraper kubeletScraper, RequestHeaderAuthentication proxies) {
         this.client = client;
-        this.usage = usage;
+        this.kubeletScraper = kubeletScraper;
         this.proxies = proxies;
     }
 
@@ -143,7 +143,7 @@ final class MetricsApi implements HttpHandler {
 
     private ObjectNode nodes(ListOptions options) {
         List<Node> nodes = client.nodes().list(options).getItems();
-        Map<String, JsonNode> summaries = usage.of(
+        Map<String, JsonNode> summaries = kubeletScraper.of(
                 nodes.stream().map(node -> node.getMetadata().getName()).toList());
         ObjectNode list = list("NodeMetricsList");
         for (Node node : nodes) {
@@ -167,7 +167,8 @@ final class MetricsApi implements HttpHandler {
                                 && !pod.getSpec().getNodeName().isEmpty())
                         .toList();
         Map<String, JsonNode> measured = new HashMap<>();
-        usage.of(pods.stream().map(pod -> pod.getSpec().getNodeName()).toList())
+        kubeletScraper
+                .of(pods.stream().map(pod -> pod.getSpec().getNodeName()).toList())
                 .values()
                 .forEach(summary -> summary.path("pods")
                         .forEach(pod ->

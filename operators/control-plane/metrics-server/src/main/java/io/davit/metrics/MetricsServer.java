@@ -38,7 +38,7 @@ public final class MetricsServer implements Controller {
     public Reconcile start(Cluster cluster) {
         cluster.wake(ONLY);
         return key -> {
-            Registration registration = new Registration(cluster.client());
+            ApiServiceRegistration registration = new ApiServiceRegistration(cluster.client());
             if (registration.isFree()) {
                 serve(cluster, registration);
             }
@@ -46,9 +46,9 @@ public final class MetricsServer implements Controller {
         };
     }
 
-    private static void serve(Cluster cluster, Registration registration) throws IOException {
-        Keyring keyring = Keyring.inMemory(HostNames.of(List.of(Registration.HOST)), Clock.systemUTC());
-        FrontProxies proxies = FrontProxies.of(cluster.client());
+    private static void serve(Cluster cluster, ApiServiceRegistration registration) throws IOException {
+        Keyring keyring = Keyring.inMemory(HostNames.of(List.of(ApiServiceRegistration.HOST)), Clock.systemUTC());
+        RequestHeaderAuthentication proxies = RequestHeaderAuthentication.of(cluster.client());
         HttpsServer server = HttpsServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         server.setHttpsConfigurator(
                 new HttpsConfigurator(ClientTls.trusting(proxies.authorities(), keyring.serving())) {
@@ -61,7 +61,8 @@ public final class MetricsServer implements Controller {
                 });
         ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
         server.setExecutor(threads);
-        server.createContext("/", new MetricsApi(cluster.client(), new Usage(cluster.api(), cluster::now), proxies));
+        server.createContext(
+                "/", new MetricsApi(cluster.client(), new KubeletScraper(cluster.api(), cluster::now), proxies));
         server.start();
         cluster.onStop(() -> {
             server.stop(0);

@@ -4,13 +4,13 @@ import static java.util.stream.Collectors.toMap;
 
 import io.davit.operator.runtime.controller.Cluster;
 import io.davit.operator.runtime.controller.Controller;
+import io.davit.operator.runtime.informer.InformerCache;
 import io.davit.operator.runtime.watch.Key;
-import io.davit.operator.runtime.watch.Watched;
 import io.davit.scheduler.binding.Binder;
 import io.davit.scheduler.binding.PodStatusPatch;
-import io.davit.scheduler.binding.Victims;
+import io.davit.scheduler.binding.VictimEvictor;
 import io.davit.scheduler.configuration.SchedulerConfiguration;
-import io.davit.scheduler.decision.Variation;
+import io.davit.scheduler.decision.SchedulerRandom;
 import io.davit.scheduler.plugin.devices.DeviceBinder;
 import io.davit.scheduler.plugin.volumes.VolumeBinder;
 import io.davit.scheduler.profile.Profile;
@@ -54,18 +54,19 @@ public final class Scheduler implements Controller {
 
     @Override
     public Reconcile start(Cluster cluster) {
-        Watched<Pod> pods = cluster.watch(Pod.class, pod -> waits(pod) ? Key.of(pod) : null);
+        InformerCache<Pod> pods = cluster.watch(Pod.class, pod -> waits(pod) ? Key.of(pod) : null);
         SchedulingQueue queue = new SchedulingQueue(cluster, configuration.firstPause(), configuration.longestPause());
-        Watched<ResourceClaim> claims = cluster.watch(ResourceClaim.class, claim -> null);
-        Placement placement = new Placement(cluster, pods, claims, queue, new Variation(new Random().nextLong()));
+        InformerCache<ResourceClaim> claims = cluster.watch(ResourceClaim.class, claim -> null);
+        SchedulingLoop schedulingLoop =
+                new SchedulingLoop(cluster, pods, claims, queue, new SchedulerRandom(new Random().nextLong()));
         PodStatusPatch status = new PodStatusPatch(cluster);
-        Outcome outcome = new Outcome(
-                placement,
+        DecisionExecutor decisionExecutor = new DecisionExecutor(
+                schedulingLoop,
                 queue,
                 new Binder(cluster, status),
                 new VolumeBinder(cluster),
                 new DeviceBinder(cluster, claims),
-                new Victims(cluster, status),
+                new VictimEvictor(cluster, status),
                 status);
         return key -> {
             Pod pod = pods.get(key).filter(this::waits).orElse(null);
@@ -78,12 +79,14 @@ public final class Scheduler implements Controller {
             }
             queue.begin(pod);
             try {
-                if (!placement.waitsForClaims(pod).isEmpty()) {
+                if (!schedulingLoop.waitsForClaims(pod).isEmpty()) {
                     queue.waitsForClaims(pod);
                     return Next.change();
                 }
                 Profile profile = profiles.get(pod.getSpec().getSchedulerName());
-                return profile == null ? Next.change() : outcome.of(pod, profile, placement.decide(pod, profile));
+                return profile == null
+                        ? Next.change()
+                        : decisionExecutor.of(pod, profile, schedulingLoop.decide(pod, profile));
             } finally {
                 queue.end(pod);
             }

@@ -2,9 +2,9 @@ package io.davit.scheduler;
 
 import io.davit.operator.runtime.controller.Cluster;
 import io.davit.operator.runtime.watch.Key;
-import io.davit.scheduler.cluster.ClaimUse;
-import io.davit.scheduler.cluster.PodTerms;
-import io.davit.scheduler.plugin.devices.PodClaims;
+import io.davit.scheduler.cluster.AffinityTerms;
+import io.davit.scheduler.cluster.PvcReference;
+import io.davit.scheduler.plugin.devices.PodResourceClaims;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -114,25 +114,25 @@ final class SchedulingQueue {
 
     /** Requeues pods with pod affinity, because another pod was scheduled. */
     void podPlaced() {
-        wake(pod -> !PodTerms.of(pod.getSpec()).near().isEmpty());
+        wake(pod -> !AffinityTerms.of(pod.getSpec()).near().isEmpty());
     }
 
     /** Requeues the pods of a PVC that may now be bound. Only they wait for it, so no backoff applies. */
     void claimChanged(PersistentVolumeClaim claim) {
         wakeAtOnce(
                 claim,
-                pod -> ClaimUse.of(pod).stream()
+                pod -> PvcReference.of(pod).stream()
                         .anyMatch(use -> use.name().equals(claim.getMetadata().getName())));
     }
 
     /** Requeues pods because devices may have become available. */
     void devicesChanged() {
-        wake(PodClaims::areUsed);
+        wake(PodResourceClaims::areUsed);
     }
 
     /** Requeues pods that wait for devices or for this ResourceClaim to be created. */
     void deviceClaimChanged(ResourceClaim claim) {
-        wakeAtOnce(claim, pod -> PodClaims.mayUse(pod, claim));
+        wakeAtOnce(claim, pod -> PodResourceClaims.mayUse(pod, claim));
         devicesChanged();
     }
 

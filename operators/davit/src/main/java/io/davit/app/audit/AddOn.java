@@ -29,14 +29,14 @@ enum AddOn {
      * Finds a workload that runs this add-on. Workload names are matched too, because some images are just called
      * {@code agent} or {@code controller}.
      */
-    Optional<Item> in(Cluster cluster) {
+    Optional<ClusterObject> in(Cluster cluster) {
         Set<String> known = Set.of(names.split(" "));
         return Workload.all(cluster)
                 .filter(each -> each.replicas() > 0)
                 .filter(each -> known.contains(each.item().name())
                         || each.containers()
-                                .anyMatch(container ->
-                                        known.contains(Image.of(container).name())))
+                                .anyMatch(container -> known.contains(
+                                        ImageReference.of(container).name())))
                 .map(Workload::item)
                 .findFirst();
     }

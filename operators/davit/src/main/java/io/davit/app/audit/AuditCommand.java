@@ -1,9 +1,9 @@
 package io.davit.app.audit;
 
+import io.davit.app.cli.CommandException;
 import io.davit.app.cli.KubeconfigOption;
 import io.davit.app.cli.Logging;
-import io.davit.app.cli.Problem;
-import io.davit.app.client.Api;
+import io.davit.app.client.RawApiClient;
 import io.davit.app.policy.PolicyCommand;
 import java.io.PrintWriter;
 import java.time.Instant;
@@ -78,7 +78,7 @@ public final class AuditCommand implements Callable<Integer> {
             }
         }
         ProductionAudit audit;
-        try (Api api = new Api(kubeconfig.access())) {
+        try (RawApiClient api = new RawApiClient(kubeconfig.access())) {
             audit = ProductionAudit.of(api, skipped, excluded, Instant.now());
         }
         PrintWriter out = spec.commandLine().getOut();
@@ -90,7 +90,7 @@ public final class AuditCommand implements Callable<Integer> {
                 });
         out.flush();
         if (!audit.isComplete()) {
-            throw new Problem(
+            throw new CommandException(
                     "the audit is incomplete: the checks marked as unknown need resources that could not be listed");
         }
         return audit.hasFindings() ? ExitCode.SOFTWARE : ExitCode.OK;

@@ -1,7 +1,7 @@
 package io.davit.app.audit;
 
-import io.davit.app.client.Api;
 import io.davit.app.client.ClientException;
+import io.davit.app.client.RawApiClient;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
@@ -44,11 +44,11 @@ final class Cluster {
         }
     }
 
-    private final Function<String, Api.Answer> server;
+    private final Function<String, RawApiClient.Answer> server;
     private final Set<String> excluded;
     private final Instant now;
-    private final Map<Resource, Optional<List<Item>>> listed = new EnumMap<>(Resource.class);
-    private final Map<Resource, Unreadable> refused = new EnumMap<>(Resource.class);
+    private final Map<AuditedResource, Optional<List<ClusterObject>>> listed = new EnumMap<>(AuditedResource.class);
+    private final Map<AuditedResource, Unreadable> refused = new EnumMap<>(AuditedResource.class);
     private final String version;
     private final boolean davit;
 
@@ -57,21 +57,21 @@ final class Cluster {
      * @param excluded namespaces to exclude from workload checks, in addition to the system namespaces
      * @throws ClientException if the server's version cannot be read
      */
-    Cluster(Function<String, Api.Answer> server, Set<String> excluded, Instant now) {
+    Cluster(Function<String, RawApiClient.Answer> server, Set<String> excluded, Instant now) {
         this.server = server;
         this.excluded = Set.copyOf(excluded);
         this.now = now;
-        Api.Answer answer = get("/version");
+        RawApiClient.Answer answer = get("/version");
         this.version = answer.body().path("gitVersion").asString("");
         this.davit = answer.body().path("compiler").asString("").startsWith("java");
-        if (!answer.ok() || Release.of(version).isEmpty()) {
+        if (!answer.ok() || ComponentVersion.of(version).isEmpty()) {
             throw new ClientException("cannot read the cluster's version: " + answer.message());
         }
     }
 
     /** Returns the version of the API server that responded. */
-    Release version() {
-        return Release.of(version).orElseThrow();
+    ComponentVersion version() {
+        return ComponentVersion.of(version).orElseThrow();
     }
 
     String gitVersion() {
@@ -95,20 +95,20 @@ final class Cluster {
     /**
      * @throws Unreadable if the list request is denied or fails
      */
-    Stream<Item> all(Resource resource) {
+    Stream<ClusterObject> all(AuditedResource resource) {
         return listing(resource).orElse(List.of()).stream();
     }
 
     /** Returns the objects in the audited namespaces. */
-    Stream<Item> judged(Resource resource) {
+    Stream<ClusterObject> judged(AuditedResource resource) {
         return all(resource).filter(each -> judges(each.namespace()));
     }
 
-    boolean serves(Resource resource) {
+    boolean serves(AuditedResource resource) {
         return listing(resource).isPresent();
     }
 
-    private Optional<List<Item>> listing(Resource resource) {
+    private Optional<List<ClusterObject>> listing(AuditedResource resource) {
         Unreadable earlier = refused.get(resource);
         if (earlier != null) {
             throw earlier;
@@ -121,11 +121,11 @@ final class Cluster {
         }
     }
 
-    private Optional<List<Item>> list(Resource resource) {
-        List<Item> items = new ArrayList<>();
+    private Optional<List<ClusterObject>> list(AuditedResource resource) {
+        List<ClusterObject> items = new ArrayList<>();
         String next = "";
         for (int tries = 1; ; ) {
-            Api.Answer page = get(resource.path() + "?limit=" + PAGE
+            RawApiClient.Answer page = get(resource.path() + "?limit=" + PAGE
                     + (next.isEmpty() ? "" : "&continue=" + URLEncoder.encode(next, StandardCharsets.UTF_8)));
             if (page.code() == EXPIRED && tries++ < TRIES) {
                 items.clear();
@@ -141,7 +141,7 @@ final class Cluster {
             page.body()
                     .path("items")
                     .valueStream()
-                    .map(each -> new Item(resource, each))
+                    .map(each -> new ClusterObject(resource, each))
                     .filter(Cluster::matters)
                     .forEach(each -> items.add(slim(each)));
             next = page.body().at("/metadata/continue").asString("");
@@ -151,8 +151,8 @@ final class Cluster {
         }
     }
 
-    private Api.Answer get(String path) {
-        Api.Answer answer = server.apply(path);
+    private RawApiClient.Answer get(String path) {
+        RawApiClient.Answer answer = server.apply(path);
         if (answer.code() == UNAUTHORIZED) {
             throw new ClientException("the server rejected the kubeconfig's credentials: " + answer.message());
         }
@@ -163,22 +163,22 @@ final class Cluster {
      * Filters out objects created from a pod template, which make up most of a large cluster. The template is audited
      * instead.
      */
-    private static boolean matters(Item item) {
-        return switch (item.resource()) {
-            case PODS -> item.namespace().equals("kube-system") || !Workload.isCopy(item);
-            case REPLICA_SETS, JOBS -> !Workload.isCopy(item);
-            case LEASES -> item.namespace().equals("kube-system");
+    private static boolean matters(ClusterObject clusterObject) {
+        return switch (clusterObject.resource()) {
+            case PODS -> clusterObject.namespace().equals("kube-system") || !Workload.isCopy(clusterObject);
+            case REPLICA_SETS, JOBS -> !Workload.isCopy(clusterObject);
+            case LEASES -> clusterObject.namespace().equals("kube-system");
             default -> true;
         };
     }
 
-    private static Item slim(Item item) {
-        if (item.at("/metadata") instanceof ObjectNode metadata) {
+    private static ClusterObject slim(ClusterObject clusterObject) {
+        if (clusterObject.at("/metadata") instanceof ObjectNode metadata) {
             metadata.remove("managedFields");
         }
-        if (item.at("/metadata/annotations") instanceof ObjectNode annotations) {
+        if (clusterObject.at("/metadata/annotations") instanceof ObjectNode annotations) {
             annotations.remove("kubectl.kubernetes.io/last-applied-configuration");
         }
-        return item;
+        return clusterObject;
     }
 }

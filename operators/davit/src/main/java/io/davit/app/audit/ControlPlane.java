@@ -13,14 +13,14 @@ final class ControlPlane {
 
     private ControlPlane() {}
 
-    static boolean hosts(Item node) {
+    static boolean hosts(ClusterObject node) {
         return node.labels().containsKey("node-role.kubernetes.io/control-plane")
                 || node.labels().containsKey("node-role.kubernetes.io/master");
     }
 
     /** The pods of a component, such as {@code kube-apiserver} or {@code etcd}. */
-    static List<Item> pods(Cluster cluster, String component) {
-        return cluster.all(Resource.PODS)
+    static List<ClusterObject> pods(Cluster cluster, String component) {
+        return cluster.all(AuditedResource.PODS)
                 .filter(pod -> pod.namespace().equals("kube-system"))
                 .filter(pod -> component.equals(pod.labels().get("component"))
                         || component.equals(pod.labels().get("k8s-app")))
@@ -30,7 +30,7 @@ final class ControlPlane {
     /**
      * Returns the value of a flag of the pod's first container, given as {@code --flag=value} or {@code --flag value}.
      */
-    static Optional<String> flag(Item pod, String flag) {
+    static Optional<String> flag(ClusterObject pod, String flag) {
         List<String> words = Stream.concat(pod.each("/spec/containers/0/command"), pod.each("/spec/containers/0/args"))
                 .map(word -> word.asString(""))
                 .toList();
@@ -46,7 +46,7 @@ final class ControlPlane {
 
     /** Counts the API servers that are still renewing their identity Lease. */
     static long apiServers(Cluster cluster) {
-        return cluster.all(Resource.LEASES)
+        return cluster.all(AuditedResource.LEASES)
                 .filter(lease -> lease.labels().containsKey("apiserver.kubernetes.io/identity"))
                 .filter(lease -> !lease.text("/spec/renewTime").isEmpty())
                 .filter(lease -> Instant.parse(lease.text("/spec/renewTime"))

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
  * @param object the offending object, or null for a cluster-wide finding
  * @param command a command that fixes or investigates it; uppercase words are placeholders
  */
-record Finding(@Nullable Item object, String message, String command) {
+record Finding(@Nullable ClusterObject object, String message, String command) {
 
     static Finding ofCluster(String message, String command) {
         return new Finding(null, message, command);

@@ -10,7 +10,7 @@ final class JsonReport {
 
     private JsonReport() {}
 
-    static ObjectNode of(String server, String version, List<Result> results) {
+    static ObjectNode of(String server, String version, List<CheckResult> results) {
         ObjectNode report = Json.object().put("server", server).put("version", version);
         ObjectNode summary = report.putObject("summary");
         for (String status : List.of("pass", "fail", "question", "unknown", "skipped")) {
@@ -21,7 +21,7 @@ final class JsonReport {
                             .count());
         }
         ArrayNode points = report.putArray("points");
-        for (Result result : results) {
+        for (CheckResult result : results) {
             ObjectNode point = points.addObject()
                     .put("id", result.point().id())
                     .put("area", result.area())
@@ -36,14 +36,14 @@ final class JsonReport {
     }
 
     private static void write(Finding finding, ObjectNode json) {
-        Item item = finding.object();
-        if (item != null) {
-            ObjectNode object =
-                    json.putObject("object").put("kind", item.resource().kind());
-            if (!item.namespace().isEmpty()) {
-                object.put("namespace", item.namespace());
+        ClusterObject clusterObject = finding.object();
+        if (clusterObject != null) {
+            ObjectNode object = json.putObject("object")
+                    .put("kind", clusterObject.resource().kind());
+            if (!clusterObject.namespace().isEmpty()) {
+                object.put("namespace", clusterObject.namespace());
             }
-            object.put("name", item.name());
+            object.put("name", clusterObject.name());
         }
         json.put("message", finding.message()).put("command", finding.command());
     }

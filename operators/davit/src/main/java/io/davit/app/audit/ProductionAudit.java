@@ -1,6 +1,6 @@
 package io.davit.app.audit;
 
-import io.davit.app.client.Api;
+import io.davit.app.client.RawApiClient;
 import java.time.Instant;
 import java.util.List;
 import java.util.Set;
@@ -9,24 +9,24 @@ import tools.jackson.databind.node.ObjectNode;
 /** The results of running the production checklist against one cluster. The audit only lists objects. */
 public final class ProductionAudit {
 
-    private record Area(String name, List<Point> points) {}
+    private record Area(String name, List<Check> points) {}
 
     private static final List<Area> CHECKLIST = List.of(
-            new Area("Availability", Availability.POINTS),
-            new Area("Security", Security.POINTS),
-            new Area("Monitoring", Monitoring.POINTS),
-            new Area("Backup", Backups.POINTS),
-            new Area("Resources", Capacity.POINTS),
-            new Area("Network", Network.POINTS),
-            new Area("Storage", Storage.POINTS),
-            new Area("Upgrades", Upgrades.POINTS),
-            new Area("Versions", Versions.POINTS));
+            new Area("Availability", AvailabilityChecks.POINTS),
+            new Area("Security", SecurityChecks.POINTS),
+            new Area("Monitoring", MonitoringChecks.POINTS),
+            new Area("Backup", BackupChecks.POINTS),
+            new Area("Resources", CapacityChecks.POINTS),
+            new Area("Network", NetworkChecks.POINTS),
+            new Area("Storage", StorageChecks.POINTS),
+            new Area("Upgrades", UpgradeChecks.POINTS),
+            new Area("Versions", VersionChecks.POINTS));
 
     private final String server;
     private final String version;
-    private final List<Result> results;
+    private final List<CheckResult> results;
 
-    private ProductionAudit(String server, String version, List<Result> results) {
+    private ProductionAudit(String server, String version, List<CheckResult> results) {
         this.server = server;
         this.version = version;
         this.results = results;
@@ -36,7 +36,7 @@ public final class ProductionAudit {
     public static List<String> points() {
         return CHECKLIST.stream()
                 .flatMap(area -> area.points().stream())
-                .map(Point::id)
+                .map(Check::id)
                 .toList();
     }
 
@@ -47,23 +47,23 @@ public final class ProductionAudit {
      * @param excluded namespaces to exclude from workload checks
      * @throws ClientException if the server is unreachable or rejects the credentials
      */
-    public static ProductionAudit of(Api api, Set<String> skipped, Set<String> excluded, Instant now) {
+    public static ProductionAudit of(RawApiClient api, Set<String> skipped, Set<String> excluded, Instant now) {
         Cluster cluster = new Cluster(api::get, excluded, now);
         return new ProductionAudit(
                 api.server().toString(),
                 cluster.gitVersion(),
                 CHECKLIST.stream()
                         .flatMap(area -> area.points().stream()
-                                .map(point -> new Result(
+                                .map(check -> new CheckResult(
                                         area.name(),
-                                        point,
-                                        skipped.contains(point.id()) ? new Outcome.Skipped() : check(point, cluster))))
+                                        check,
+                                        skipped.contains(check.id()) ? new Outcome.Skipped() : check(check, cluster))))
                         .toList());
     }
 
-    private static Outcome check(Point point, Cluster cluster) {
+    private static Outcome check(Check check, Cluster cluster) {
         try {
-            return point.check().apply(cluster);
+            return check.check().apply(cluster);
         } catch (Cluster.Unreadable e) {
             return e.outcome();
         }

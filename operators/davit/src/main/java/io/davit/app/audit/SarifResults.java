@@ -13,9 +13,9 @@ final class SarifResults {
 
     private SarifResults() {}
 
-    static ObjectNode of(List<Result> results, boolean complete) {
+    static ObjectNode of(List<CheckResult> results, boolean complete) {
         SarifReport report = new SarifReport();
-        for (Result result : results) {
+        for (CheckResult result : results) {
             ObjectNode rule = report.addRule(result.point().id());
             rule.putObject("shortDescription").put("text", result.point().title());
             rule.putObject("properties").putArray("tags").add(result.area());
@@ -28,18 +28,22 @@ final class SarifResults {
         return report.toJson();
     }
 
-    private static void add(SarifReport report, Result of, String kind, Finding finding) {
-        Item item = finding.object();
+    private static void add(SarifReport report, CheckResult of, String kind, Finding finding) {
+        ClusterObject clusterObject = finding.object();
         // Code scanning tools drop results without a file, so each object stands in for one.
-        Stream<String> path = item == null
+        Stream<String> path = clusterObject == null
                 ? Stream.of("cluster")
-                : Stream.of("cluster", item.namespace(), item.resource().qualified(), item.name())
+                : Stream.of(
+                                "cluster",
+                                clusterObject.namespace(),
+                                clusterObject.resource().qualified(),
+                                clusterObject.name())
                         .filter(segment -> !segment.isEmpty());
         String message = finding.text() + "\nCommand: " + finding.command();
         report.addResult(of.point().id(), kind.equals("fail") ? "error" : "none", message, path)
                 .put("kind", kind)
                 .withObject("/locations/0/logicalLocations/0")
-                .put("fullyQualifiedName", item == null ? "cluster" : item.title())
+                .put("fullyQualifiedName", clusterObject == null ? "cluster" : clusterObject.title())
                 .put("kind", "resource");
     }
 }

@@ -12,10 +12,10 @@ final class TextReport {
 
     private TextReport() {}
 
-    static List<String> lines(String server, String version, List<Result> results, int most) {
+    static List<String> lines(String server, String version, List<CheckResult> results, int most) {
         List<String> lines = new ArrayList<>(List.of("Audit of " + server + ", Kubernetes " + version));
         String area = "";
-        for (Result result : results) {
+        for (CheckResult result : results) {
             if (result.outcome() instanceof Outcome.Question) {
                 continue;
             }
@@ -25,7 +25,7 @@ final class TextReport {
             }
             add(lines, result, most);
         }
-        List<Result> questions = results.stream()
+        List<CheckResult> questions = results.stream()
                 .filter(each -> each.outcome() instanceof Outcome.Question)
                 .toList();
         if (!questions.isEmpty()) {
@@ -46,7 +46,7 @@ final class TextReport {
         return lines;
     }
 
-    private static void add(List<String> lines, Result result, int most) {
+    private static void add(List<String> lines, CheckResult result, int most) {
         lines.add("  %-8s %s (%s)"
                 .formatted(
                         result.outcome().status().toUpperCase(Locale.ROOT),

@@ -8,7 +8,7 @@ import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
 /** A workload resource with its pod template, or a standalone pod. */
-record Workload(Item item, JsonNode template) {
+record Workload(ClusterObject item, JsonNode template) {
 
     private static final Set<String> WITH_TEMPLATE =
             Set.of("Deployment", "ReplicaSet", "StatefulSet", "DaemonSet", "Job", "CronJob");
@@ -17,13 +17,13 @@ record Workload(Item item, JsonNode template) {
     static Stream<Workload> all(Cluster cluster) {
         return of(
                 cluster,
-                Resource.DEPLOYMENTS,
-                Resource.STATEFUL_SETS,
-                Resource.DAEMON_SETS,
-                Resource.CRON_JOBS,
-                Resource.REPLICA_SETS,
-                Resource.JOBS,
-                Resource.PODS);
+                AuditedResource.DEPLOYMENTS,
+                AuditedResource.STATEFUL_SETS,
+                AuditedResource.DAEMON_SETS,
+                AuditedResource.CRON_JOBS,
+                AuditedResource.REPLICA_SETS,
+                AuditedResource.JOBS,
+                AuditedResource.PODS);
     }
 
     static Stream<Workload> judged(Cluster cluster) {
@@ -32,11 +32,11 @@ record Workload(Item item, JsonNode template) {
 
     /** Returns the audited Deployments and StatefulSets that are not scaled to zero. */
     static Stream<Workload> replicated(Cluster cluster) {
-        return of(cluster, Resource.DEPLOYMENTS, Resource.STATEFUL_SETS)
+        return of(cluster, AuditedResource.DEPLOYMENTS, AuditedResource.STATEFUL_SETS)
                 .filter(each -> cluster.judges(each.item.namespace()) && each.replicas() > 0);
     }
 
-    static Stream<Workload> of(Cluster cluster, Resource... resources) {
+    static Stream<Workload> of(Cluster cluster, AuditedResource... resources) {
         return Stream.of(resources)
                 .flatMap(cluster::all)
                 .filter(each -> !isCopy(each) && !isOver(each))
@@ -50,21 +50,22 @@ record Workload(Item item, JsonNode template) {
     }
 
     /** Returns whether the object was created from another workload's template. */
-    static boolean isCopy(Item item) {
-        return item.each("/metadata/ownerReferences")
+    static boolean isCopy(ClusterObject clusterObject) {
+        return clusterObject
+                .each("/metadata/ownerReferences")
                 .anyMatch(owner -> owner.path("controller").asBoolean(false)
                         && Set.of("apps/v1", "batch/v1")
                                 .contains(owner.path("apiVersion").asString(""))
                         && WITH_TEMPLATE.contains(owner.path("kind").asString("")));
     }
 
-    private static boolean isOver(Item item) {
-        return switch (item.resource()) {
-            case PODS -> Set.of("Succeeded", "Failed").contains(item.text("/status/phase"));
+    private static boolean isOver(ClusterObject clusterObject) {
+        return switch (clusterObject.resource()) {
+            case PODS -> Set.of("Succeeded", "Failed").contains(clusterObject.text("/status/phase"));
             case JOBS ->
-                item.condition("Complete", "True").isPresent()
-                        || item.condition("Failed", "True").isPresent();
-            case REPLICA_SETS -> item.at("/spec/replicas").asInt(1) == 0;
+                clusterObject.condition("Complete", "True").isPresent()
+                        || clusterObject.condition("Failed", "True").isPresent();
+            case REPLICA_SETS -> clusterObject.at("/spec/replicas").asInt(1) == 0;
             default -> false;
         };
     }
@@ -85,10 +86,10 @@ record Workload(Item item, JsonNode template) {
     }
 
     /** Returns whether the label selector at {@code pointer} in another object selects this workload's pods. */
-    boolean isSelectedBy(Item other, String pointer) {
+    boolean isSelectedBy(ClusterObject other, String pointer) {
         return other.namespace().equals(item.namespace())
                 && other.at(pointer).isObject()
-                && LabelSelector.of(other.at(pointer)).matches(Item.strings(template.at("/metadata/labels")));
+                && LabelSelector.of(other.at(pointer)).matches(ClusterObject.strings(template.at("/metadata/labels")));
     }
 
     /** Returns a finding for each container for which {@code complaints} reports problems. */

@@ -1,8 +1,8 @@
 package io.davit.app.backup;
 
+import io.davit.app.cli.CommandException;
 import io.davit.app.cli.Logging;
-import io.davit.app.cli.Problem;
-import io.davit.backup.inspection.RunDifferences;
+import io.davit.backup.inspection.RunDiff;
 import io.davit.repository.Repository;
 import io.davit.repository.run.Run;
 import io.davit.repository.run.RunReader;
@@ -52,14 +52,14 @@ final class BackupDiffCommand implements Runnable {
         try (Repository repository = location.open()) {
             List<Run> runs = RunOption.of(repository, backup);
             if (from == null && runs.size() == 1) {
-                throw new Problem("nothing to compare: there is only one run");
+                throw new CommandException("nothing to compare: there is only one run");
             }
             Run before = from == null ? runs.get(1) : RunOption.find(runs, from);
             Run after = to == null ? runs.getFirst() : RunOption.find(runs, to);
             out.println(before.id().name() + " to " + after.id().name());
             try (RunReader old = repository.read(before.id());
                     RunReader now = repository.read(after.id())) {
-                RunDifferences.between(old, now, out::println);
+                RunDiff.between(old, now, out::println);
             }
             out.flush();
         }

@@ -1,11 +1,11 @@
 package io.davit.app.backup;
 
+import io.davit.app.cli.CommandException;
 import io.davit.app.cli.KubeconfigOption;
 import io.davit.app.cli.Logging;
 import io.davit.app.cli.NamespaceOption;
-import io.davit.app.cli.Problem;
-import io.davit.app.client.Access;
-import io.davit.app.client.Api;
+import io.davit.app.client.ClientConfig;
+import io.davit.app.client.RawApiClient;
 import io.davit.copies.schedule.TimeSuffix;
 import io.davit.model.json.Json;
 import java.io.PrintWriter;
@@ -52,24 +52,24 @@ final class BackupNowCommand implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException {
         Logging.verbosity(0);
-        Access access = kubeconfig.access();
-        String where = namespace.or(access);
-        try (Api api = new Api(access)) {
+        ClientConfig clientConfig = kubeconfig.access();
+        String where = namespace.or(clientConfig);
+        try (RawApiClient api = new RawApiClient(clientConfig)) {
             if (!api.get(GROUP + where + "/backups/" + name).ok()) {
-                throw new Problem(missing(api, where));
+                throw new CommandException(missing(api, where));
             }
             String run = name + "-" + TimeSuffix.of(Instant.now());
             String path = GROUP + where + "/backupruns/" + run;
-            Api.Answer made = api.apply(path, run(run));
+            RawApiClient.Answer made = api.apply(path, run(run));
             if (made.code() >= 300) {
-                throw new Problem(made.message());
+                throw new CommandException(made.message());
             }
             say("Started " + run);
             return ends ? ExitCode.OK : follow(api, path);
         }
     }
 
-    private String missing(Api api, String where) {
+    private String missing(RawApiClient api, String where) {
         return api.get(GROUP + where + "/backups").ok()
                 ? "Backup \"%s\" not found in namespace %s: select another namespace with -n, or see kubectl get backups -A"
                         .formatted(name, where)
@@ -84,12 +84,12 @@ final class BackupNowCommand implements Callable<Integer> {
     }
 
     /** Prints the run's progress until its verification result is known. */
-    private int follow(Api api, String path) throws InterruptedException {
+    private int follow(RawApiClient api, String path) throws InterruptedException {
         String told = "";
         while (true) {
-            Api.Answer answer = api.get(path);
+            RawApiClient.Answer answer = api.get(path);
             if (!answer.ok()) {
-                throw new Problem("cannot read the BackupRun: " + answer.message());
+                throw new CommandException("cannot read the BackupRun: " + answer.message());
             }
             JsonNode status = answer.body().path("status");
             String progress = status.path("progress")

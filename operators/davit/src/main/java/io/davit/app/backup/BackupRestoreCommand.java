@@ -3,9 +3,9 @@ package io.davit.app.backup;
 import io.davit.app.cli.KubeconfigOption;
 import io.davit.app.cli.Logging;
 import io.davit.app.cli.OperatorClient;
-import io.davit.backup.content.Missing;
-import io.davit.backup.inspection.RunFiles;
-import io.davit.backup.restore.Restoration;
+import io.davit.backup.content.MissingResources;
+import io.davit.backup.inspection.RunExporter;
+import io.davit.backup.restore.ClusterRestorer;
 import io.davit.crds.backup.Restore;
 import io.davit.repository.Repository;
 import io.davit.repository.run.Run;
@@ -95,9 +95,9 @@ final class BackupRestoreCommand implements Callable<Integer> {
             Run found = run.find(repository);
             try (RunReader reader = repository.read(found.id())) {
                 if (files != null) {
-                    out.printf("Wrote %,d files into %s%n", RunFiles.write(reader, files), files);
+                    out.printf("Wrote %,d files into %s%n", RunExporter.write(reader, files), files);
                     if (found.isPartial()) {
-                        out.println("Warning: the backup is " + Missing.summary(Missing.of(found)));
+                        out.println("Warning: the backup is " + MissingResources.summary(MissingResources.of(found)));
                     }
                     out.flush();
                     return ExitCode.OK;
@@ -127,7 +127,7 @@ final class BackupRestoreCommand implements Callable<Integer> {
                 dryRun));
         try (OperatorClient cluster = new OperatorClient(kubeconfig.access())) {
             Restore.Status status =
-                    new Restoration(cluster.client(), cluster.api()).restore(restore, reader, step -> {});
+                    new ClusterRestorer(cluster.client(), cluster.api()).restore(restore, reader, step -> {});
             for (Restore.Change change : Objects.requireNonNullElse(status.changes(), List.<Restore.Change>of())) {
                 out.println(change.action() + " " + change.object()
                         + (change.detail() == null ? "" : ": " + change.detail()));

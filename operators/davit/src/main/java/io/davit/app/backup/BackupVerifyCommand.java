@@ -1,7 +1,7 @@
 package io.davit.app.backup;
 
 import io.davit.app.cli.Logging;
-import io.davit.backup.verification.Verifier;
+import io.davit.backup.verification.BackupVerifier;
 import io.davit.repository.Repository;
 import io.davit.repository.error.RepositoryException;
 import io.davit.repository.run.Run;
@@ -40,7 +40,7 @@ final class BackupVerifyCommand implements Callable<Integer> {
             Run found = run.find(repository);
             Verification verification;
             try (RunReader reader = repository.read(found.id())) {
-                verification = new Verifier().verify(reader);
+                verification = new BackupVerifier().verify(reader);
             }
             out.println(found.id()
                     + (verification.passed() ? " passed verification: " : " failed verification: ")

@@ -1,15 +1,15 @@
 package io.davit.app.backup;
 
-import io.davit.apiserver.files.SavedText;
-import io.davit.app.cli.Problem;
+import io.davit.apiserver.files.TextFiles;
+import io.davit.app.cli.CommandException;
 import io.davit.app.up.flags.BackupFlags;
 import io.davit.repository.Repository;
 import io.davit.repository.blobstore.AwsSettings;
-import io.davit.repository.blobstore.DirectoryPlace;
-import io.davit.repository.blobstore.Place;
+import io.davit.repository.blobstore.BlobStore;
+import io.davit.repository.blobstore.FileBlobStore;
+import io.davit.repository.blobstore.S3BlobStore;
 import io.davit.repository.blobstore.S3Bucket;
-import io.davit.repository.blobstore.S3Place;
-import io.davit.repository.crypto.Key;
+import io.davit.repository.crypto.KeyEncryptionKey;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -80,38 +80,39 @@ public final class RepositoryOption {
     private @Nullable String kms;
 
     public Repository open() {
-        Key key = key();
+        KeyEncryptionKey key = key();
         return Repository.openExisting(place(), key, InstantSource.system());
     }
 
-    private Key key() {
+    private KeyEncryptionKey key() {
         if (kms == null) {
             return passwordFile != null
                     ? password(passwordFile)
                     : key(keyFile == null ? BackupFlags.USUAL_KEY : keyFile);
         }
         if (keyFile != null || passwordFile != null) {
-            throw new Problem("--kms-endpoint replaces the key: omit --key-file and --password-file");
+            throw new CommandException("--kms-endpoint replaces the key: omit --key-file and --password-file");
         }
-        return Key.ofKms(Path.of(kms.replaceFirst("^unix://", "")));
+        return KeyEncryptionKey.ofKms(Path.of(kms.replaceFirst("^unix://", "")));
     }
 
-    private Place place() {
+    private BlobStore place() {
         if (location == null || !location.startsWith(S3)) {
             Path directory = location == null ? BackupFlags.USUAL_PLACE : Path.of(location);
             if (!Files.isDirectory(directory)) {
-                throw new Problem(directory + " is not a directory: specify the backup location with --location");
+                throw new CommandException(
+                        directory + " is not a directory: specify the backup location with --location");
             }
-            return new DirectoryPlace(directory);
+            return new FileBlobStore(directory);
         }
         String[] parts = location.substring(S3.length()).split("/", 2);
         if (parts[0].isEmpty()) {
-            throw new Problem("--location has no bucket: use s3://BUCKET/PREFIX");
+            throw new CommandException("--location has no bucket: use s3://BUCKET/PREFIX");
         }
         try {
-            return new S3Place(configured(S3Bucket.named(parts[0]).withPrefix(parts.length == 2 ? parts[1] : "")));
+            return new S3BlobStore(configured(S3Bucket.named(parts[0]).withPrefix(parts.length == 2 ? parts[1] : "")));
         } catch (IllegalArgumentException e) {
-            throw new Problem("cannot open " + location + ": " + e.getMessage(), e);
+            throw new CommandException("cannot open " + location + ": " + e.getMessage(), e);
         }
     }
 
@@ -120,7 +121,7 @@ public final class RepositoryOption {
         S3Bucket bucket = named.withRegion(region == null ? settings.region() : region);
         if (endpoint != null) {
             if (endpoint.getHost() == null) {
-                throw new Problem("--endpoint must be a URL such as https://s3.example.com");
+                throw new CommandException("--endpoint must be a URL such as https://s3.example.com");
             }
             bucket = bucket.withEndpoint(endpoint);
         }
@@ -131,36 +132,38 @@ public final class RepositoryOption {
             bucket = bucket.withPathStyle(pathStyle);
         }
         Path certificates = caBundle == null ? settings.caBundle().orElse(null) : caBundle;
-        return certificates == null ? bucket : bucket.withCaBundle(SavedText.read("the CA bundle", certificates));
+        return certificates == null ? bucket : bucket.withCaBundle(TextFiles.read("the CA bundle", certificates));
     }
 
-    private static Key password(Path file) {
+    private static KeyEncryptionKey password(Path file) {
         try {
-            return Key.ofPassword(SavedText.read("the password file", file).strip());
+            return KeyEncryptionKey.ofPassword(
+                    TextFiles.read("the password file", file).strip());
         } catch (IllegalArgumentException e) {
-            throw new Problem(file + ": " + e.getMessage(), e);
+            throw new CommandException(file + ": " + e.getMessage(), e);
         }
     }
 
-    private static Key key(Path file) {
+    private static KeyEncryptionKey key(Path file) {
         try {
             byte[] bytes = Files.readAllBytes(file);
-            return Key.of(bytes.length == Key.LENGTH ? bytes : decoded(file));
+            return KeyEncryptionKey.of(bytes.length == KeyEncryptionKey.LENGTH ? bytes : decoded(file));
         } catch (IOException e) {
-            throw new Problem("cannot read the key in " + file + ": specify the key file with --key-file", e);
+            throw new CommandException("cannot read the key in " + file + ": specify the key file with --key-file", e);
         }
     }
 
     private static byte[] decoded(Path file) {
         try {
             byte[] key = Base64.getMimeDecoder()
-                    .decode(SavedText.read("the key file", file).strip());
-            if (key.length == Key.LENGTH) {
+                    .decode(TextFiles.read("the key file", file).strip());
+            if (key.length == KeyEncryptionKey.LENGTH) {
                 return key;
             }
         } catch (IllegalArgumentException e) {
             // reported below
         }
-        throw new Problem(file + " must contain a key of " + Key.LENGTH + " bytes, raw or base64-encoded");
+        throw new CommandException(
+                file + " must contain a key of " + KeyEncryptionKey.LENGTH + " bytes, raw or base64-encoded");
     }
 }

@@ -1,6 +1,6 @@
 package io.davit.app.backup;
 
-import io.davit.app.cli.Problem;
+import io.davit.app.cli.CommandException;
 import io.davit.repository.Repository;
 import io.davit.repository.run.Run;
 import io.davit.repository.run.RunId;
@@ -36,7 +36,7 @@ final class RunOption {
         String series = series(backup);
         List<Run> runs = repository.runsWithUntested(series);
         if (runs.isEmpty()) {
-            throw new Problem("no runs of %s found in this location: see davit backup list".formatted(series));
+            throw new CommandException("no runs of %s found in this location: see davit backup list".formatted(series));
         }
         return runs;
     }
@@ -49,7 +49,7 @@ final class RunOption {
         return runs.stream()
                 .filter(each -> each.id().name().equals(name))
                 .findFirst()
-                .orElseThrow(() -> new Problem("run \"%s\" of %s not found: see davit backup list"
+                .orElseThrow(() -> new CommandException("run \"%s\" of %s not found: see davit backup list"
                         .formatted(name, runs.getFirst().id().series())));
     }
 
@@ -62,7 +62,9 @@ final class RunOption {
         PrintWriter err = command.commandLine().getErr();
         Optional<Run> verified = repository.newestVerified(series, warning -> err.println("Warning: " + warning));
         err.flush();
-        return verified.orElseThrow(() -> new Problem("%s has no verified run: specify a run by name, such as %s"
-                .formatted(series, of(repository, backup).getFirst().id().name())));
+        return verified.orElseThrow(() ->
+                new CommandException("%s has no verified run: specify a run by name, such as %s"
+                        .formatted(
+                                series, of(repository, backup).getFirst().id().name())));
     }
 }

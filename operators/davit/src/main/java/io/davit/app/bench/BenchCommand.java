@@ -1,10 +1,10 @@
 package io.davit.app.bench;
 
+import io.davit.app.cli.CommandException;
 import io.davit.app.cli.Logging;
-import io.davit.app.cli.Problem;
-import io.davit.app.jvm.ThisJvm;
+import io.davit.app.jvm.JvmCommandLine;
 import io.davit.app.jvm.WarmStart;
-import io.davit.app.up.flags.EtcdAccess;
+import io.davit.app.up.flags.EtcdClientFlags;
 import io.davit.bench.AdmissionBench;
 import io.davit.bench.Bench;
 import io.davit.bench.BenchOptions;
@@ -195,7 +195,7 @@ public final class BenchCommand implements Callable<Integer> {
         if (etcd == null) {
             return Bench.run(options(), progress);
         }
-        EtcdOptions keys = new EtcdOptions(new EtcdAccess().to(etcd).servers(), null, null, null, prefix);
+        EtcdOptions keys = new EtcdOptions(new EtcdClientFlags().to(etcd).servers(), null, null, null, prefix);
         EtcdStore.open(keys).close(); // fail early; an open client would be sent every change
         try {
             return Bench.run(options(), progress);
@@ -254,18 +254,18 @@ public final class BenchCommand implements Callable<Integer> {
                     StoreBench.run(directory, TURN, brief ? TURNS_SHORT : TURNS, 1, 16), new PrintWriter(table));
             return table.toString();
         } catch (IOException e) {
-            throw new Problem("cannot benchmark the store in " + directory + ": " + e.getMessage());
+            throw new CommandException("cannot benchmark the store in " + directory + ": " + e.getMessage());
         }
     }
 
     private BenchOptions options() {
         int filled = atLeast("--objects", objects, brief ? OBJECTS_SHORT : OBJECTS, 1000);
-        List<String> server = ThisJvm.runningDavit();
+        List<String> server = JvmCommandLine.runningDavit();
         server.addAll(1, roomFor(filled));
         server.add("up");
         return new BenchOptions(
                 server,
-                ThisJvm.running(RawServer.class),
+                JvmCommandLine.running(RawServer.class),
                 filled,
                 atLeast("--watchers", watchers, brief ? WATCHERS_SHORT : WATCHERS, 1),
                 brief ? DEFINITIONS_SHORT : DEFINITIONS,

@@ -1,9 +1,9 @@
 package io.davit.app.bench;
 
-import io.davit.app.cli.Problem;
-import io.davit.app.client.Access;
+import io.davit.app.cli.CommandException;
+import io.davit.app.client.ClientConfig;
 import io.davit.bench.BenchOptions;
-import io.davit.bench.Login;
+import io.davit.bench.ClientCredentials;
 import io.davit.pki.Credential;
 import io.davit.pki.Pem;
 import java.io.IOException;
@@ -52,17 +52,21 @@ final class PeerFlags {
             return null;
         }
         if (!peer.contains("://")) {
-            Access access = Access.readAsKubectl(Path.of(peer));
+            ClientConfig clientConfig = ClientConfig.readAsKubectl(Path.of(peer));
             String authority =
-                    access.insecure() || access.authorities().isEmpty() ? null : Pem.certificates(access.authorities());
+                    clientConfig.insecure() || clientConfig.authorities().isEmpty()
+                            ? null
+                            : Pem.certificates(clientConfig.authorities());
             return new BenchOptions.Peer(
-                    access.server(), new Login(access.token(), access.credential(), authority), processes);
+                    clientConfig.server(),
+                    new ClientCredentials(clientConfig.token(), clientConfig.credential(), authority),
+                    processes);
         }
         if (token.isEmpty() && certificate == null && key == null) {
             throw new ParameterException(
                     spec.commandLine(), "--peer needs --token, or --client-certificate and --client-key");
         }
-        return new BenchOptions.Peer(url(peer), new Login(token, credential(), null), processes);
+        return new BenchOptions.Peer(url(peer), new ClientCredentials(token, credential(), null), processes);
     }
 
     private URI url(String text) {
@@ -85,7 +89,7 @@ final class PeerFlags {
         try {
             return Credential.fromPem(Files.readAllBytes(certificate), Files.readAllBytes(key));
         } catch (IOException | GeneralSecurityException e) {
-            throw new Problem("cannot use " + certificate + " with " + key + ": " + e.getMessage(), e);
+            throw new CommandException("cannot use " + certificate + " with " + key + ": " + e.getMessage(), e);
         }
     }
 }

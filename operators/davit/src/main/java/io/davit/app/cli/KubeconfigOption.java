@@ -1,6 +1,6 @@
 package io.davit.app.cli;
 
-import io.davit.app.client.Access;
+import io.davit.app.client.ClientConfig;
 import java.io.File;
 import java.nio.file.Path;
 import java.util.Map;
@@ -22,12 +22,12 @@ public final class KubeconfigOption {
         return file != null;
     }
 
-    public Access access() {
+    public ClientConfig access() {
         return access(System.getenv());
     }
 
-    public Access access(Map<String, String> environment) {
-        return Access.readAsKubectl(file(environment));
+    public ClientConfig access(Map<String, String> environment) {
+        return ClientConfig.readAsKubectl(file(environment));
     }
 
     /** Returns the specified file, else the one that kubectl would use, else the one written by {@code davit up}. */

@@ -1,6 +1,6 @@
 package io.davit.app.cli;
 
-import io.davit.app.client.Access;
+import io.davit.app.client.ClientConfig;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -14,7 +14,7 @@ public final class NamespaceOption {
     private @Nullable String name;
 
     /** Returns the specified namespace, else the kubeconfig's. */
-    public String or(Access access) {
-        return name == null ? access.namespace() : name;
+    public String or(ClientConfig clientConfig) {
+        return name == null ? clientConfig.namespace() : name;
     }
 }

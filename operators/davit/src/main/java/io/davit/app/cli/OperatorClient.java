@@ -1,6 +1,6 @@
 package io.davit.app.cli;
 
-import io.davit.app.client.Access;
+import io.davit.app.client.ClientConfig;
 import io.davit.operator.runtime.api.ApiClient;
 import io.davit.operator.runtime.api.KubernetesJson;
 import io.davit.operator.runtime.connection.Connections;
@@ -21,23 +21,23 @@ public final class OperatorClient implements AutoCloseable {
     private final KubernetesClient client;
     private final ApiClient api;
 
-    public OperatorClient(Access access) {
+    public OperatorClient(ClientConfig clientConfig) {
         KubernetesJson json = new KubernetesJson();
-        this.client = Connections.to(config(access), json).build();
+        this.client = Connections.to(config(clientConfig), json).build();
         this.api = new ApiClient(client, json, PATIENCE);
     }
 
-    private static Config config(Access access) {
+    private static Config config(ClientConfig clientConfig) {
         ConfigBuilder config = new ConfigBuilder(Config.empty())
-                .withMasterUrl(access.server().toString())
-                .withTrustCerts(access.insecure());
-        if (!access.authorities().isEmpty()) {
-            config.withCaCertData(base64(Pem.certificates(access.authorities())));
+                .withMasterUrl(clientConfig.server().toString())
+                .withTrustCerts(clientConfig.insecure());
+        if (!clientConfig.authorities().isEmpty()) {
+            config.withCaCertData(base64(Pem.certificates(clientConfig.authorities())));
         }
-        if (!access.token().isEmpty()) {
-            config.withOauthToken(access.token());
+        if (!clientConfig.token().isEmpty()) {
+            config.withOauthToken(clientConfig.token());
         }
-        Credential credential = access.credential();
+        Credential credential = clientConfig.credential();
         if (credential != null) {
             config.withClientCertData(base64(credential.certificatePem()))
                     .withClientKeyData(base64(credential.keyPem()))

@@ -1,9 +1,9 @@
 package io.davit.app.cli;
 
 import io.davit.apiserver.negotiation.Encoding;
-import io.davit.apiserver.negotiation.Negotiated;
+import io.davit.apiserver.negotiation.NegotiatedFormat;
+import io.davit.apiserver.negotiation.ResponseSerializer;
 import io.davit.apiserver.negotiation.Transform;
-import io.davit.apiserver.negotiation.Writing;
 import java.nio.charset.StandardCharsets;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -14,6 +14,7 @@ public final class Yaml {
 
     public static String of(ObjectNode object) {
         return new String(
-                Writing.bytes(object, new Negotiated(Encoding.YAML, Transform.NONE, true)), StandardCharsets.UTF_8);
+                ResponseSerializer.bytes(object, new NegotiatedFormat(Encoding.YAML, Transform.NONE, true)),
+                StandardCharsets.UTF_8);
     }
 }

@@ -1,9 +1,9 @@
 package io.davit.app.cluster;
 
-import io.davit.app.cli.Problem;
+import io.davit.app.cli.CommandException;
 
 /** Thrown when a server cannot join or run in its cluster. The one-line message includes a remedy. */
-public final class ClusterException extends Problem {
+public final class ClusterException extends CommandException {
 
     private static final long serialVersionUID = 1L;
 

@@ -62,7 +62,7 @@ public final class ClusterMember implements AutoCloseable {
     public static ClusterMember start(MemberSettings settings, Path data, Consumer<String> tell) {
         MemberDirectory directory = new MemberDirectory(data);
         if (!MemberDirectory.isOne(data)) {
-            NewMember.make(settings, directory);
+            MemberInitializer.make(settings, directory);
         }
         directory.makeCertificates(settings.hosts());
         ClusterMember member;
@@ -91,13 +91,13 @@ public final class ClusterMember implements AutoCloseable {
      * Returns whether this is a new cluster that still has to import the objects from the data directory's embedded
      * store.
      */
-    public boolean bringsObjects() {
-        return directory.brings();
+    public boolean isImportPending() {
+        return directory.isImportPending();
     }
 
     /** Records that the import has finished. */
-    public void hasBroughtObjects() {
-        directory.hasBrought();
+    public void finishImport() {
+        directory.finishImport();
     }
 
     /** Registers a callback for when the running member fails permanently. */
@@ -110,7 +110,7 @@ public final class ClusterMember implements AutoCloseable {
     }
 
     private List<String> firstCommand() throws IOException {
-        if (directory.brings()) {
+        if (directory.isImportPending()) {
             EtcdProcess.endLeftover(commandLine().data(), directory.home());
             forget(commandLine().dataDirectory());
         }
@@ -122,19 +122,19 @@ public final class ClusterMember implements AutoCloseable {
             return commandLine().first(UUID.randomUUID().toString());
         }
         try (Membership others = Membership.of(directory.etcdAt(member.others()))) {
-            Joining joining = new Joining(others, member.peer(), directory::answers);
+            LearnerJoin learnerJoin = new LearnerJoin(others, member.peer(), directory::answers);
             if (!settings.replaced().isEmpty()) {
-                joining.replace(settings.replaced());
+                learnerJoin.replace(settings.replaced());
             }
-            Optional<String> conflict = joining.conflict();
+            Optional<String> conflict = learnerJoin.conflict();
             if (conflict.isPresent()) {
                 MemberFile.delete(directory.home()); // the next start chooses another address
                 throw new ClusterException(conflict.get());
             }
-            joining.add(tell);
-            String name = joining.name(member.name());
+            learnerJoin.add(tell);
+            String name = learnerJoin.name(member.name());
             member.named(name).write(directory.home());
-            return commandLine().joining(joining.initialCluster(name));
+            return commandLine().joining(learnerJoin.initialCluster(name));
         }
     }
 
@@ -161,7 +161,7 @@ public final class ClusterMember implements AutoCloseable {
         }
         try (Membership others =
                 Membership.of(directory.etcdAt(directory.member().others()))) {
-            new Joining(others, directory.member().peer(), directory::answers).promote(this::requireRunning, tell);
+            new LearnerJoin(others, directory.member().peer(), directory::answers).promote(this::requireRunning, tell);
         }
     }
 

@@ -54,7 +54,7 @@ final class EtcdProcess implements AutoCloseable {
     static EtcdProcess start(List<String> command, String data, Path home) throws IOException {
         endLeftover(data, home);
         List<String> line = new ArrayList<>();
-        Programs.find("setsid").ifPresent(own -> line.add(own.toString()));
+        Executables.find("setsid").ifPresent(own -> line.add(own.toString()));
         line.addAll(List.of("sh", "-c", WITH_US, "etcd"));
         line.addAll(command);
         EtcdLog log = EtcdLog.after(home.resolve("etcd.log"));

@@ -1,6 +1,6 @@
 package io.davit.app.cluster;
 
-import io.davit.app.client.Access;
+import io.davit.app.client.ClientConfig;
 import io.davit.pki.CertificateDirectory;
 import io.davit.pki.CommonFiles;
 import io.davit.pki.HostNames;
@@ -61,7 +61,7 @@ public record MemberDirectory(Path data) {
     }
 
     /** Records that the embedded store still has to be imported into the cluster. */
-    void beginToBring() {
+    void markImportPending() {
         try {
             Files.createDirectories(home());
             Files.writeString(bringing(), "");
@@ -75,12 +75,12 @@ public record MemberDirectory(Path data) {
     }
 
     /** Returns whether the embedded store still has to be imported. */
-    boolean brings() {
+    boolean isImportPending() {
         return Files.exists(bringing());
     }
 
     /** Records that the import has finished. The embedded store is moved aside, not deleted. */
-    void hasBrought() {
+    void finishImport() {
         Path kept = data.resolve("store-before-cluster");
         try {
             Files.delete(bringing());
@@ -123,16 +123,16 @@ public record MemberDirectory(Path data) {
      *
      * @param kubeconfig the admin kubeconfig
      */
-    public Invitation invite(Path kubeconfig) {
+    public JoinCredentials invite(Path kubeconfig) {
         try (Membership membership = membership()) {
             List<URI> members = membership.list().stream()
                     .filter(each -> !each.learner())
                     .map(Belonging::clients)
                     .flatMap(List::stream)
                     .toList();
-            return CommonSecrets.offer(
-                    new CommonSecrets(CommonFiles.read(certificates()), members),
-                    Access.read(kubeconfig),
+            return SharedCredentials.offer(
+                    new SharedCredentials(CommonFiles.read(certificates()), members),
+                    ClientConfig.read(kubeconfig),
                     Clock.systemUTC());
         }
     }

@@ -22,7 +22,7 @@ public record MemberSettings(
         String bind,
         HostNames hosts,
         String address,
-        @Nullable Invitation invitation,
+        @Nullable JoinCredentials invitation,
         String replaced,
         boolean alone) {
 

@@ -1,10 +1,10 @@
 package io.davit.app.console;
 
+import io.davit.app.cli.CommandException;
 import io.davit.app.cli.KubeconfigOption;
 import io.davit.app.cli.Logging;
-import io.davit.app.cli.Problem;
-import io.davit.app.client.Access;
-import io.davit.app.client.Api;
+import io.davit.app.client.ClientConfig;
+import io.davit.app.client.RawApiClient;
 import io.davit.console.Console;
 import io.davit.console.LocalConsole;
 import java.io.PrintWriter;
@@ -46,7 +46,7 @@ public final class ConsoleCommand implements Callable<Integer> {
             throw new ParameterException(spec.commandLine(), "--port must be between 0 and 65535, not " + port);
         }
         Logging.verbosity(0);
-        Supplier<Access> access = access(kubeconfig);
+        Supplier<ClientConfig> access = access(kubeconfig);
         requireAnswer(access.get());
         try (LocalConsole console = start(access)) {
             print("The console for " + access.get().server() + " is at " + console.url());
@@ -63,10 +63,11 @@ public final class ConsoleCommand implements Callable<Integer> {
             mixinStandardHelpOptions = true)
     void code(@Mixin KubeconfigOption own) {
         Logging.verbosity(0);
-        try (Api api = new Api(access(own.isGiven() ? own : kubeconfig).get())) {
-            Api.Answer answer = api.post(Console.CODE_PATH);
+        try (RawApiClient api =
+                new RawApiClient(access(own.isGiven() ? own : kubeconfig).get())) {
+            RawApiClient.Answer answer = api.post(Console.CODE_PATH);
             if (!answer.ok()) {
-                throw new Problem(
+                throw new CommandException(
                         answer.code() == 401
                                 ? api.server() + " rejected the kubeconfig's credentials"
                                 : api.server() + " has no built-in console: run davit console to serve one locally");
@@ -75,34 +76,34 @@ public final class ConsoleCommand implements Callable<Integer> {
         }
     }
 
-    private static Supplier<Access> access(KubeconfigOption option) {
-        return Access.renewing(option.file(System.getenv()), Clock.systemUTC());
+    private static Supplier<ClientConfig> access(KubeconfigOption option) {
+        return ClientConfig.renewing(option.file(System.getenv()), Clock.systemUTC());
     }
 
-    private static void requireAnswer(Access access) {
-        try (Api api = new Api(access)) {
-            Api.Answer answer = api.get("/api");
+    private static void requireAnswer(ClientConfig clientConfig) {
+        try (RawApiClient api = new RawApiClient(clientConfig)) {
+            RawApiClient.Answer answer = api.get("/api");
             if (!answer.ok()) {
-                throw new Problem(api.server() + " rejected the kubeconfig's user: " + answer.message());
+                throw new CommandException(api.server() + " rejected the kubeconfig's user: " + answer.message());
             }
         }
     }
 
-    private LocalConsole start(Supplier<Access> renewing) {
-        Access access = renewing.get();
-        boolean secure = access.server().getScheme().equals("https");
+    private LocalConsole start(Supplier<ClientConfig> renewing) {
+        ClientConfig clientConfig = renewing.get();
+        boolean secure = clientConfig.server().getScheme().equals("https");
         try {
             return new LocalConsole(
                     new LocalConsole.Cluster(
-                            access.server(),
-                            secure ? access.tls() : null,
+                            clientConfig.server(),
+                            secure ? clientConfig.tls() : null,
                             () -> renewing.get().token()),
                     port,
                     (topic, query, _) -> new ConsoleExplanations(renewing.get(), null).answer(topic, query),
                     code -> print("A browser has signed in. The next code is " + code));
         } catch (RuntimeException e) {
-            if (Problem.isPortInUse(e)) {
-                throw new Problem("port " + port + " is in use: choose another with --port", e);
+            if (CommandException.isPortInUse(e)) {
+                throw new CommandException("port " + port + " is in use: choose another with --port", e);
             }
             throw e;
         }

@@ -1,24 +1,24 @@
 package io.davit.app.console;
 
 import io.davit.admission.cluster.ClusterReader;
-import io.davit.admission.library.ReadyPolicies;
+import io.davit.admission.library.BuiltInPolicies;
 import io.davit.admission.manifest.Manifest;
-import io.davit.admission.scan.Reports;
-import io.davit.admission.scan.Scan;
+import io.davit.admission.scan.ClusterScan;
+import io.davit.admission.scan.ScanReports;
 import io.davit.admission.verdict.PolicyObjects;
 import io.davit.admission.verdict.PolicySet;
 import io.davit.apiserver.request.Query;
 import io.davit.apiserver.status.Statuses;
+import io.davit.app.cli.CommandException;
 import io.davit.app.cli.OperatorClient;
-import io.davit.app.cli.Problem;
-import io.davit.app.client.Access;
-import io.davit.app.client.Api;
+import io.davit.app.client.ClientConfig;
+import io.davit.app.client.RawApiClient;
 import io.davit.app.explain.SchedulerFile;
-import io.davit.app.policy.PolicyChoice;
 import io.davit.app.policy.PolicyScanCommand;
+import io.davit.app.policy.PolicySelection;
 import io.davit.controllers.diagnosis.Diagnosis;
-import io.davit.hpa.decision.Settings;
-import io.davit.hpa.explanation.Present;
+import io.davit.hpa.decision.HpaSettings;
+import io.davit.hpa.explanation.DecisionDryRun;
 import io.davit.model.error.ApiException;
 import io.davit.model.error.Reason;
 import io.davit.model.json.Json;
@@ -27,7 +27,7 @@ import io.davit.operator.runtime.api.Kind;
 import io.davit.operator.runtime.api.ObjectSource;
 import io.davit.scheduler.Scheduler;
 import io.davit.scheduler.configuration.SchedulerConfiguration;
-import io.davit.scheduler.explanation.Explanation;
+import io.davit.scheduler.explanation.SchedulingExplanation;
 import io.fabric8.kubernetes.api.model.Event;
 import io.fabric8.kubernetes.api.model.autoscaling.v2.HorizontalPodAutoscaler;
 import io.fabric8.kubernetes.client.KubernetesClientException;
@@ -49,14 +49,15 @@ import tools.jackson.databind.node.ObjectNode;
  *
  * @param schedulers the scheduler configuration file; null for the default configuration
  */
-public record ConsoleExplanations(Access access, @Nullable Path schedulers) {
+public record ConsoleExplanations(
+        ClientConfig access, @Nullable Path schedulers) {
 
     private static final Pattern NAME = Pattern.compile("[a-z0-9][-a-z0-9.]{0,252}");
     private static final String POLICIES = "admissionregistration.k8s.io/v1";
-    private static final Reports.Limits FINDINGS = new Reports.Limits(500, 2000);
+    private static final ScanReports.Limits FINDINGS = new ScanReports.Limits(500, 2000);
 
     public JsonNode answer(String topic, Query query) {
-        try (Api api = new Api(access)) {
+        try (RawApiClient api = new RawApiClient(access)) {
             return topic.equals("policies")
                     ? verdicts(api, query.flag("readyMade"))
                     : Json.object()
@@ -66,14 +67,14 @@ public record ConsoleExplanations(Access access, @Nullable Path schedulers) {
                                             .orElseThrow(() -> new ApiException(
                                                     Reason.NOT_FOUND, Json.quote(query.first("name")) + " not found")));
         } catch (RuntimeException e) {
-            boolean foreseen = Problem.explainsItself(e)
+            boolean foreseen = CommandException.explainsItself(e)
                     || e instanceof KubernetesClientException
                     || e instanceof ClusterReader.Refused;
             throw foreseen ? ApiException.badRequest(String.valueOf(e.getMessage())) : e;
         }
     }
 
-    private Optional<String> text(Api api, String topic, Query query) {
+    private Optional<String> text(RawApiClient api, String topic, Query query) {
         ObjectSource cluster = ObjectSource.of(api::download);
         return switch (topic) {
             case "pod" ->
@@ -82,7 +83,7 @@ public record ConsoleExplanations(Access access, @Nullable Path schedulers) {
             case "node" -> Diagnosis.ofNode(cluster, name(query, "name"));
             case "claim" -> Diagnosis.ofClaim(withOwnEvents(api, query), name(query, "namespace"), name(query, "name"));
             case "schedule" ->
-                Explanation.of(name(query, "namespace"), name(query, "name"), configuration(), api::download);
+                SchedulingExplanation.of(name(query, "namespace"), name(query, "name"), configuration(), api::download);
             case "autoscaler" -> autoscaler(name(query, "namespace"), name(query, "name"));
             case "connection" ->
                 Optional.of(Connections.read(cluster)
@@ -96,7 +97,7 @@ public record ConsoleExplanations(Access access, @Nullable Path schedulers) {
      * Returns a source that only lists Events in the requested namespace, because many users cannot list them
      * cluster-wide.
      */
-    private static ObjectSource withOwnEvents(Api api, Query query) {
+    private static ObjectSource withOwnEvents(RawApiClient api, Query query) {
         Kind<Event> events = Kind.of(Event.class);
         String own = events.path(name(query, "namespace"));
         return ObjectSource.of(path -> api.download(path.equals(events.path(null)) ? own : path));
@@ -119,19 +120,19 @@ public record ConsoleExplanations(Access access, @Nullable Path schedulers) {
         try (OperatorClient client = new OperatorClient(access)) {
             return client.api()
                     .get(Kind.of(HorizontalPodAutoscaler.class), namespace, name)
-                    .map(new Present(client.api(), Settings.USUAL, Instant.now())::explain);
+                    .map(new DecisionDryRun(client.api(), HpaSettings.USUAL, Instant.now())::explain);
         }
     }
 
-    private static JsonNode verdicts(Api api, boolean readyMade) {
+    private static JsonNode verdicts(RawApiClient api, boolean readyMade) {
         ClusterReader cluster = (path, accept) -> PolicyScanCommand.body(api.get(path, accept));
         PolicySet policies = readyMade
-                ? new PolicyChoice().compiled(ReadyPolicies.USUAL)
+                ? new PolicySelection().compiled(BuiltInPolicies.USUAL)
                 : new PolicySet(installed(cluster), List.of(), Clock.systemUTC());
-        Reports reports = new Reports(FINDINGS, Instant.now());
-        Scan.run(policies, cluster, reports);
+        ScanReports reports = new ScanReports(FINDINGS, Instant.now());
+        ClusterScan.run(policies, cluster, reports);
         long found = reports.tallies().entrySet().stream()
-                .filter(each -> each.getKey().status() != Reports.Status.pass)
+                .filter(each -> each.getKey().status() != ScanReports.Status.pass)
                 .mapToLong(Map.Entry::getValue)
                 .sum();
         ObjectNode answer = Json.object()

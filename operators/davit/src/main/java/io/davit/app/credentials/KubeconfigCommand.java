@@ -1,10 +1,10 @@
 package io.davit.app.credentials;
 
+import io.davit.app.cli.CommandException;
 import io.davit.app.cli.DefaultPaths;
 import io.davit.app.cli.Logging;
-import io.davit.app.cli.Problem;
-import io.davit.app.client.Access;
-import io.davit.app.client.Api;
+import io.davit.app.client.ClientConfig;
+import io.davit.app.client.RawApiClient;
 import io.davit.pki.CertificateDirectory;
 import io.davit.pki.Credential;
 import io.davit.pki.Keyring;
@@ -86,15 +86,16 @@ public final class KubeconfigCommand implements Callable<Integer> {
         Logging.verbosity(0);
         check();
         CertificateDirectory certificates = CertificateDirectory.open(data.resolve("pki"), Clock.systemUTC());
-        Access access = Access.read(administrators == null ? data.resolve("kubeconfig") : administrators);
-        X509Certificate authority = authority(access, certificates);
+        ClientConfig clientConfig =
+                ClientConfig.read(administrators == null ? data.resolve("kubeconfig") : administrators);
+        X509Certificate authority = authority(clientConfig, certificates);
         if (role == null) {
-            write(access, authority, certificates);
+            write(clientConfig, authority, certificates);
             return ExitCode.OK;
         }
-        try (Api api = new Api(access)) {
+        try (RawApiClient api = new RawApiClient(clientConfig)) {
             RoleGrant grant = RoleGrant.find(api, role, namespace);
-            write(access, authority, certificates);
+            write(clientConfig, authority, certificates);
             grant.giveTo(api, user);
             say(user + " " + grant.told());
         }
@@ -116,19 +117,20 @@ public final class KubeconfigCommand implements Callable<Integer> {
     }
 
     /** Returns the server's CA, after checking that the kubeconfig belongs to this data directory. */
-    private X509Certificate authority(Access access, CertificateDirectory certificates) {
+    private X509Certificate authority(ClientConfig clientConfig, CertificateDirectory certificates) {
         X509Certificate authority = certificates.certificate("ca");
-        if (access.authorities().stream().noneMatch(each -> each.getPublicKey().equals(authority.getPublicKey()))) {
-            throw new Problem("the admin kubeconfig belongs to a different server than " + data
+        if (clientConfig.authorities().stream()
+                .noneMatch(each -> each.getPublicKey().equals(authority.getPublicKey()))) {
+            throw new CommandException("the admin kubeconfig belongs to a different server than " + data
                     + ": specify a matching --kubeconfig or --data");
         }
         return authority;
     }
 
-    private void write(Access access, X509Certificate authority, CertificateDirectory certificates) {
+    private void write(ClientConfig clientConfig, X509Certificate authority, CertificateDirectory certificates) {
         Path file = out == null ? Path.of(user.replaceAll("[^A-Za-z0-9._@-]", "-") + ".kubeconfig") : out;
         Credential credential = certificates.issue(user, groups);
-        URI reached = server == null ? access.server() : server;
+        URI reached = server == null ? clientConfig.server() : server;
         new Kubeconfig(reached, authority, credential, namespace == null ? "default" : namespace).writeTo(file);
         say("Wrote " + file + " for " + user + ", valid until "
                 + credential.certificate().getNotAfter().toInstant());

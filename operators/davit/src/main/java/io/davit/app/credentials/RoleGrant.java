@@ -1,7 +1,7 @@
 package io.davit.app.credentials;
 
-import io.davit.app.cli.Problem;
-import io.davit.app.client.Api;
+import io.davit.app.cli.CommandException;
+import io.davit.app.client.RawApiClient;
 import io.davit.model.json.Json;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -19,22 +19,22 @@ record RoleGrant(String kind, String name, @Nullable String namespace) {
     private static final String PATH = "/apis/" + GROUP + "/v1/";
 
     /** Looks up a ClusterRole with this name, then a Role in the namespace. */
-    static RoleGrant find(Api server, String name, @Nullable String namespace) {
+    static RoleGrant find(RawApiClient server, String name, @Nullable String namespace) {
         if (exists(server, PATH + "clusterroles/" + escaped(name))) {
             return new RoleGrant("ClusterRole", name, namespace);
         }
         if (namespace == null) {
-            throw new Problem("ClusterRole \"" + name + "\" not found on " + address(server)
+            throw new CommandException("ClusterRole \"" + name + "\" not found on " + address(server)
                     + ": see kubectl get clusterroles; for a Role, specify --namespace");
         }
         if (exists(server, in(namespace) + "roles/" + escaped(name))) {
             return new RoleGrant("Role", name, namespace);
         }
-        throw new Problem("there is neither a ClusterRole \"" + name + "\" nor a Role with that name in namespace \""
-                + namespace + "\" on " + address(server));
+        throw new CommandException("there is neither a ClusterRole \"" + name
+                + "\" nor a Role with that name in namespace \"" + namespace + "\" on " + address(server));
     }
 
-    void giveTo(Api server, String user) {
+    void giveTo(RawApiClient server, String user) {
         String binding = namespace == null ? "ClusterRoleBinding" : "RoleBinding";
         ObjectNode object = Json.object().put("apiVersion", GROUP + "/v1").put("kind", binding);
         object.putObject("metadata").put("name", bindingName(user));
@@ -45,9 +45,9 @@ record RoleGrant(String kind, String name, @Nullable String namespace) {
                 .put("kind", "User")
                 .put("name", user);
         String path = namespace == null ? PATH + "clusterrolebindings/" : in(namespace) + "rolebindings/";
-        Api.Answer answer = server.apply(path + escaped(bindingName(user)), object);
+        RawApiClient.Answer answer = server.apply(path + escaped(bindingName(user)), object);
         if (answer.code() >= 300) {
-            throw new Problem("cannot create the role binding: " + answer.message());
+            throw new CommandException("cannot create the role binding: " + answer.message());
         }
     }
 
@@ -66,15 +66,15 @@ record RoleGrant(String kind, String name, @Nullable String namespace) {
         return plain.equals(user + "-" + name) ? plain : plain + "-" + Integer.toHexString(user.hashCode());
     }
 
-    private static boolean exists(Api server, String path) {
-        Api.Answer answer = server.get(path);
+    private static boolean exists(RawApiClient server, String path) {
+        RawApiClient.Answer answer = server.get(path);
         if (!answer.ok() && answer.code() != 404) {
-            throw new Problem("cannot look up the role on " + address(server) + ": " + answer.message());
+            throw new CommandException("cannot look up the role on " + address(server) + ": " + answer.message());
         }
         return answer.ok();
     }
 
-    private static String address(Api server) {
+    private static String address(RawApiClient server) {
         return server.server().toString();
     }
 

@@ -2,10 +2,10 @@ package io.davit.app.envtest;
 
 import io.davit.apiserver.discovery.ServerVersion;
 import io.davit.apiserver.files.DataDirectory;
+import io.davit.app.cli.CommandException;
 import io.davit.app.cli.Logging;
-import io.davit.app.cli.Problem;
-import io.davit.app.cluster.Programs;
-import io.davit.app.jvm.ThisJvm;
+import io.davit.app.cluster.Executables;
+import io.davit.app.jvm.JvmCommandLine;
 import io.davit.app.jvm.WarmStart;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -74,10 +74,10 @@ public final class EnvtestCommand implements Callable<Integer> {
         try {
             new Binaries(apiServer(), etcd(), kubectl(), ServerVersion.GIT_VERSION.substring(1)).writeTo(place);
         } catch (FileAlreadyExistsException e) {
-            throw new Problem(
+            throw new CommandException(
                     e.getFile() + " already exists and was not written by Davit: choose another directory", e);
         } catch (IOException e) {
-            throw new Problem("cannot write to " + directory + ": " + DataDirectory.describe(e), e);
+            throw new CommandException("cannot write to " + directory + ": " + DataDirectory.describe(e), e);
         }
         PrintWriter out = spec.commandLine().getOut();
         String quoted = "'" + place.toString().replace("'", "'\\''") + "'";
@@ -94,14 +94,14 @@ public final class EnvtestCommand implements Callable<Integer> {
 
     /** Starts the background JVM and returns a status message. The scripts also work without it. */
     private static String startDaemon(Path place) throws InterruptedException {
-        if (Programs.find("bash").isEmpty()) {
+        if (Executables.find("bash").isEmpty()) {
             return "bash is not on the PATH, so each test starts its own JVM";
         }
-        List<String> command = ThisJvm.runningDavit();
+        List<String> command = JvmCommandLine.runningDavit();
         command.addAll(command.indexOf("-cp"), EAGER);
         command.addAll(List.of("envtest", place.toString(), "--serve"));
         try {
-            long process = new Daemon(place).start(command, command + " " + ThisJvm.built());
+            long process = new Daemon(place).start(command, command + " " + JvmCommandLine.built());
             return "background process %d runs the test servers and exits after %d idle minutes"
                     .formatted(process, IDLE_MINUTES);
         } catch (IOException e) {
@@ -126,7 +126,7 @@ public final class EnvtestCommand implements Callable<Integer> {
     static WarmServer warmServer(Path place) throws IOException {
         WarmServer.Program etcd = (flags, _, _) -> EtcdStandIn.start(flags.toArray(String[]::new));
         return new WarmServer(
-                place, Map.of("kube-apiserver", KubeApiServerCommand::start, "etcd", etcd), Problem::describe);
+                place, Map.of("kube-apiserver", KubeApiServerCommand::start, "etcd", etcd), CommandException::describe);
     }
 
     private static void stop(WarmServer server) {
@@ -138,25 +138,26 @@ public final class EnvtestCommand implements Callable<Integer> {
     }
 
     private static List<String> apiServer() {
-        List<String> command = ThisJvm.runningDavit();
+        List<String> command = JvmCommandLine.runningDavit();
         command.add(1, QUICK);
         command.add("kube-apiserver");
         return command;
     }
 
     private static List<String> etcd() {
-        List<String> command = ThisJvm.plainlyRunning(EtcdStandIn.class);
+        List<String> command = JvmCommandLine.plainlyRunning(EtcdStandIn.class);
         command.addAll(1, List.of(QUICK, "-XX:+UseSerialGC", "-Xmx32m", "-XX:-UsePerfData"));
         return command;
     }
 
     private @Nullable Path kubectl() throws IOException {
         if (kubectl != null && (!Files.isExecutable(kubectl) || Files.isDirectory(kubectl))) {
-            throw new Problem("--kubectl: " + kubectl + " is not an executable file");
+            throw new CommandException("--kubectl: " + kubectl + " is not an executable file");
         }
-        Path found = kubectl == null ? Programs.find("kubectl").orElse(null) : kubectl;
+        Path found = kubectl == null ? Executables.find("kubectl").orElse(null) : kubectl;
         if (found != null && Binaries.isOurs(found)) {
-            throw new Problem(found + " was written by davit envtest: specify the real kubectl with --kubectl");
+            throw new CommandException(
+                    found + " was written by davit envtest: specify the real kubectl with --kubectl");
         }
         if (found == null) {
             say("kubectl is not on the PATH: Go's envtest starts without it, but fabric8's does not");

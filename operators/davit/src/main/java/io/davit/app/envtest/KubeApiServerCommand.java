@@ -2,15 +2,15 @@ package io.davit.app.envtest;
 
 import io.davit.apiserver.DavitServer;
 import io.davit.apiserver.DavitServerOptions;
-import io.davit.apiserver.files.SavedText;
+import io.davit.apiserver.files.TextFiles;
+import io.davit.app.cli.CommandException;
 import io.davit.app.cli.Logging;
-import io.davit.app.cli.Problem;
-import io.davit.app.server.Launch;
-import io.davit.app.server.Reach;
+import io.davit.app.server.RunningServer;
+import io.davit.app.server.ServerAddresses;
 import io.davit.app.up.flags.AccessOptions;
 import io.davit.app.up.flags.AdmissionFlags;
 import io.davit.app.up.flags.AuditFlags;
-import io.davit.app.up.flags.FlowFlags;
+import io.davit.app.up.flags.FlowControlFlags;
 import io.davit.pki.Credential;
 import io.davit.pki.Keyring;
 import io.davit.pki.Pem;
@@ -81,7 +81,7 @@ public final class KubeApiServerCommand implements Callable<Integer> {
     private AuditFlags audit = new AuditFlags();
 
     @Mixin
-    private FlowFlags flow = new FlowFlags();
+    private FlowControlFlags flow = new FlowControlFlags();
 
     @Unmatched
     private List<String> others = new ArrayList<>();
@@ -107,7 +107,7 @@ public final class KubeApiServerCommand implements Callable<Integer> {
                     .registerConverter(Path.class, workingDirectory::resolve)
                     .parseArgs(flags.toArray(String[]::new));
         } catch (ParameterException e) {
-            throw new Problem(String.valueOf(e.getMessage()), e);
+            throw new CommandException(String.valueOf(e.getMessage()), e);
         }
         return command.start()::run;
     }
@@ -116,7 +116,7 @@ public final class KubeApiServerCommand implements Callable<Integer> {
     private Runnable start() {
         nameIgnoredFlags();
         Store store = MemoryStore.create();
-        Keyring keyring = Keyring.inMemory(Launch.hosts(Reach.THIS_MACHINE), Clock.systemUTC());
+        Keyring keyring = Keyring.inMemory(RunningServer.hosts(ServerAddresses.THIS_MACHINE), Clock.systemUTC());
         DavitServerOptions options = DavitServerOptions.of(store, keyring)
                 .withAddress(access.bindAddress())
                 .withPort(port)
@@ -153,7 +153,7 @@ public final class KubeApiServerCommand implements Callable<Integer> {
         try {
             return Credential.fromPem(pem("the server's certificate", shown), pem("the server's key", itsKey));
         } catch (GeneralSecurityException e) {
-            throw new Problem("cannot serve with " + shown + " and " + itsKey + ": " + e.getMessage(), e);
+            throw new CommandException("cannot serve with " + shown + " and " + itsKey + ": " + e.getMessage(), e);
         }
     }
 
@@ -161,11 +161,11 @@ public final class KubeApiServerCommand implements Callable<Integer> {
         try {
             return clientAuthorities == null ? List.of() : Pem.certificates(pem("--client-ca-file", clientAuthorities));
         } catch (GeneralSecurityException e) {
-            throw new Problem("--client-ca-file " + clientAuthorities + " contains no PEM certificate", e);
+            throw new CommandException("--client-ca-file " + clientAuthorities + " contains no PEM certificate", e);
         }
     }
 
     private static byte[] pem(String name, Path file) {
-        return SavedText.read(name, file).getBytes(StandardCharsets.US_ASCII);
+        return TextFiles.read(name, file).getBytes(StandardCharsets.US_ASCII);
     }
 }

@@ -1,11 +1,11 @@
 package io.davit.app.etcd;
 
-import io.davit.app.cli.Problem;
+import io.davit.app.cli.CommandException;
 import io.davit.etcd.copy.RecoveryPoint;
 import io.davit.etcd.copy.RecoveryPoints;
 import io.davit.etcd.copy.RecoveryTarget;
-import io.davit.etcd.copy.Series;
-import io.davit.etcd.copy.SnapshotFacts;
+import io.davit.etcd.copy.SnapshotMetadata;
+import io.davit.etcd.copy.SnapshotSeries;
 import io.davit.repository.Repository;
 import io.davit.repository.error.RepositoryException;
 import io.davit.repository.run.Run;
@@ -40,13 +40,13 @@ final class EtcdCopyOption {
     /** Returns all etcd snapshots in a repository, newest first. */
     static List<Run> all(Repository repository) {
         return repository.runsWithUntested().stream()
-                .filter(SnapshotFacts::isSnapshot)
+                .filter(SnapshotMetadata::isSnapshot)
                 .toList();
     }
 
     /** Returns the schedule's name as given on the command line. */
     static String schedule(Run run) {
-        return Series.shown(run.id().series());
+        return SnapshotSeries.displayName(run.id().series());
     }
 
     /** Returns the state to restore: up to a revision or a time, or else the latest. */
@@ -59,7 +59,7 @@ final class EtcdCopyOption {
         List<Run> runs = all(repository);
         Set<String> names = runs.stream().map(EtcdCopyOption::schedule).collect(Collectors.toCollection(TreeSet::new));
         if (schedule == null && names.size() > 1) {
-            throw new Problem(
+            throw new CommandException(
                     "the location has snapshots of several schedules: specify one of " + String.join(", ", names));
         }
         String wanted = schedule == null || schedule.contains("/") ? schedule : "default/" + schedule;
@@ -67,7 +67,7 @@ final class EtcdCopyOption {
                 .filter(run -> wanted == null || schedule(run).equals(wanted))
                 .findFirst()
                 .map(run -> run.id().series())
-                .orElseThrow(() -> new Problem("no snapshots of %s found in this location: %s"
+                .orElseThrow(() -> new CommandException("no snapshots of %s found in this location: %s"
                         .formatted(
                                 wanted == null ? "etcd" : wanted,
                                 repository.problems().stream()

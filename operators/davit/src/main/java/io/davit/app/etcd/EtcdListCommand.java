@@ -4,7 +4,7 @@ import io.davit.app.backup.RepositoryOption;
 import io.davit.app.backup.RunTable;
 import io.davit.app.cli.Logging;
 import io.davit.etcd.copy.RecoveryPoints;
-import io.davit.etcd.copy.SnapshotFacts;
+import io.davit.etcd.copy.SnapshotMetadata;
 import io.davit.repository.Repository;
 import io.davit.repository.run.Run;
 import java.io.PrintWriter;
@@ -43,7 +43,7 @@ final class EtcdListCommand implements Runnable {
             Map<String, RecoveryPoints> points = new HashMap<>();
             List<String> warnings = new ArrayList<>();
             for (Run run : runs) {
-                long revision = SnapshotFacts.of(run).revision();
+                long revision = SnapshotMetadata.of(run).revision();
                 RecoveryPoints.Range range = points.computeIfAbsent(
                                 run.id().series(), series -> new RecoveryPoints(repository, series))
                         .range(run);

@@ -2,14 +2,14 @@ package io.davit.app.etcd;
 
 import io.davit.apiserver.files.DataDirectory;
 import io.davit.app.backup.RepositoryOption;
+import io.davit.app.cli.CommandException;
 import io.davit.app.cli.Logging;
-import io.davit.app.cli.Problem;
+import io.davit.etcd.copy.EmbeddedSnapshotRepository;
+import io.davit.etcd.copy.EtcdSnapshotRepository;
 import io.davit.etcd.copy.RecoveryPoint;
-import io.davit.etcd.copy.SnapshotCopies;
-import io.davit.etcd.copy.SnapshotFacts;
-import io.davit.etcd.copy.StoreCopies;
+import io.davit.etcd.copy.SnapshotMetadata;
+import io.davit.etcd.datadir.DataDirectoryWriter;
 import io.davit.etcd.datadir.InitialCluster;
-import io.davit.etcd.datadir.RestoredMember;
 import io.davit.repository.Repository;
 import io.davit.repository.run.Run;
 import io.davit.repository.run.RunReader;
@@ -96,7 +96,7 @@ final class EtcdRestoreCommand implements Runnable {
             paramLabel = "NUMBER",
             description =
                     "How much to increase the revision, so that clients never see a revision twice (default: ${DEFAULT-VALUE}).")
-    private long raise = RestoredMember.USUAL_RAISE;
+    private long raise = DataDirectoryWriter.USUAL_RAISE;
 
     @Spec
     private CommandSpec spec;
@@ -112,14 +112,14 @@ final class EtcdRestoreCommand implements Runnable {
         try (Repository repository = location.open()) {
             RecoveryPoint point = copy.find(repository, until, instant);
             Run run = point.run();
-            if (SnapshotFacts.of(run).isOfStore()) {
+            if (SnapshotMetadata.of(run).isOfStore()) {
                 restoreStore(repository, run);
                 return;
             }
             InitialCluster cluster = InitialCluster.of(
                     members == null ? name + "=http://localhost:2380" : members,
                     token == null ? "restored-" + run.id() : token);
-            SnapshotCopies.Restored restored = new SnapshotCopies(
+            EtcdSnapshotRepository.Restored restored = new EtcdSnapshotRepository(
                             repository, directory.toAbsolutePath(), InstantSource.system())
                     .restore(run, Optional.of(point.revision()), cluster, name, raise, directory);
             PrintWriter out = spec.commandLine().getOut();
@@ -134,7 +134,7 @@ final class EtcdRestoreCommand implements Runnable {
             }
             out.flush();
         } catch (IOException e) {
-            throw new Problem("cannot write to " + directory + ": " + e.getMessage(), e);
+            throw new CommandException("cannot write to " + directory + ": " + e.getMessage(), e);
         }
     }
 
@@ -154,7 +154,7 @@ final class EtcdRestoreCommand implements Runnable {
 
     /** Restores a snapshot of the embedded store into a {@code davit up} data directory. */
     private void restoreStore(Repository repository, Run run) throws IOException {
-        if ((until != null && until != SnapshotFacts.of(run).revision()) || members != null) {
+        if ((until != null && until != SnapshotMetadata.of(run).revision()) || members != null) {
             throw new ParameterException(
                     spec.commandLine(),
                     "%s is a snapshot of Davit's embedded store, not of etcd: omit --to-revision and --initial-cluster"
@@ -163,7 +163,7 @@ final class EtcdRestoreCommand implements Runnable {
         try (DataDirectory data = DataDirectory.open(directory, "--data-dir")) {
             Path saved = Files.createTempDirectory(directory, "snapshot-");
             try (RunReader reader = repository.read(run.id());
-                    InputStream content = StoreCopies.open(reader)) {
+                    InputStream content = EmbeddedSnapshotRepository.open(reader)) {
                 Archive.read(content, saved);
                 EmbeddedStore.Restored restored = EmbeddedStore.restore(saved, data.store());
                 PrintWriter out = spec.commandLine().getOut();

@@ -1,11 +1,11 @@
 package io.davit.app.explain;
 
+import io.davit.app.cli.CommandException;
 import io.davit.app.cli.KubeconfigOption;
 import io.davit.app.cli.Logging;
 import io.davit.app.cli.NamespaceOption;
-import io.davit.app.cli.Problem;
-import io.davit.app.client.Access;
-import io.davit.app.client.Api;
+import io.davit.app.client.ClientConfig;
+import io.davit.app.client.RawApiClient;
 import io.davit.controllers.diagnosis.Diagnosis;
 import io.davit.network.Connections;
 import io.davit.network.Way;
@@ -13,7 +13,7 @@ import io.davit.network.service.RuleFormat;
 import io.davit.operator.runtime.api.ObjectSource;
 import io.davit.scheduler.Scheduler;
 import io.davit.scheduler.configuration.SchedulerConfiguration;
-import io.davit.scheduler.explanation.Explanation;
+import io.davit.scheduler.explanation.SchedulingExplanation;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -92,12 +92,12 @@ public final class ExplainCommand implements Runnable {
     private void diagnose(
             String kind, String name, NamespaceOption namespace, KubeconfigOption kubeconfig, Doctor doctor) {
         Logging.verbosity(0);
-        Access access = kubeconfig.access();
-        String where = namespace.or(access);
+        ClientConfig clientConfig = kubeconfig.access();
+        String where = namespace.or(clientConfig);
         PrintWriter out = spec.commandLine().getOut();
-        try (Api api = new Api(access)) {
+        try (RawApiClient api = new RawApiClient(clientConfig)) {
             out.print(doctor.ask(ObjectSource.of(api::download), api::download, where, name)
-                    .orElseThrow(() -> new Problem("%s \"%s\" not found%s"
+                    .orElseThrow(() -> new CommandException("%s \"%s\" not found%s"
                             .formatted(kind, name, kind.equals("node") ? "" : " in namespace " + where))));
             out.flush();
         }
@@ -124,12 +124,12 @@ public final class ExplainCommand implements Runnable {
         SchedulerConfiguration schedulers = configuration == null
                 ? SchedulerConfiguration.usual(Scheduler.DEFAULT)
                 : SchedulerFile.read(configuration);
-        Access access = kubeconfig.access();
-        String where = namespace.or(access);
+        ClientConfig clientConfig = kubeconfig.access();
+        String where = namespace.or(clientConfig);
         PrintWriter out = spec.commandLine().getOut();
-        try (Api api = new Api(access)) {
-            out.print(Explanation.of(where, name, schedulers, api::download)
-                    .orElseThrow(() -> new Problem(
+        try (RawApiClient api = new RawApiClient(clientConfig)) {
+            out.print(SchedulingExplanation.of(where, name, schedulers, api::download)
+                    .orElseThrow(() -> new CommandException(
                             "pod \"%s\" not found in namespace %s: specify another namespace with -n, or see kubectl get pods -A"
                                     .formatted(name, where))));
             out.flush();
@@ -171,11 +171,11 @@ public final class ExplainCommand implements Runnable {
                     RuleFormat rules,
             @Mixin KubeconfigOption kubeconfig) {
         Logging.verbosity(0);
-        Access access = kubeconfig.access();
+        ClientConfig clientConfig = kubeconfig.access();
         PrintWriter out = spec.commandLine().getOut();
-        try (Api api = new Api(access)) {
+        try (RawApiClient api = new RawApiClient(clientConfig)) {
             Connections connections = Connections.read(ObjectSource.of(api::download));
-            Way way = connections.way(from, to, namespace.or(access), protocol == null ? "TCP" : protocol);
+            Way way = connections.way(from, to, namespace.or(clientConfig), protocol == null ? "TCP" : protocol);
             out.print(way);
             if (rules != null) {
                 out.print(connections.rules(way, rules));

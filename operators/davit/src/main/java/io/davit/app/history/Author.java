@@ -30,7 +30,7 @@ record Author(String manager, String operation, String subresource, String time)
      *
      * @param before null if the object was created
      */
-    static @Nullable Author of(@Nullable ObjectNode before, ObjectNode after, List<Change> changes) {
+    static @Nullable Author of(@Nullable ObjectNode before, ObjectNode after, List<FieldChange> changes) {
         List<JsonNode> old = before == null ? List.of() : entries(before);
         List<JsonNode> now = entries(after);
         List<JsonNode> written = now.stream()
@@ -67,16 +67,16 @@ record Author(String manager, String operation, String subresource, String time)
                 .allMatch(field -> text(entry, field).equals(text(other, field)));
     }
 
-    private static long owned(JsonNode entry, List<Change> changes) {
+    private static long owned(JsonNode entry, List<FieldChange> changes) {
         return changes.stream()
                 .filter(change -> change.after() != null && owns(entry.path("fieldsV1"), change.path()))
                 .count();
     }
 
-    private static boolean owns(JsonNode fields, List<Step> path) {
+    private static boolean owns(JsonNode fields, List<FieldPathSegment> path) {
         JsonNode at = fields;
-        for (Step step : path) {
-            JsonNode next = next(at, step);
+        for (FieldPathSegment fieldPathSegment : path) {
+            JsonNode next = next(at, fieldPathSegment);
             if (next.isMissingNode()) {
                 // The owner of an atomic list or map owns everything in it.
                 return at != fields && at.isEmpty();
@@ -86,11 +86,11 @@ record Author(String manager, String operation, String subresource, String time)
         return true;
     }
 
-    private static JsonNode next(JsonNode fields, Step step) {
-        return switch (step) {
-            case Step.Member member -> fields.path("f:" + member.name());
-            case Step.Index index -> fields.path("i:" + index.at());
-            case Step.Keyed keyed -> keyed(fields, keyed.element());
+    private static JsonNode next(JsonNode fields, FieldPathSegment fieldPathSegment) {
+        return switch (fieldPathSegment) {
+            case FieldPathSegment.Member member -> fields.path("f:" + member.name());
+            case FieldPathSegment.Index index -> fields.path("i:" + index.at());
+            case FieldPathSegment.Keyed keyed -> keyed(fields, keyed.element());
         };
     }
 

@@ -34,22 +34,22 @@ public final class ChangeLines {
      * @param secret whether the object is a Secret, whose values are redacted
      */
     public List<String> between(ObjectNode before, ObjectNode after, boolean secret) {
-        List<Change> changes = Differences.between(before, after);
-        return (secret ? Secrecy.keep(changes) : changes)
+        List<FieldChange> changes = FieldDiff.between(before, after);
+        return (secret ? SecretRedaction.keep(changes) : changes)
                 .stream().map(this::line).toList();
     }
 
     /** Returns the changed fields without their values. */
     public List<String> fields(ObjectNode before, ObjectNode after) {
-        return Differences.between(before, after).stream()
-                .map(change -> printable(Step.text(change.path())))
+        return FieldDiff.between(before, after).stream()
+                .map(change -> printable(FieldPathSegment.text(change.path())))
                 .toList();
     }
 
-    String line(Change change) {
+    String line(FieldChange change) {
         String values =
                 change.secret() ? "(secret) " + what(change) : shown(change.before()) + arrow + shown(change.after());
-        return printable(Step.text(change.path()) + ": ") + printable(values);
+        return printable(FieldPathSegment.text(change.path()) + ": ") + printable(values);
     }
 
     /** Escapes control characters and characters that the terminal's charset cannot encode. */
@@ -66,7 +66,7 @@ public final class ChangeLines {
         return printable.toString();
     }
 
-    private static String what(Change change) {
+    private static String what(FieldChange change) {
         return change.before() == null ? "added" : change.after() == null ? "removed" : "changed";
     }
 

@@ -1,8 +1,8 @@
 package io.davit.app.history;
 
-import io.davit.app.client.Api;
-import io.davit.app.client.Api.Answer;
 import io.davit.app.client.ClientException;
+import io.davit.app.client.RawApiClient;
+import io.davit.app.client.RawApiClient.Answer;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -18,21 +18,21 @@ final class Discovery {
 
     private static final String ACCEPT = "application/json;g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscoveryList";
 
-    private final Api api;
-    private final ResourceWord word;
-    private @Nullable Resource best;
-    private int bestRank = ResourceWord.NO_MATCH;
+    private final RawApiClient api;
+    private final ResourceNameMatcher word;
+    private @Nullable DiscoveredResource best;
+    private int bestRank = ResourceNameMatcher.NO_MATCH;
 
-    private Discovery(Api api, String asked) {
+    private Discovery(RawApiClient api, String asked) {
         this.api = api;
-        this.word = new ResourceWord(asked);
+        this.word = new ResourceNameMatcher(asked);
     }
 
-    static Resource find(Api api, String asked) {
+    static DiscoveredResource find(RawApiClient api, String asked) {
         Discovery discovery = new Discovery(api, asked);
         discovery.read("/api");
         discovery.read("/apis");
-        Resource found = discovery.best;
+        DiscoveredResource found = discovery.best;
         if (found == null) {
             throw new ClientException("the server doesn't have a resource type \"" + asked + "\"");
         }
@@ -61,7 +61,7 @@ final class Discovery {
         int rank = rank(resource);
         if (rank < bestRank) {
             bestRank = rank;
-            best = new Resource(
+            best = new DiscoveredResource(
                     group,
                     version,
                     resource.path("resource").asString(""),

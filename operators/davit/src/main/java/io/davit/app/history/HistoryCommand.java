@@ -2,7 +2,7 @@ package io.davit.app.history;
 
 import io.davit.app.cli.KubeconfigOption;
 import io.davit.app.cli.Logging;
-import io.davit.app.client.Access;
+import io.davit.app.client.ClientConfig;
 import java.nio.charset.Charset;
 import java.util.ArrayList;
 import java.util.List;
@@ -82,7 +82,7 @@ public final class HistoryCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         Logging.verbosity(verbose ? 1 : 0);
-        Output form = form();
+        OutputFormat form = form();
         String[] words = words();
         if (at < 0) {
             throw misunderstood("--at must be a resourceVersion, a positive number");
@@ -90,18 +90,18 @@ public final class HistoryCommand implements Callable<Integer> {
         if (limit < 0) {
             throw misunderstood("--limit must be 1 or more");
         }
-        Access access = kubeconfig.access(environment);
-        try (History history = History.of(access, words[0], namespace, words[1])) {
+        ClientConfig clientConfig = kubeconfig.access(environment);
+        try (ObjectHistory history = ObjectHistory.of(clientConfig, words[0], namespace, words[1])) {
             form.tell(history, at, limit, spec.commandLine().getOut(), charset());
         }
         return ExitCode.OK;
     }
 
-    private Output form() {
+    private OutputFormat form() {
         return switch (output.toLowerCase(Locale.ROOT)) {
-            case "text" -> Output.TEXT;
-            case "json" -> Output.JSON;
-            case "yaml" -> Output.YAML;
+            case "text" -> OutputFormat.TEXT;
+            case "json" -> OutputFormat.JSON;
+            case "yaml" -> OutputFormat.YAML;
             default -> throw misunderstood("-o must be text, json or yaml, not " + output);
         };
     }

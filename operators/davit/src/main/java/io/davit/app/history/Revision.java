@@ -17,7 +17,7 @@ record Revision(
         String time,
         String notBefore,
         @Nullable Author author,
-        List<Change> changes) {
+        List<FieldChange> changes) {
 
     enum Event {
         CREATED,

@@ -6,12 +6,12 @@ import java.nio.charset.Charset;
 /** Renders a history as text: one line per revision, followed by one line per changed field. */
 final class TextReport implements Report {
 
-    private final History history;
+    private final ObjectHistory history;
     private final PrintWriter out;
     private final ChangeLines lines;
     private boolean begun;
 
-    TextReport(History history, PrintWriter out, Charset charset) {
+    TextReport(ObjectHistory history, PrintWriter out, Charset charset) {
         this.history = history;
         this.out = out;
         this.lines = new ChangeLines(charset);
@@ -48,7 +48,7 @@ final class TextReport implements Report {
         if (revision.changes().isEmpty()) {
             out.println("  (only field ownership changed)");
         }
-        for (Change change : revision.changes()) {
+        for (FieldChange change : revision.changes()) {
             out.println("  " + lines.line(change));
         }
     }

@@ -10,7 +10,7 @@ import io.davit.registry.Registry;
 import io.davit.registry.request.Caller;
 import io.davit.registry.resource.ServedVersion;
 import io.davit.registry.resource.StoredResource;
-import io.davit.registry.write.Authors;
+import io.davit.registry.write.RevisionAuthors;
 import io.davit.storage.CompactedException;
 import io.davit.storage.Store;
 import java.nio.charset.StandardCharsets;
@@ -200,12 +200,12 @@ public final class Timeline {
     }
 
     private void describeState(ObjectNode item, Place place, @Nullable ObjectNode before, ObjectNode after) {
-        List<Change> changes = before == null ? List.of() : Differences.between(before, after);
+        List<FieldChange> changes = before == null ? List.of() : FieldDiff.between(before, after);
         Author author = Author.of(before, after, changes);
         if (author != null) {
             item.put("manager", author.manager()).put("time", author.time());
         }
-        List<Change> shown = place.resource().equals(SECRETS) ? Secrecy.keep(changes) : changes;
+        List<FieldChange> shown = place.resource().equals(SECRETS) ? SecretRedaction.keep(changes) : changes;
         shown.stream().limit(FIELDS).map(lines::line).forEach(item.putArray("fields")::add);
         item.put("moreFields", Math.max(0, shown.size() - FIELDS));
         if (place.resource().equals(EVENTS)) {
@@ -213,7 +213,7 @@ public final class Timeline {
         }
     }
 
-    private static void describeAuthor(ObjectNode item, Authors.Write write) {
+    private static void describeAuthor(ObjectNode item, RevisionAuthors.Write write) {
         item.put("user", write.user()).put("time", write.time().toString());
     }
 

@@ -1,14 +1,14 @@
 package io.davit.app.hpa;
 
+import io.davit.app.cli.CommandException;
 import io.davit.app.cli.KubeconfigOption;
 import io.davit.app.cli.Logging;
 import io.davit.app.cli.NamespaceOption;
 import io.davit.app.cli.OperatorClient;
-import io.davit.app.cli.Problem;
-import io.davit.app.client.Access;
-import io.davit.app.client.Api;
-import io.davit.hpa.decision.Settings;
-import io.davit.hpa.explanation.Present;
+import io.davit.app.client.ClientConfig;
+import io.davit.app.client.RawApiClient;
+import io.davit.hpa.decision.HpaSettings;
+import io.davit.hpa.explanation.DecisionDryRun;
 import io.davit.hpa.replay.Comparison;
 import io.davit.hpa.replay.Replay;
 import io.davit.hpa.replay.ReplayException;
@@ -66,7 +66,9 @@ public final class HpaCommand implements Runnable {
             footer = {"", "For example: davit hpa explain web -n shop"},
             mixinStandardHelpOptions = true)
     void explain(@Mixin Named named) {
-        print(with(named, (api, autoscaler) -> new Present(api, Settings.USUAL, Instant.now()).explain(autoscaler)));
+        print(with(
+                named,
+                (api, autoscaler) -> new DecisionDryRun(api, HpaSettings.USUAL, Instant.now()).explain(autoscaler)));
     }
 
     @Command(
@@ -101,7 +103,7 @@ public final class HpaCommand implements Runnable {
         }
         Comparison comparison = with(
                 named,
-                (api, autoscaler) -> new Replay(api, Settings.USUAL, Instant.now())
+                (api, autoscaler) -> new Replay(api, HpaSettings.USUAL, Instant.now())
                         .compare(
                                 autoscaler,
                                 changes == null
@@ -115,24 +117,24 @@ public final class HpaCommand implements Runnable {
 
     private static <T> T with(Named named, BiFunction<ApiClient, HorizontalPodAutoscaler, T> use) {
         Logging.verbosity(0);
-        Access access = named.kubeconfig.access();
-        String namespace = named.namespace.or(access);
+        ClientConfig clientConfig = named.kubeconfig.access();
+        String namespace = named.namespace.or(clientConfig);
         Kind<HorizontalPodAutoscaler> kind = Kind.of(HorizontalPodAutoscaler.class);
-        try (Api plain = new Api(access)) {
-            Api.Answer answer = plain.get(kind.path(namespace, named.name));
+        try (RawApiClient plain = new RawApiClient(clientConfig)) {
+            RawApiClient.Answer answer = plain.get(kind.path(namespace, named.name));
             if (!answer.ok()) {
-                throw new Problem(
+                throw new CommandException(
                         answer.code() == 404
                                 ? "HorizontalPodAutoscaler \"%s\" not found in namespace %s: specify another namespace with -n, or see kubectl get hpa -A"
                                         .formatted(named.name, namespace)
                                 : answer.message());
             }
         }
-        try (OperatorClient client = new OperatorClient(access)) {
+        try (OperatorClient client = new OperatorClient(clientConfig)) {
             return use.apply(
                     client.api(), client.api().get(kind, namespace, named.name).orElseThrow());
         } catch (KubernetesClientException | ReplayException e) {
-            throw new Problem(String.valueOf(e.getMessage()), e);
+            throw new CommandException(String.valueOf(e.getMessage()), e);
         }
     }
 

@@ -43,7 +43,7 @@ final class CacheableJars {
     static void rewrite(Path file) throws IOException {
         Path rewritten = file.resolveSibling(file.getFileName() + ".new");
         try (JarFile jar = new JarFile(file.toFile(), false)) {
-            OldClasses classes = new OldClasses(jar);
+            LegacyClassUpgrader classes = new LegacyClassUpgrader(jar);
             if (jar.stream().noneMatch(entry -> isSignature(entry) || classes.isOld(entry))) {
                 return;
             }

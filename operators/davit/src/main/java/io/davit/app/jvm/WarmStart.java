@@ -2,7 +2,7 @@ package io.davit.app.jvm;
 
 import io.davit.apiserver.DavitServer;
 import io.davit.apiserver.DavitServerOptions;
-import io.davit.app.cli.Problem;
+import io.davit.app.cli.CommandException;
 import io.davit.pki.ClientTls;
 import io.davit.pki.Credential;
 import io.davit.pki.HostNames;
@@ -90,7 +90,8 @@ public final class WarmStart {
     private static void send(HttpClient client, HttpRequest.Builder request) throws IOException, InterruptedException {
         HttpResponse<String> answer = client.send(request.build(), BodyHandlers.ofString());
         if (answer.statusCode() >= 300) {
-            throw new Problem("unexpected warm-up response to " + answer.uri().getPath() + ": " + answer.body());
+            throw new CommandException(
+                    "unexpected warm-up response to " + answer.uri().getPath() + ": " + answer.body());
         }
     }
 }

@@ -1,6 +1,6 @@
 package io.davit.app.local;
 
-import io.davit.apiserver.local.LocalAnswer;
+import io.davit.apiserver.local.LocalResult;
 import io.davit.apiserver.server.LocalCalls;
 import io.fabric8.kubernetes.client.http.AsyncBody;
 import io.fabric8.kubernetes.client.http.HttpRequest;
@@ -35,12 +35,12 @@ final class LocalClient extends StandardHttpClient<LocalClient, LocalClients, Lo
     private static final byte[] EMPTY = {};
 
     private final LocalCalls server;
-    private final Network network;
+    private final LazyNetworkClient network;
 
     /** Response bodies that are still open, such as watches. */
     private final Set<AsyncBody> open;
 
-    LocalClient(LocalClients.Builder builder, LocalCalls server, Network network) {
+    LocalClient(LocalClients.Builder builder, LocalCalls server, LazyNetworkClient network) {
         super(builder, new AtomicBoolean());
         this.server = server;
         this.network = network;
@@ -67,7 +67,7 @@ final class LocalClient extends StandardHttpClient<LocalClient, LocalClients, Lo
             return network.client().consumeBytesDirect(request, consumer);
         }
         String target = uri.getRawQuery() == null ? uri.getRawPath() : uri.getRawPath() + "?" + uri.getRawQuery();
-        CompletableFuture<LocalAnswer> answer = server.send(request.method(), target, headers(request), body);
+        CompletableFuture<LocalResult> answer = server.send(request.method(), target, headers(request), body);
         CompletableFuture<HttpResponse<AsyncBody>> response = new CompletableFuture<>();
         var _ = response.whenComplete((_, abandoned) -> {
             if (abandoned != null) {
@@ -120,7 +120,7 @@ final class LocalClient extends StandardHttpClient<LocalClient, LocalClients, Lo
         network.close();
     }
 
-    private record Response(HttpRequest request, LocalAnswer head, AsyncBody body) implements HttpResponse<AsyncBody> {
+    private record Response(HttpRequest request, LocalResult head, AsyncBody body) implements HttpResponse<AsyncBody> {
 
         @Override
         public int code() {

@@ -41,7 +41,7 @@ public final class LocalClients implements HttpClient.Factory {
         @Override
         public LocalClient build() {
             return client == null
-                    ? new LocalClient(this, clientFactory.server, new Network(clientFactory.config))
+                    ? new LocalClient(this, clientFactory.server, new LazyNetworkClient(clientFactory.config))
                     : new LocalClient(this, client);
         }
     }

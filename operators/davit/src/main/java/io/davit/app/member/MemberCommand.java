@@ -1,7 +1,7 @@
 package io.davit.app.member;
 
+import io.davit.app.cli.CommandException;
 import io.davit.app.cli.Logging;
-import io.davit.app.cli.Problem;
 import io.davit.app.cli.TextTable;
 import io.davit.app.cluster.MemberDirectory;
 import io.davit.app.up.flags.ClusterFlags;
@@ -93,10 +93,11 @@ public final class MemberCommand implements Runnable {
             Belonging gone = all.stream()
                     .filter(each -> shown(each).equals(name))
                     .findFirst()
-                    .orElseThrow(() -> new Problem("the cluster has no member \"" + name + "\"; members: "
+                    .orElseThrow(() -> new CommandException("the cluster has no member \"" + name + "\"; members: "
                             + all.stream().map(MemberCommand::shown).collect(Collectors.joining(", "))));
             if (all.size() == 1) {
-                throw new Problem(name + " is the only member and cannot be removed: stop it to shut down the cluster");
+                throw new CommandException(
+                        name + " is the only member and cannot be removed: stop it to shut down the cluster");
             }
             membership.remove(gone.id());
             say(name + " was removed from the cluster");

@@ -1,11 +1,11 @@
 package io.davit.app.node;
 
-import io.davit.app.cli.Problem;
-import io.davit.containers.NodeMachine;
-import io.davit.containers.linux.Host;
+import io.davit.app.cli.CommandException;
+import io.davit.containers.NodeSetup;
+import io.davit.containers.linux.HostInfo;
 import io.davit.containers.linux.NodeException;
+import io.davit.containers.settings.EvictionThresholds;
 import io.davit.containers.settings.NodeSettings;
-import io.davit.containers.settings.Thresholds;
 import io.davit.model.name.Ip;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -60,7 +60,7 @@ public final class AgentFlags {
             paramLabel = "THRESHOLDS",
             description =
                     "Hard eviction thresholds; empty disables eviction (default: memory.available<100Mi,nodefs.available<10%%).")
-    private String eviction = Thresholds.USUAL;
+    private String eviction = EvictionThresholds.USUAL;
 
     /** Returns the node's directory within a data directory. */
     static Path directory(Path data) {
@@ -80,22 +80,22 @@ public final class AgentFlags {
      */
     public NodeSettings read(Path data, String advertised, boolean local) {
         if (maxPods < 1 || maxPods > 250) {
-            throw new Problem("--max-pods must be between 1 and 250, not " + maxPods);
+            throw new CommandException("--max-pods must be between 1 and 250, not " + maxPods);
         }
         if (staticPods != null && !Files.isDirectory(staticPods)) {
-            throw new Problem("--pod-manifest-path " + staticPods + " is not a directory");
+            throw new CommandException("--pod-manifest-path " + staticPods + " is not a directory");
         }
         if (resolvConf != null && (!Files.isReadable(resolvConf) || Files.isDirectory(resolvConf))) {
-            throw new Problem("--resolv-conf " + resolvConf + " cannot be read");
+            throw new CommandException("--resolv-conf " + resolvConf + " cannot be read");
         }
         if (name != null) {
             checked(name);
         }
-        Thresholds thresholds = thresholds();
-        NodeMachine.check(endpoint.socket());
+        EvictionThresholds thresholds = thresholds();
+        NodeSetup.check(endpoint.socket());
         String own = address(advertised);
         return new NodeSettings(
-                checked(name != null ? name : Host.name()),
+                checked(name != null ? name : HostInfo.name()),
                 own,
                 directory(data),
                 endpoint.socket(),
@@ -111,17 +111,17 @@ public final class AgentFlags {
 
     private static String checked(String name) {
         if (!name.matches("[a-z0-9]([-.a-z0-9]{0,61}[a-z0-9])?")) {
-            throw new Problem(
+            throw new CommandException(
                     "--node-name must be at most 63 lower-case letters, digits, '-' and '.', not \"" + name + "\"");
         }
         return name;
     }
 
-    private Thresholds thresholds() {
+    private EvictionThresholds thresholds() {
         try {
-            return Thresholds.parse(eviction);
+            return EvictionThresholds.parse(eviction);
         } catch (IllegalArgumentException e) {
-            throw new Problem("--eviction-hard " + e.getMessage(), e);
+            throw new CommandException("--eviction-hard " + e.getMessage(), e);
         }
     }
 
@@ -129,12 +129,12 @@ public final class AgentFlags {
         if (address == null) {
             return Optional.of(advertised)
                     .filter(AgentFlags::isOwn)
-                    .or(Host::address)
-                    .orElseThrow(
-                            () -> new Problem("a node needs a non-loopback IPv4 address, and this machine has none"));
+                    .or(HostInfo::address)
+                    .orElseThrow(() -> new CommandException(
+                            "a node needs a non-loopback IPv4 address, and this machine has none"));
         }
         if (!isOwn(address)) {
-            throw new Problem(
+            throw new CommandException(
                     "--node-ip must be an IPv4 address of this machine other than loopback, not \"" + address + "\"");
         }
         return address;
@@ -145,6 +145,6 @@ public final class AgentFlags {
         return ip != null
                 && ip.isV4()
                 && !ip.isLoopback()
-                && Host.interfaceOf(address).isPresent();
+                && HostInfo.interfaceOf(address).isPresent();
     }
 }

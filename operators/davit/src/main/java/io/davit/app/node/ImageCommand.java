@@ -1,7 +1,7 @@
 package io.davit.app.node;
 
+import io.davit.app.cli.CommandException;
 import io.davit.app.cli.Logging;
-import io.davit.app.cli.Problem;
 import io.davit.containers.ImageArchive;
 import java.io.PrintWriter;
 import java.nio.file.Path;
@@ -50,10 +50,11 @@ public final class ImageCommand implements Runnable {
             @Mixin RuntimeEndpoint endpoint) {
         Logging.verbosity(0);
         if (!name.isEmpty() && files.size() > 1) {
-            throw new Problem("--name requires exactly one file, not " + files.size());
+            throw new CommandException("--name requires exactly one file, not " + files.size());
         }
         if (!name.isEmpty() && !name.matches("([\\w.-]+(:\\d+)?/)?[a-z0-9][a-z0-9._/-]*(:\\w[\\w.-]{0,127})?")) {
-            throw new Problem("--name must be a lowercase image name, such as shop/web:1.2, not \"" + name + "\"");
+            throw new CommandException(
+                    "--name must be a lowercase image name, such as shop/web:1.2, not \"" + name + "\"");
         }
         PrintWriter out = spec.commandLine().getOut();
         for (Path file : files) {

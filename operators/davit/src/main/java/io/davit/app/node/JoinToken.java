@@ -2,8 +2,8 @@ package io.davit.app.node;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.davit.app.client.Access;
-import io.davit.app.client.Api;
+import io.davit.app.client.ClientConfig;
+import io.davit.app.client.RawApiClient;
 import io.davit.containers.linux.NodeException;
 import io.davit.pki.ClientTls;
 import io.davit.pki.PinnedAuthority;
@@ -47,11 +47,11 @@ public record JoinToken(String bearer, String authorityHash) {
     }
 
     /** Creates a token in the cluster, along with the RBAC rules that it and its nodes need. */
-    public static JoinToken create(Access administrator, Instant expiry) {
+    public static JoinToken create(ClientConfig administrator, Instant expiry) {
         String id = random(6);
         String secret = random(16);
         ObjectNode object =
-                NodeRights.object("v1", "Secret", "bootstrap-token-" + id).put("type", "bootstrap.kubernetes.io/token");
+                NodeRbac.object("v1", "Secret", "bootstrap-token-" + id).put("type", "bootstrap.kubernetes.io/token");
         ObjectNode data = object.putObject("data");
         Map.of(
                         "token-id",
@@ -65,14 +65,14 @@ public record JoinToken(String bearer, String authorityHash) {
                         "usage-bootstrap-signing",
                         "true",
                         "auth-extra-groups",
-                        NodeRights.JOINING,
+                        NodeRbac.JOINING,
                         "description",
                         "bootstrap token for nodes: davit node join")
                 .forEach((key, value) -> data.put(key, Base64.getEncoder().encodeToString(value.getBytes(UTF_8))));
-        try (Api api = new Api(administrator)) {
-            NodeRights.grantToNodes(api);
-            NodeRights.grantToTokens(api);
-            NodeRights.require(api.create("/api/v1/namespaces/kube-system/secrets", object));
+        try (RawApiClient api = new RawApiClient(administrator)) {
+            NodeRbac.grantToNodes(api);
+            NodeRbac.grantToTokens(api);
+            NodeRbac.require(api.create("/api/v1/namespaces/kube-system/secrets", object));
         }
         return new JoinToken(
                 id + "." + secret,
@@ -80,7 +80,7 @@ public record JoinToken(String bearer, String authorityHash) {
     }
 
     /** Fetches the CA certificate from the server, and verifies the server against it. */
-    public Access access(URI server) {
+    public ClientConfig access(URI server) {
         try (SSLSocket socket = (SSLSocket)
                 ClientTls.trustingAuthority(authorityHash).getSocketFactory().createSocket()) {
             socket.connect(
@@ -91,7 +91,7 @@ public record JoinToken(String bearer, String authorityHash) {
                     .map(X509Certificate.class::cast)
                     .filter(each -> PinnedAuthority.hash(each).equals(authorityHash))
                     .toList();
-            return new Access(server, authority, false, null, bearer, "default");
+            return new ClientConfig(server, authority, false, null, bearer, "default");
         } catch (SSLException e) {
             throw new NodeException(server + " does not match the token's CA hash, so the token was not sent", e);
         } catch (IOException e) {

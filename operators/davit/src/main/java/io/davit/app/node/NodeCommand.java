@@ -1,11 +1,11 @@
 package io.davit.app.node;
 
+import io.davit.app.cli.CommandException;
+import io.davit.app.cli.DurationFlag;
 import io.davit.app.cli.KubeconfigOption;
 import io.davit.app.cli.Logging;
-import io.davit.app.cli.Problem;
-import io.davit.app.cli.TimeFlag;
-import io.davit.app.client.Access;
-import io.davit.containers.NodeMachine;
+import io.davit.app.client.ClientConfig;
+import io.davit.containers.NodeSetup;
 import io.davit.containers.settings.NodeSettings;
 import io.davit.pki.Kubeconfig;
 import java.io.Closeable;
@@ -58,15 +58,16 @@ public final class NodeCommand implements Runnable {
                             defaultValue = "2h")
                     String ttl) {
         Logging.verbosity(0);
-        Duration valid = TimeFlag.withDays(spec, "--ttl", ttl, Duration.ofSeconds(1));
-        Access access = kubeconfig.access();
-        if (access.authorities().isEmpty()) {
-            throw new Problem("the kubeconfig has no CA certificate, which nodes need to verify the server");
+        Duration valid = DurationFlag.withDays(spec, "--ttl", ttl, Duration.ofSeconds(1));
+        ClientConfig clientConfig = kubeconfig.access();
+        if (clientConfig.authorities().isEmpty()) {
+            throw new CommandException("the kubeconfig has no CA certificate, which nodes need to verify the server");
         }
         say(
                 spec.commandLine().getOut(),
-                "sudo ./davit node join --server " + access.server() + " --token "
-                        + JoinToken.create(access, Instant.now().plus(valid)).text());
+                "sudo ./davit node join --server " + clientConfig.server() + " --token "
+                        + JoinToken.create(clientConfig, Instant.now().plus(valid))
+                                .text());
     }
 
     @Command(
@@ -96,17 +97,17 @@ public final class NodeCommand implements Runnable {
             throws InterruptedException, IOException {
         Logging.verbosity(verbosity == null ? 0 : verbosity.length);
         if (server != null && token == null) {
-            throw new Problem("--server needs --token: ./davit node token prints both");
+            throw new CommandException("--server needs --token: ./davit node token prints both");
         }
         URI url = server == null ? null : url(server);
         JoinToken parsed = token == null ? null : JoinToken.parse(token);
         NodeSettings settings = flags.read(data, "", false);
-        try (Closeable _ = NodeMachine.lock(settings.directory())) {
+        try (Closeable _ = NodeSetup.lock(settings.directory())) {
             NodeIdentity identity = new NodeIdentity(settings.directory(), settings.name());
             Kubeconfig own = url != null && parsed != null
                     ? identity.join(parsed.access(url), Instant.now())
                     : identity.saved(Instant.now())
-                            .orElseThrow(() -> new Problem(
+                            .orElseThrow(() -> new CommandException(
                                     "node " + settings.name() + " has no valid certificate in " + settings.directory()
                                             + ": specify --server and --token, as printed by ./davit node token"));
             new NodeAgent(settings, identity, () -> sayReady(spec.commandLine().getOut(), settings)).run(own);
@@ -125,9 +126,9 @@ public final class NodeCommand implements Runnable {
         Logging.verbosity(0);
         Path directory = AgentFlags.directory(data);
         if (!Files.isDirectory(directory)) {
-            throw new Problem("no node has run in " + data + ": specify its data directory with --data");
+            throw new CommandException("no node has run in " + data + ": specify its data directory with --data");
         }
-        int pods = NodeMachine.reset(directory, endpoint.socket(), volumes);
+        int pods = NodeSetup.reset(directory, endpoint.socket(), volumes);
         say(
                 spec.commandLine().getOut(),
                 "Removed %d %s and the node's network".formatted(pods, pods == 1 ? "pod" : "pods"));
@@ -146,7 +147,7 @@ public final class NodeCommand implements Runnable {
                 task.run();
             } catch (InterruptedException | IOException | RuntimeException e) {
                 if (!stopping.get()) {
-                    failed.accept(new Problem("the node cannot run: " + Problem.describe(e), e));
+                    failed.accept(new CommandException("the node cannot run: " + CommandException.describe(e), e));
                 }
             }
         });
@@ -177,7 +178,7 @@ public final class NodeCommand implements Runnable {
         } catch (URISyntaxException e) {
             // reported below
         }
-        throw new Problem("--server must be a URL such as https://10.1.0.1:6443, not \"" + server + "\"");
+        throw new CommandException("--server must be a URL such as https://10.1.0.1:6443, not \"" + server + "\"");
     }
 
     private static void say(PrintWriter out, String line) {

@@ -2,8 +2,8 @@ package io.davit.app.node;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.davit.app.client.Access;
-import io.davit.app.client.Api;
+import io.davit.app.client.ClientConfig;
+import io.davit.app.client.RawApiClient;
 import io.davit.containers.linux.NodeException;
 import io.davit.node.NodeAccounts;
 import io.davit.pki.Credential;
@@ -47,15 +47,16 @@ public final class NodeIdentity {
         if (!Files.exists(file)) {
             return Optional.empty();
         }
-        Access access = Access.read(file);
-        return Optional.ofNullable(access.credential())
+        ClientConfig clientConfig = ClientConfig.read(file);
+        return Optional.ofNullable(clientConfig.credential())
                 .filter(own -> own.owner().equals(user)
                         && own.certificate().getNotAfter().toInstant().isAfter(now))
-                .map(own -> new Kubeconfig(access.server(), access.authorities().getFirst(), own));
+                .map(own -> new Kubeconfig(
+                        clientConfig.server(), clientConfig.authorities().getFirst(), own));
     }
 
     /** Reuses the saved certificate if it belongs to the same cluster, and otherwise requests a new one. */
-    public Kubeconfig join(Access bootstrap, Instant now) throws InterruptedException {
+    public Kubeconfig join(ClientConfig bootstrap, Instant now) throws InterruptedException {
         Optional<Kubeconfig> saved =
                 saved(now).filter(own -> bootstrap.authorities().contains(own.authority()));
         return saved.isPresent() ? save(bootstrap, saved.get().user()) : request(bootstrap);
@@ -71,14 +72,14 @@ public final class NodeIdentity {
                 from, present.user().certificate().getNotAfter().toInstant());
         return now.isBefore(from.plus(life.multipliedBy(4).dividedBy(5)))
                 ? present
-                : request(new Access(
+                : request(new ClientConfig(
                         present.server(), List.of(present.authority()), false, present.user(), "", "default"));
     }
 
-    private Kubeconfig request(Access access) throws InterruptedException {
+    private Kubeconfig request(ClientConfig clientConfig) throws InterruptedException {
         KeyRequest key = KeyRequest.of(user, NodeAccounts.GROUP);
         String name = "node-csr-" + UUID.randomUUID();
-        ObjectNode request = NodeRights.object("certificates.k8s.io/v1", "CertificateSigningRequest", name);
+        ObjectNode request = NodeRbac.object("certificates.k8s.io/v1", "CertificateSigningRequest", name);
         request.putObject("spec")
                 .put("signerName", "kubernetes.io/kube-apiserver-client-kubelet")
                 .put("request", Base64.getEncoder().encodeToString(key.pem().getBytes(UTF_8)))
@@ -86,15 +87,15 @@ public final class NodeIdentity {
                 .add("digital signature")
                 .add("key encipherment")
                 .add("client auth");
-        try (Api api = new Api(access)) {
-            NodeRights.require(api.create(REQUESTS, request));
+        try (RawApiClient api = new RawApiClient(clientConfig)) {
+            NodeRbac.require(api.create(REQUESTS, request));
             for (int i = 0; i < TRIES; i++) {
-                String issued = NodeRights.require(api.get(REQUESTS + "/" + name))
+                String issued = NodeRbac.require(api.get(REQUESTS + "/" + name))
                         .path("status")
                         .path("certificate")
                         .asString("");
                 if (!issued.isEmpty()) {
-                    return save(access, key.with(Base64.getDecoder().decode(issued)));
+                    return save(clientConfig, key.with(Base64.getDecoder().decode(issued)));
                 }
                 Thread.sleep(PAUSE);
             }
@@ -102,7 +103,7 @@ public final class NodeIdentity {
         throw new NodeException("no certificate was issued within two minutes: see kubectl describe csr " + name);
     }
 
-    private Kubeconfig save(Access cluster, Credential own) {
+    private Kubeconfig save(ClientConfig cluster, Credential own) {
         Kubeconfig kubeconfig =
                 new Kubeconfig(cluster.server(), cluster.authorities().getFirst(), own);
         kubeconfig.writeTo(file);

@@ -1,6 +1,6 @@
 package io.davit.app.node;
 
-import io.davit.app.cli.Problem;
+import io.davit.app.cli.CommandException;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
@@ -21,7 +21,7 @@ final class RuntimeEndpoint {
                 : System.getenv().getOrDefault("CONTAINER_RUNTIME_ENDPOINT", "/run/containerd/containerd.sock");
         String path = named.replaceFirst("^unix://", "");
         if (path.isEmpty() || path.contains("://")) {
-            throw new Problem(
+            throw new CommandException(
                     "--container-runtime-endpoint must be the path of a socket, with or without unix://, not \"" + named
                             + "\"");
         }

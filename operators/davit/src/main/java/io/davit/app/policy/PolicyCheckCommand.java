@@ -1,14 +1,14 @@
 package io.davit.app.policy;
 
-import io.davit.admission.check.Checked;
+import io.davit.admission.check.CheckedManifest;
 import io.davit.admission.check.ManifestCheck;
 import io.davit.admission.manifest.Manifest;
 import io.davit.admission.manifest.Manifests;
-import io.davit.admission.report.Format;
+import io.davit.admission.report.ReportFormat;
 import io.davit.admission.verdict.Action;
 import io.davit.admission.verdict.PolicyObjects;
+import io.davit.app.cli.CommandException;
 import io.davit.app.cli.Logging;
-import io.davit.app.cli.Problem;
 import io.davit.model.meta.Meta;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -43,16 +43,16 @@ final class PolicyCheckCommand implements Callable<Integer> {
     private List<String> places = List.of();
 
     @Mixin
-    private PolicyChoice.Named named = new PolicyChoice.Named();
+    private PolicySelection.Named named = new PolicySelection.Named();
 
     @Mixin
-    private PolicyChoice choice = new PolicyChoice();
+    private PolicySelection choice = new PolicySelection();
 
     @Option(
             names = {"-o", "--output"},
             paramLabel = "FORMAT",
             description = "Output format: text, json, junit or sarif (default: text).")
-    private Format format = Format.TEXT;
+    private ReportFormat format = ReportFormat.TEXT;
 
     @Spec
     private CommandSpec spec;
@@ -61,15 +61,16 @@ final class PolicyCheckCommand implements Callable<Integer> {
     public Integer call() throws IOException {
         Logging.verbosity(0);
         List<Manifest> manifests = new ArrayList<>();
-        List<Checked> checked = new ArrayList<>();
+        List<CheckedManifest> checked = new ArrayList<>();
         for (String place : places) {
             manifests.addAll(
                     place.equals(STANDARD_INPUT)
                             ? Manifests.read("stdin", System.in.readAllBytes())
-                            : Manifests.read(Path.of(place), problem -> checked.add(Checked.unreadable(problem))));
+                            : Manifests.read(
+                                    Path.of(place), problem -> checked.add(CheckedManifest.unreadable(problem))));
         }
         if (manifests.isEmpty() && checked.isEmpty()) {
-            throw new Problem(
+            throw new CommandException(
                     String.join(", ", places) + " contains no manifests: no document has apiVersion and kind");
         }
         List<Manifest> judging = judging(manifests);
@@ -78,11 +79,11 @@ final class PolicyCheckCommand implements Callable<Integer> {
             PrintWriter out = spec.commandLine().getOut();
             String report = format.write(checked);
             out.print(
-                    format == Format.TEXT
+                    format == ReportFormat.TEXT
                             ? PolicyCommand.printable(report.lines().toList())
                             : report);
             out.flush();
-            return checked.stream().anyMatch(Checked::isRefused) ? ExitCode.SOFTWARE : ExitCode.OK;
+            return checked.stream().anyMatch(CheckedManifest::isRefused) ? ExitCode.SOFTWARE : ExitCode.OK;
         }
     }
 
@@ -91,7 +92,7 @@ final class PolicyCheckCommand implements Callable<Integer> {
         for (String policy : named.policies) {
             Optional<String> missing = choice.missingParameter(policy);
             if (missing.isPresent() && !has(checked, "ConfigMap", policy)) {
-                throw new Problem(policy + " requires parameters: add the ConfigMap " + policy
+                throw new CommandException(policy + " requires parameters: add the ConfigMap " + policy
                         + " in namespace default to the manifests, or pass --param " + missing.get() + "=…");
             }
         }

@@ -1,9 +1,9 @@
 package io.davit.app.policy;
 
-import io.davit.admission.library.ReadyPolicies;
+import io.davit.admission.library.BuiltInPolicies;
 import io.davit.admission.manifest.Manifest;
 import io.davit.admission.verdict.Action;
-import io.davit.admission.verdict.Export;
+import io.davit.admission.verdict.PolicyExport;
 import io.davit.admission.verdict.PolicyFiles;
 import io.davit.app.cli.Logging;
 import io.davit.app.cli.Yaml;
@@ -32,7 +32,7 @@ final class PolicyExportCommand implements Runnable {
             paramLabel = "POLICY",
             description =
                     "Built-in policies, or files or directories of policies and exceptions (default: those marked in davit policy list).")
-    private List<String> names = ReadyPolicies.USUAL;
+    private List<String> names = BuiltInPolicies.USUAL;
 
     @Option(
             names = "--action",
@@ -41,7 +41,7 @@ final class PolicyExportCommand implements Runnable {
     private Action action = Action.Warn;
 
     @Mixin
-    private PolicyChoice choice = new PolicyChoice();
+    private PolicySelection choice = new PolicySelection();
 
     @Spec
     private CommandSpec spec;
@@ -50,8 +50,8 @@ final class PolicyExportCommand implements Runnable {
     public void run() {
         Logging.verbosity(0);
         List<Manifest> manifests = choice.manifests(names, action);
-        PolicyFiles.validated(manifests, ReadyPolicies.JAVA);
-        List<ObjectNode> objects = Export.of(manifests, ReadyPolicies.JAVA, Clock.systemUTC());
+        PolicyFiles.validated(manifests, BuiltInPolicies.JAVA);
+        List<ObjectNode> objects = PolicyExport.of(manifests, BuiltInPolicies.JAVA, Clock.systemUTC());
         // Only a warning: the parameter may already exist in the cluster.
         PrintWriter err = spec.commandLine().getErr();
         names.forEach(policy -> choice.missingParameter(policy)

@@ -1,6 +1,6 @@
 package io.davit.app.policy;
 
-import io.davit.admission.library.ReadyPolicies;
+import io.davit.admission.library.BuiltInPolicies;
 import io.davit.app.cli.TextTable;
 import java.io.PrintWriter;
 import java.util.ArrayList;
@@ -22,8 +22,9 @@ final class PolicyListCommand implements Runnable {
     @Override
     public void run() {
         List<List<String>> rows = new ArrayList<>();
-        for (String name : ReadyPolicies.names()) {
-            rows.add(List.of(name + (ReadyPolicies.USUAL.contains(name) ? " *" : ""), ReadyPolicies.description(name)));
+        for (String name : BuiltInPolicies.names()) {
+            rows.add(List.of(
+                    name + (BuiltInPolicies.USUAL.contains(name) ? " *" : ""), BuiltInPolicies.description(name)));
         }
         PrintWriter out = spec.commandLine().getOut();
         out.print(TextTable.aligned(rows));

@@ -1,11 +1,11 @@
 package io.davit.app.policy;
 
-import io.davit.admission.replay.Refusals;
-import io.davit.admission.replay.Replay;
+import io.davit.admission.replay.AuditLogReplay;
+import io.davit.admission.replay.DenialSummary;
 import io.davit.app.auditlog.AuditLog;
+import io.davit.app.cli.CommandException;
+import io.davit.app.cli.DurationFlag;
 import io.davit.app.cli.Logging;
-import io.davit.app.cli.Problem;
-import io.davit.app.cli.TimeFlag;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -39,10 +39,10 @@ final class PolicyReplayCommand implements Callable<Integer> {
     private List<Path> logs = List.of();
 
     @Mixin
-    private PolicyChoice.Named named = new PolicyChoice.Named();
+    private PolicySelection.Named named = new PolicySelection.Named();
 
     @Mixin
-    private PolicyChoice choice = new PolicyChoice();
+    private PolicySelection choice = new PolicySelection();
 
     @Option(
             names = "--since",
@@ -69,19 +69,19 @@ final class PolicyReplayCommand implements Callable<Integer> {
         Logging.verbosity(0);
         Instant first = since == null
                 ? Instant.MIN
-                : Instant.now().minus(TimeFlag.withDays(spec, "--since", since, Duration.ZERO));
-        Replay replay = new Replay(choice.compiled(named.policies), first);
-        AuditLog log = new AuditLog(Replay.FIELDS, replay::add);
+                : Instant.now().minus(DurationFlag.withDays(spec, "--since", since, Duration.ZERO));
+        AuditLogReplay replay = new AuditLogReplay(choice.compiled(named.policies), first);
+        AuditLog log = new AuditLog(AuditLogReplay.FIELDS, replay::add);
         logs.forEach(log::read);
-        Refusals refusals = replay.refusals();
+        DenialSummary denialSummary = replay.refusals();
         if (log.events() == 0) {
-            throw new Problem("there are no audit events in the log");
+            throw new CommandException("there are no audit events in the log");
         }
-        if (refusals.lacksObjects()) {
-            throw new Problem(
+        if (denialSummary.lacksObjects()) {
+            throw new CommandException(
                     "the log does not contain the written objects: the audit policy must log these writes at level RequestResponse");
         }
-        List<String> lines = new ArrayList<>(refusals.lines());
+        List<String> lines = new ArrayList<>(denialSummary.lines());
         if (log.damaged() > 0) {
             lines.add("Lines that are not valid JSON: " + log.damaged());
         }
@@ -89,8 +89,11 @@ final class PolicyReplayCommand implements Callable<Integer> {
         out.print(
                 output == Output.TEXT
                         ? PolicyCommand.printable(lines)
-                        : refusals.toJson().put("damagedLines", log.damaged()).toPrettyString() + "\n");
+                        : denialSummary
+                                        .toJson()
+                                        .put("damagedLines", log.damaged())
+                                        .toPrettyString() + "\n");
         out.flush();
-        return refusals.any() ? ExitCode.SOFTWARE : ExitCode.OK;
+        return denialSummary.any() ? ExitCode.SOFTWARE : ExitCode.OK;
     }
 }

@@ -2,14 +2,14 @@ package io.davit.app.policy;
 
 import io.davit.admission.cluster.ClusterReader;
 import io.davit.admission.manifest.Manifest;
-import io.davit.admission.scan.Reports;
-import io.davit.admission.scan.Scan;
+import io.davit.admission.scan.ClusterScan;
+import io.davit.admission.scan.ScanReports;
 import io.davit.admission.verdict.PolicySet;
+import io.davit.app.cli.CommandException;
 import io.davit.app.cli.KubeconfigOption;
 import io.davit.app.cli.Logging;
-import io.davit.app.cli.Problem;
 import io.davit.app.cli.Yaml;
-import io.davit.app.client.Api;
+import io.davit.app.client.RawApiClient;
 import java.io.PrintWriter;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -33,10 +33,10 @@ import tools.jackson.databind.node.ObjectNode;
 public final class PolicyScanCommand implements Callable<Integer> {
 
     @Mixin
-    private PolicyChoice.Named named = new PolicyChoice.Named();
+    private PolicySelection.Named named = new PolicySelection.Named();
 
     @Mixin
-    private PolicyChoice choice = new PolicyChoice();
+    private PolicySelection choice = new PolicySelection();
 
     @Mixin
     private KubeconfigOption kubeconfig = new KubeconfigOption();
@@ -60,15 +60,15 @@ public final class PolicyScanCommand implements Callable<Integer> {
     public Integer call() {
         Logging.verbosity(0);
         PolicySet policies = choice.compiled(named.policies);
-        Reports reports = new Reports(Reports.Limits.NONE, Instant.now());
-        try (Api api = new Api(kubeconfig.access())) {
-            Scan.run(policies, (path, accept) -> body(api.get(path, accept)), reports);
+        ScanReports reports = new ScanReports(ScanReports.Limits.NONE, Instant.now());
+        try (RawApiClient api = new RawApiClient(kubeconfig.access())) {
+            ClusterScan.run(policies, (path, accept) -> body(api.get(path, accept)), reports);
         } catch (ClusterReader.Refused e) {
-            throw new Problem("cannot scan: " + e.getMessage(), e);
+            throw new CommandException("cannot scan: " + e.getMessage(), e);
         }
         long refused = reports.listed().stream()
-                .filter(each -> each.status() == Reports.Status.fail)
-                .map(Reports.Listed::object)
+                .filter(each -> each.status() == ScanReports.Status.fail)
+                .map(ScanReports.Listed::object)
                 .distinct()
                 .count();
         PrintWriter out = spec.commandLine().getOut();
@@ -85,19 +85,19 @@ public final class PolicyScanCommand implements Callable<Integer> {
         return !reports.missed().isEmpty() ? ExitCode.USAGE : refused > 0 ? ExitCode.SOFTWARE : ExitCode.OK;
     }
 
-    public static ObjectNode body(Api.Answer answer) {
+    public static ObjectNode body(RawApiClient.Answer answer) {
         if (!answer.ok()) {
             throw new ClusterReader.Refused(answer.code(), answer.message());
         }
         return answer.body();
     }
 
-    private static String text(Reports reports, long refused) {
+    private static String text(ScanReports reports, long refused) {
         List<String> lines = new ArrayList<>();
         reports.listed()
                 .forEach(each -> lines.add("%s%s: %s (%s)"
                         .formatted(
-                                each.status() == Reports.Status.warn ? "warning: " : "",
+                                each.status() == ScanReports.Status.warn ? "warning: " : "",
                                 Manifest.titleOf(each.object()),
                                 each.message(),
                                 each.policy())));

@@ -1,6 +1,6 @@
 package io.davit.app.policy;
 
-import io.davit.admission.check.Checked;
+import io.davit.admission.check.CheckedManifest;
 import io.davit.admission.check.Finding;
 import io.davit.admission.check.ManifestCheck;
 import io.davit.admission.library.TestedPolicy;
@@ -39,10 +39,10 @@ final class PolicyTestCommand implements Callable<Integer> {
             out.println(policy.name());
             // one API server per directory, so that mutating policies do not affect other directories
             try (ManifestCheck check = new ManifestCheck()) {
-                for (Checked good : check.check(policy.manifests(), policy.good())) {
+                for (CheckedManifest good : check.check(policy.manifests(), policy.good())) {
                     wrong += tell(out, good, good.findings().isEmpty(), "passes", "should pass");
                 }
-                for (Checked bad : check.check(policy.manifests(), policy.bad())) {
+                for (CheckedManifest bad : check.check(policy.manifests(), policy.bad())) {
                     boolean judged = bad.findings().stream()
                             .anyMatch(finding ->
                                     finding.refused() && !finding.policy().isEmpty());
@@ -55,7 +55,7 @@ final class PolicyTestCommand implements Callable<Integer> {
         return wrong == 0 ? ExitCode.OK : ExitCode.SOFTWARE;
     }
 
-    private static int tell(PrintWriter out, Checked example, boolean right, String does, String should) {
+    private static int tell(PrintWriter out, CheckedManifest example, boolean right, String does, String should) {
         Manifest manifest = example.manifest();
         List<String> why = example.findings().stream().map(Finding::message).toList();
         out.printf(

@@ -1,7 +1,7 @@
 package io.davit.app.project;
 
 import io.davit.apiserver.files.DataDirectory;
-import io.davit.app.cli.Problem;
+import io.davit.app.cli.CommandException;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
@@ -47,7 +47,7 @@ public final class NewCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         Path place = directory.toAbsolutePath().normalize();
-        Names names = names(place);
+        ProjectNames names = names(place);
         write(names, place);
         PrintWriter out = spec.commandLine().getOut();
         out.println("Created project " + names.project() + ". Next steps:");
@@ -61,27 +61,27 @@ public final class NewCommand implements Callable<Integer> {
         return ExitCode.OK;
     }
 
-    private Names names(Path place) {
+    private ProjectNames names(Path place) {
         try {
-            return Names.of(String.valueOf(place.getFileName()), group, packageName);
+            return ProjectNames.of(String.valueOf(place.getFileName()), group, packageName);
         } catch (IllegalArgumentException e) {
             throw new ParameterException(spec.commandLine(), String.valueOf(e.getMessage()), e);
         }
     }
 
-    private void write(Names names, Path place) {
+    private void write(ProjectNames names, Path place) {
         try {
             if (Files.exists(place) && !Files.isDirectory(place)) {
-                throw new Problem(directory + " is a file: choose a new directory");
+                throw new CommandException(directory + " is a file: choose a new directory");
             }
-            Optional<String> obstacle = Template.obstacle(place);
+            Optional<String> obstacle = ProjectTemplate.obstacle(place);
             if (obstacle.isPresent()) {
-                throw new Problem(
+                throw new CommandException(
                         directory + " is not empty (it has " + obstacle.get() + "): choose a new or empty directory");
             }
-            new Template(names).writeTo(place);
+            new ProjectTemplate(names).writeTo(place);
         } catch (IOException e) {
-            throw new Problem("cannot write the project: " + DataDirectory.describe(e), e);
+            throw new CommandException("cannot write the project: " + DataDirectory.describe(e), e);
         }
     }
 }

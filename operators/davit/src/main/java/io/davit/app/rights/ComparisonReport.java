@@ -1,6 +1,6 @@
 package io.davit.app.rights;
 
-import io.davit.app.rights.Comparison.Missing;
+import io.davit.app.rights.PermissionDiff.Missing;
 import io.davit.model.json.Json;
 import io.davit.rbac.Rule;
 import io.davit.rbac.usage.UnusedRight;
@@ -12,7 +12,7 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Renders a comparison as text or JSON. */
-record ComparisonReport(ServiceAccount account, Comparison comparison, long damaged) {
+record ComparisonReport(ServiceAccount account, PermissionDiff comparison, long damaged) {
 
     /** Renders the report as text. Rules use RBAC syntax so that they can be pasted into a role. */
     String text() {

@@ -1,7 +1,7 @@
 package io.davit.app.rights;
 
-import io.davit.app.client.Api;
 import io.davit.app.client.ClientException;
+import io.davit.app.client.RawApiClient;
 import java.util.Map;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -18,10 +18,10 @@ final class LiveRoles {
 
     private LiveRoles() {}
 
-    static RoleBook read(Api api) {
-        RoleBook book = new RoleBook();
+    static RbacIndex read(RawApiClient api) {
+        RbacIndex book = new RbacIndex();
         KINDS.forEach((resource, kind) -> {
-            Api.Answer answer = api.get(GROUP + resource);
+            RawApiClient.Answer answer = api.get(GROUP + resource);
             if (!answer.ok()) {
                 throw new ClientException("cannot read the RBAC roles from " + api.server() + ": " + answer.message());
             }

@@ -2,8 +2,8 @@ package io.davit.app.rights;
 
 import io.davit.app.cli.KubeconfigOption;
 import io.davit.app.cli.Logging;
-import io.davit.app.client.Api;
-import io.davit.app.rights.RightsComparison.Form;
+import io.davit.app.client.RawApiClient;
+import io.davit.app.rights.PermissionComparison.Form;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -79,12 +79,12 @@ final class RightsCompareCommand implements Runnable {
         out.flush();
     }
 
-    private RightsComparison comparison() {
+    private PermissionComparison comparison() {
         if (rights != null) {
-            return RightsComparison.ofFiles(account, rights, watched);
+            return PermissionComparison.ofFiles(account, rights, watched);
         }
-        try (Api api = new Api(kubeconfig.access())) {
-            return RightsComparison.ofCluster(account, api);
+        try (RawApiClient api = new RawApiClient(kubeconfig.access())) {
+            return PermissionComparison.ofCluster(account, api);
         }
     }
 }

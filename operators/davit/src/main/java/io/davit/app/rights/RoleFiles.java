@@ -1,6 +1,6 @@
 package io.davit.app.rights;
 
-import io.davit.apiserver.files.SavedText;
+import io.davit.apiserver.files.TextFiles;
 import io.davit.app.client.ClientException;
 import io.davit.model.json.Json;
 import io.davit.model.text.YamlTabs;
@@ -48,7 +48,7 @@ final class RoleFiles {
 
     private RoleFiles(Path file) {
         this.name = file.toString();
-        String text = SavedText.read("the file", file);
+        String text = TextFiles.read("the file", file);
         this.lines = text.lines().toList();
         this.documents = new Compose(LoadSettings.builder().build()).composeAllFromString(YamlTabs.toSpaces(text));
     }
@@ -99,9 +99,9 @@ final class RoleFiles {
      * Reads the roles and bindings from a manifest file, such as the output of {@code helm template} or {@code kubectl
      * get -o yaml}.
      */
-    static RoleBook objects(Path file) {
+    static RbacIndex objects(Path file) {
         RoleFiles read = new RoleFiles(file);
-        RoleBook book = new RoleBook();
+        RbacIndex book = new RbacIndex();
         try {
             read.documents.forEach(document -> read.add(document, book));
         } catch (YamlEngineException e) {
@@ -110,7 +110,7 @@ final class RoleFiles {
         return book;
     }
 
-    private void add(Node object, RoleBook book) {
+    private void add(Node object, RbacIndex book) {
         if (object instanceof MappingNode members) {
             List<Node> items = elements(members, "items");
             items.forEach(item -> add(item, book));

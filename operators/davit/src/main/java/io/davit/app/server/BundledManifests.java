@@ -5,7 +5,7 @@ import io.davit.model.GroupVersion;
 import io.davit.model.GroupVersionKind;
 import io.davit.model.meta.Meta;
 import io.davit.registry.Registry;
-import io.davit.registry.request.Target;
+import io.davit.registry.request.ResourceTarget;
 import io.davit.registry.resource.ServedVersion;
 import io.davit.registry.write.AppliedBody;
 import io.davit.registry.write.WriteOptions;
@@ -26,7 +26,7 @@ final class BundledManifests {
                     .filter(ObjectNode.class::isInstance)
                     .map(ObjectNode.class::cast)
                     .toList();
-        } catch (YamlBody.Unreadable e) {
+        } catch (YamlBody.InvalidYamlException e) {
             throw new IllegalStateException("a bundled manifest cannot be read: " + e.message(), e);
         }
     }
@@ -41,10 +41,11 @@ final class BundledManifests {
                         WriteOptions.system(manager));
     }
 
-    private static Target target(Registry registry, ObjectNode object) {
+    private static ResourceTarget target(Registry registry, ObjectNode object) {
         GroupVersionKind kind = GroupVersion.parse(object.path("apiVersion").asString())
                 .kind(object.path("kind").asString());
         ServedVersion served = Objects.requireNonNull(registry.catalog().find(kind), () -> kind + " is not served");
-        return Target.of(served, Meta.of(object).namespace(), Meta.of(object).name());
+        return ResourceTarget.of(
+                served, Meta.of(object).namespace(), Meta.of(object).name());
     }
 }

@@ -6,8 +6,8 @@ import io.davit.apiserver.security.StaticToken;
 import io.davit.app.local.LocalClients;
 import io.davit.controllers.ControlPlane;
 import io.davit.controllers.ControllerAccounts;
+import io.davit.node.KubeletController;
 import io.davit.node.NodeAccounts;
-import io.davit.node.Nodes;
 import io.davit.operator.runtime.controller.Controller;
 import io.davit.pki.Pem;
 import io.davit.registry.request.Caller;
@@ -33,7 +33,7 @@ final class RunningControllers implements AutoCloseable {
     private final ControllerAccounts accounts;
     private final SharedMeters meters;
     private final LeaderLeases leases;
-    private final LateStart late = new LateStart("controllers");
+    private final BackgroundStarter late = new BackgroundStarter("controllers");
     private final CompletableFuture<ControlPlane> running = new CompletableFuture<>();
 
     RunningControllers(List<Controller> controllers, LeaderLeases leases, SharedMeters meters) {
@@ -49,8 +49,8 @@ final class RunningControllers implements AutoCloseable {
         tokens.add(new StaticToken(token, SHARED));
         accounts.all().forEach(each -> tokens.add(new StaticToken(each.token(), caller(each))));
         controllers.stream()
-                .filter(Nodes.class::isInstance)
-                .flatMap(nodes -> ((Nodes) nodes).accounts().tokens().entrySet().stream())
+                .filter(KubeletController.class::isInstance)
+                .flatMap(nodes -> ((KubeletController) nodes).accounts().tokens().entrySet().stream())
                 .forEach(node -> tokens.add(new StaticToken(node.getValue(), node(node.getKey()))));
         return tokens;
     }
@@ -96,7 +96,8 @@ final class RunningControllers implements AutoCloseable {
                 controllers,
                 leases.named(ControlPlane.NAME),
                 meters.of(server));
-        server.health().add(started.running().stream().map(ControllerCheck::of).toList());
+        server.health()
+                .add(started.running().stream().map(ControllerHealthCheck::of).toList());
         running.complete(started);
         return started::close;
     }

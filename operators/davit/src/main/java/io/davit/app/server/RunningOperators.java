@@ -3,15 +3,15 @@ package io.davit.app.server;
 import io.davit.apiserver.DavitServer;
 import io.davit.apiserver.security.StaticToken;
 import io.davit.backup.BackupOperators;
-import io.davit.backup.LeftoverPods;
-import io.davit.copies.location.Home;
+import io.davit.backup.OrphanedPodCleaner;
+import io.davit.copies.location.DefaultLocation;
 import io.davit.crds.Manifests;
 import io.davit.etcd.EtcdOperators;
-import io.davit.etcd.copy.OwnStore;
+import io.davit.etcd.copy.EmbeddedStoreSource;
 import io.davit.operator.plan.OperatorPlan;
 import io.davit.operator.runtime.api.KubernetesJson;
-import io.davit.operator.runtime.cluster.Accounts;
-import io.davit.operator.runtime.cluster.Beans;
+import io.davit.operator.runtime.cluster.ControllerTokens;
+import io.davit.operator.runtime.cluster.OperatorBeans;
 import io.davit.operator.runtime.cluster.OperatorCluster;
 import io.davit.operator.runtime.cluster.Settings;
 import io.davit.operator.runtime.connection.Connections;
@@ -61,14 +61,14 @@ final class RunningOperators implements AutoCloseable {
     private static final int RUNS = 1;
 
     private final String token = UUID.randomUUID().toString();
-    private final Home home;
+    private final DefaultLocation defaultLocation;
     private final SharedMeters meters;
     private final LeaderLeases leases;
-    private final LateStart late = new LateStart("operators");
+    private final BackgroundStarter late = new BackgroundStarter("operators");
     private final CompletableFuture<List<String>> installed = new CompletableFuture<>();
 
-    RunningOperators(Home home, LeaderLeases leases, SharedMeters meters) {
-        this.home = home;
+    RunningOperators(DefaultLocation defaultLocation, LeaderLeases leases, SharedMeters meters) {
+        this.defaultLocation = defaultLocation;
         this.leases = leases;
         this.meters = meters;
     }
@@ -101,10 +101,10 @@ final class RunningOperators implements AutoCloseable {
             cluster = cluster(
                     client,
                     json,
-                    store instanceof EmbeddedStore embedded ? new SavedStore(embedded) : null,
+                    store instanceof EmbeddedStore embedded ? new EmbeddedStoreSnapshotter(embedded) : null,
                     meters.of(server));
             cluster.start();
-            LeftoverPods leftovers = new LeftoverPods(client, json);
+            OrphanedPodCleaner leftovers = new OrphanedPodCleaner(client, json);
             leftovers.start();
             OperatorCluster started = cluster;
             return () -> {
@@ -131,11 +131,11 @@ final class RunningOperators implements AutoCloseable {
     }
 
     private OperatorCluster cluster(
-            KubernetesClient client, KubernetesJson json, @Nullable OwnStore own, MeterRegistry registry) {
+            KubernetesClient client, KubernetesJson json, @Nullable EmbeddedStoreSource own, MeterRegistry registry) {
         OperatorClock clock = new OperatorClock(Clock.systemUTC());
-        BackupOperators operators = BackupOperators.of(client, json, home, RUNS, clock, registry);
+        BackupOperators operators = BackupOperators.of(client, json, defaultLocation, RUNS, clock, registry);
         Map<OperatorPlan, Object> plans = new HashMap<>(operators.plans());
-        plans.putAll(EtcdOperators.of(client, json, home, own, SCRATCH, clock, registry)
+        plans.putAll(EtcdOperators.of(client, json, defaultLocation, own, SCRATCH, clock, registry)
                 .plans());
         return new OperatorCluster(
                 NAME,
@@ -144,7 +144,7 @@ final class RunningOperators implements AutoCloseable {
                 settings(),
                 clock,
                 new Telemetry(ObservationRegistry.NOOP, registry),
-                new Beans(plans, List.of(), List.of()));
+                new OperatorBeans(plans, List.of(), List.of()));
     }
 
     private Settings settings() {
@@ -156,7 +156,7 @@ final class RunningOperators implements AutoCloseable {
                 Duration.ofSeconds(2),
                 new Settings.Retry(Duration.ofSeconds(1), Duration.ofMinutes(1), 2),
                 leases.named(NAME),
-                Accounts.SHARED);
+                ControllerTokens.SHARED);
     }
 
     private Config config(DavitServer server) {

@@ -1,6 +1,6 @@
 package io.davit.app.server;
 
-import io.davit.app.cli.Problem;
+import io.davit.app.cli.CommandException;
 import io.davit.storage.Entry;
 import io.davit.storage.Outcome;
 import io.davit.storage.Page;
@@ -34,8 +34,9 @@ public final class StoreCopy {
     public static long toEtcd(Path directory, EtcdStore etcd) {
         try (Store store = EmbeddedStore.open(directory)) {
             if (!etcd.list("", null, 1, 0).entries().isEmpty()) {
-                throw new Problem("etcd already has objects under this prefix: choose another with --etcd-prefix,"
-                        + " or delete them (etcdctl del --prefix)");
+                throw new CommandException(
+                        "etcd already has objects under this prefix: choose another with --etcd-prefix,"
+                                + " or delete them (etcdctl del --prefix)");
             }
             etcd.raise(store.revision());
             return StoreCopy.copy(store, etcd);
@@ -65,13 +66,14 @@ public final class StoreCopy {
             from.catchUp();
         } catch (ExecutionException e) {
             Throwable cause = e.getCause() == null ? e : e.getCause();
-            throw new Problem("the copy is incomplete: " + Problem.describe(cause), e);
+            throw new CommandException("the copy is incomplete: " + CommandException.describe(cause), e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new Problem("the copy is incomplete: it was interrupted", e);
+            throw new CommandException("the copy is incomplete: it was interrupted", e);
         }
         if (changed.get()) {
-            throw new Problem("the copy is incomplete: the source was modified during the copy; stop all servers");
+            throw new CommandException(
+                    "the copy is incomplete: the source was modified during the copy; stop all servers");
         }
         to.compact(to.revision());
         return copied;
@@ -79,7 +81,8 @@ public final class StoreCopy {
 
     private static void write(Store to, Entry entry) {
         if (!(to.compareAndSet(entry.key(), 0, entry.value()) instanceof Outcome.Committed)) {
-            throw new Problem("another process is writing to the destination: " + entry.key() + " already exists");
+            throw new CommandException(
+                    "another process is writing to the destination: " + entry.key() + " already exists");
         }
     }
 }

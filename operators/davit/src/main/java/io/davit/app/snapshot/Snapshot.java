@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.function.Predicate;
 
 /** A snapshot of all of a cluster's keys, including some history. */
-public sealed interface Snapshot extends AutoCloseable permits EtcdFile, DavitCopy {
+public sealed interface Snapshot extends AutoCloseable permits EtcdFile, EmbeddedStoreSnapshot {
 
     /**
      * Opens an etcd snapshot file, a directory written by {@code davit snapshot save}, or the data directory of a
@@ -24,9 +24,9 @@ public sealed interface Snapshot extends AutoCloseable permits EtcdFile, DavitCo
         }
         try {
             if (Files.isDirectory(path)) {
-                return DavitCopy.in(path);
+                return EmbeddedStoreSnapshot.in(path);
             }
-            return isArchive(path) ? DavitCopy.unpacked(path) : EtcdFile.open(path);
+            return isArchive(path) ? EmbeddedStoreSnapshot.unpacked(path) : EtcdFile.open(path);
         } catch (IOException e) {
             throw new SnapshotException("cannot read " + path + ": " + DataDirectory.describe(e), e);
         }

@@ -1,12 +1,12 @@
 package io.davit.app.snapshot;
 
 import io.davit.apiserver.files.DataDirectory;
+import io.davit.app.cli.CommandException;
 import io.davit.app.cli.DefaultPaths;
 import io.davit.app.cli.KubeconfigOption;
 import io.davit.app.cli.Logging;
-import io.davit.app.cli.Problem;
-import io.davit.app.client.Access;
-import io.davit.app.client.Api;
+import io.davit.app.client.ClientConfig;
+import io.davit.app.client.RawApiClient;
 import io.davit.storage.Archive;
 import io.davit.storage.embedded.EmbeddedStore;
 import io.davit.storage.etcd.EtcdStore;
@@ -68,26 +68,27 @@ public final class SnapshotCommand implements Runnable {
             @Mixin KubeconfigOption kubeconfig)
             throws IOException {
         Logging.verbosity(0);
-        Access access = kubeconfig.access();
+        ClientConfig clientConfig = kubeconfig.access();
         create(directory);
         boolean saved = false;
-        try (Api server = new Api(access);
+        try (RawApiClient server = new RawApiClient(clientConfig);
                 InputStream snapshot = server.download(PATH)) {
             Archive.read(snapshot, directory);
             Path ofEtcd = directory.resolve(EtcdStore.SNAPSHOT);
             if (Files.exists(ofEtcd)) {
-                say("Saved a snapshot of the etcd behind " + access.server() + " as " + ofEtcd
+                say("Saved a snapshot of the etcd behind " + clientConfig.server() + " as " + ofEtcd
                         + ": restore it with etcdutl snapshot restore");
                 saved = true;
                 return;
             }
             if (Files.notExists(directory.resolve("format"))) {
-                throw new Problem(access.server() + " keeps its objects in memory only: there is nothing to save");
+                throw new CommandException(
+                        clientConfig.server() + " keeps its objects in memory only: there is nothing to save");
             }
-            say("Saved revision " + revision(directory) + " of " + access.server() + " into " + directory);
+            say("Saved revision " + revision(directory) + " of " + clientConfig.server() + " into " + directory);
             saved = true;
         } catch (IOException e) {
-            throw new Problem("the snapshot download is incomplete: " + e.getMessage() + ": try again", e);
+            throw new CommandException("the snapshot download is incomplete: " + e.getMessage() + ": try again", e);
         } finally {
             if (!saved) {
                 Archive.delete(directory);
@@ -132,9 +133,9 @@ public final class SnapshotCommand implements Runnable {
         try {
             Files.createDirectory(directory, mine);
         } catch (FileAlreadyExistsException e) {
-            throw new Problem(directory + " already exists: specify a new directory", e);
+            throw new CommandException(directory + " already exists: specify a new directory", e);
         } catch (IOException e) {
-            throw new Problem("cannot create " + directory + ": " + DataDirectory.describe(e), e);
+            throw new CommandException("cannot create " + directory + ": " + DataDirectory.describe(e), e);
         }
     }
 

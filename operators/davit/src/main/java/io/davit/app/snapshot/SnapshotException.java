@@ -1,9 +1,9 @@
 package io.davit.app.snapshot;
 
-import io.davit.app.cli.Problem;
+import io.davit.app.cli.CommandException;
 
 /** Thrown when the requested data is missing from a snapshot or cannot be read. */
-public final class SnapshotException extends Problem {
+public final class SnapshotException extends CommandException {
 
     private static final long serialVersionUID = 1L;
 

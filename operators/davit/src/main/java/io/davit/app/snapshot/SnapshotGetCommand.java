@@ -55,7 +55,7 @@ final class SnapshotGetCommand implements Runnable {
         try (Snapshot snapshot = Snapshot.open(file)) {
             StoredObjects objects = StoredObjects.named(snapshot, file, name, at);
             ObjectName wanted = objects.name(resource, namespace, name);
-            out.print(Yaml.of(PlainObject.of(wanted, objects.read(wanted), !showSecrets)));
+            out.print(Yaml.of(ExportedObject.of(wanted, objects.read(wanted), !showSecrets)));
             out.flush();
             if (wanted.isSecret() && !showSecrets) {
                 spec.commandLine().getErr().println("The values are hidden: --show-secrets prints them.");

@@ -98,7 +98,7 @@ public final class StoredObjects {
         if (value == null) {
             throw new SnapshotException(name + " is not in " + path + elsewhere(name));
         }
-        return StoredForm.read(name, value);
+        return StorageDecoder.read(name, value);
     }
 
     private String elsewhere(ObjectName name) {
@@ -112,8 +112,8 @@ public final class StoredObjects {
     }
 
     private ResourceDefinition definition(String asked) {
-        return ResourceWords.find(asked, builtIn)
-                .or(() -> ResourceWords.find(asked, custom()))
+        return ResourceLookup.find(asked, builtIn)
+                .or(() -> ResourceLookup.find(asked, custom()))
                 .orElseThrow(() -> new SnapshotException(path + " has no resource type \"" + asked + "\""));
     }
 
@@ -133,7 +133,7 @@ public final class StoredObjects {
         List<ResourceDefinition> custom = new ArrayList<>();
         all.forEach((name, value) -> {
             if (name.resource().equals(DEFINITIONS)) {
-                custom.addAll(ResourceWords.defined(StoredForm.read(name, value)));
+                custom.addAll(ResourceLookup.defined(StorageDecoder.read(name, value)));
             }
         });
         return custom;

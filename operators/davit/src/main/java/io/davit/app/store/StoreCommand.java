@@ -3,7 +3,7 @@ package io.davit.app.store;
 import io.davit.apiserver.files.DataDirectory;
 import io.davit.app.cli.Logging;
 import io.davit.app.server.StoreCopy;
-import io.davit.app.up.flags.EtcdAccess;
+import io.davit.app.up.flags.EtcdClientFlags;
 import io.davit.storage.Store;
 import io.davit.storage.embedded.EmbeddedStore;
 import io.davit.storage.etcd.EtcdStore;
@@ -44,7 +44,7 @@ public final class StoreCommand implements Runnable {
             @Option(names = "--from", required = true, paramLabel = "DIR|URL", description = "The source.") String from,
             @Option(names = "--to", required = true, paramLabel = "DIR|URL", description = "The destination.")
                     String to,
-            @Mixin EtcdAccess access) {
+            @Mixin EtcdClientFlags access) {
         Logging.verbosity(0);
         if (isUrl(from) == isUrl(to)) {
             throw new ParameterException(

@@ -1,8 +1,8 @@
 package io.davit.app.up;
 
-import io.davit.app.cli.Problem;
-import io.davit.app.client.Access;
-import io.davit.app.client.Api;
+import io.davit.app.cli.CommandException;
+import io.davit.app.client.ClientConfig;
+import io.davit.app.client.RawApiClient;
 import io.davit.model.json.Json;
 import io.davit.pki.Kubeconfig;
 import java.net.URI;
@@ -38,10 +38,10 @@ public final class KubeconfigSecret {
     /** Validates the flags before anything is opened. */
     void check() {
         if ((name == null) != (server == null)) {
-            throw new Problem("--kubeconfig-secret and --kubeconfig-secret-server must be specified together");
+            throw new CommandException("--kubeconfig-secret and --kubeconfig-secret-server must be specified together");
         }
         if (name != null) {
-            var _ = Access.ofPod();
+            var _ = ClientConfig.ofPod();
         }
     }
 
@@ -61,12 +61,12 @@ public final class KubeconfigSecret {
             try {
                 String text = kubeconfig.get();
                 if (!text.equals(written)) {
-                    write(Access.ofPod(), name, text);
+                    write(ClientConfig.ofPod(), name, text);
                     written = text;
                 }
             } catch (RuntimeException e) {
                 LoggerFactory.getLogger(KubeconfigSecret.class)
-                        .warn("cannot write Secret {}, retrying: {}", name, Problem.describe(e));
+                        .warn("cannot write Secret {}, retrying: {}", name, CommandException.describe(e));
                 pause = AFTER_FAILURE;
             }
             try {
@@ -78,19 +78,20 @@ public final class KubeconfigSecret {
     }
 
     public static String text(Path kubeconfig, URI server) {
-        Access own = Access.read(kubeconfig);
+        ClientConfig own = ClientConfig.read(kubeconfig);
         return new Kubeconfig(server, own.authorities().getFirst(), Objects.requireNonNull(own.credential())).text();
     }
 
-    public static void write(Access host, String name, String kubeconfig) {
+    public static void write(ClientConfig host, String name, String kubeconfig) {
         ObjectNode secret = Json.object().put("apiVersion", "v1").put("kind", "Secret");
         secret.putObject("metadata").put("name", name);
         secret.putObject("data")
                 .put("kubeconfig", Base64.getEncoder().encodeToString(kubeconfig.getBytes(StandardCharsets.UTF_8)));
-        try (Api api = new Api(host)) {
-            Api.Answer answer = api.apply("/api/v1/namespaces/" + host.namespace() + "/secrets/" + name, secret);
+        try (RawApiClient api = new RawApiClient(host)) {
+            RawApiClient.Answer answer =
+                    api.apply("/api/v1/namespaces/" + host.namespace() + "/secrets/" + name, secret);
             if (answer.code() >= 300) {
-                throw new Problem(answer.message());
+                throw new CommandException(answer.message());
             }
         }
     }

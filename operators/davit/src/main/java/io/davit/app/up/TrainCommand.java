@@ -1,7 +1,7 @@
 package io.davit.app.up;
 
 import io.davit.app.cli.Logging;
-import io.davit.app.server.Launch;
+import io.davit.app.server.RunningServer;
 import io.davit.operator.runtime.api.KubernetesJson;
 import io.davit.pki.Pem;
 import io.davit.storage.embedded.NativeLibrary;
@@ -57,9 +57,10 @@ public final class TrainCommand implements Callable<Integer> {
         Path directory = Files.createTempDirectory("davit-train");
         Path data = directory.resolve("data");
         Path tokens = Files.writeString(directory.resolve("tokens"), TOKEN + ",train,1,system:masters\n");
-        try (Launch launch = up("--data", data.toString(), "--port", "0", "--token-auth-file", tokens.toString());
-                KubernetesClient client = client(launch)) {
-            var _ = launch.awaitReady();
+        try (RunningServer runningServer =
+                        up("--data", data.toString(), "--port", "0", "--token-auth-file", tokens.toString());
+                KubernetesClient client = client(runningServer)) {
+            var _ = runningServer.awaitReady();
             serve(client);
         } finally {
             try (Stream<Path> files = Files.walk(directory)) {
@@ -72,7 +73,7 @@ public final class TrainCommand implements Callable<Integer> {
     }
 
     /** Starts the server through the command line, so that the cache covers the real startup path. */
-    private static Launch up(String... flags) {
+    private static RunningServer up(String... flags) {
         UpCommand up = new UpCommand();
         var _ = new CommandLine(up).parseArgs(flags);
         return up.start().launch();
@@ -132,12 +133,12 @@ public final class TrainCommand implements Callable<Integer> {
      * Uses the same HTTP client library as the controllers. Otherwise the cache would load a second library's classes
      * into every server.
      */
-    private static KubernetesClient client(Launch launch) {
-        String authority =
-                Pem.certificates(List.of(launch.server().options().keyring().authority()));
+    private static KubernetesClient client(RunningServer runningServer) {
+        String authority = Pem.certificates(
+                List.of(runningServer.server().options().keyring().authority()));
         return new KubernetesClientBuilder()
                 .withConfig(new ConfigBuilder(Config.empty())
-                        .withMasterUrl(launch.address().toString())
+                        .withMasterUrl(runningServer.address().toString())
                         .withCaCertData(
                                 Base64.getEncoder().encodeToString(authority.getBytes(StandardCharsets.US_ASCII)))
                         .withOauthToken(TOKEN)

@@ -3,28 +3,28 @@ package io.davit.app.up;
 import io.davit.apiserver.DavitServerOptions;
 import io.davit.apiserver.audit.AuditOptions;
 import io.davit.apiserver.tracing.TracingSettings;
+import io.davit.app.cli.CommandException;
 import io.davit.app.cli.DefaultPaths;
+import io.davit.app.cli.DurationFlag;
 import io.davit.app.cli.Logging;
-import io.davit.app.cli.Problem;
-import io.davit.app.cli.TimeFlag;
 import io.davit.app.explain.SchedulerFile;
-import io.davit.app.jvm.FullHeap;
-import io.davit.app.server.Launch;
-import io.davit.app.server.Sharing;
+import io.davit.app.jvm.GcOverheadMonitor;
+import io.davit.app.server.RunningServer;
+import io.davit.app.server.SharedStoreSettings;
 import io.davit.app.up.flags.AccessOptions;
 import io.davit.app.up.flags.AdmissionFlags;
 import io.davit.app.up.flags.AuditFlags;
 import io.davit.app.up.flags.BackupFlags;
-import io.davit.app.up.flags.BalancerFlag;
 import io.davit.app.up.flags.ConsoleFlag;
 import io.davit.app.up.flags.ControllerNames;
 import io.davit.app.up.flags.DnsFlag;
 import io.davit.app.up.flags.EvictionFlags;
-import io.davit.app.up.flags.FlowFlags;
+import io.davit.app.up.flags.FlowControlFlags;
+import io.davit.app.up.flags.LoadBalancerFlag;
 import io.davit.app.up.flags.NodesFlag;
 import io.davit.app.up.flags.RuntimeFlags;
 import io.davit.app.up.flags.ScalingFlags;
-import io.davit.app.up.flags.SharingFlags;
+import io.davit.app.up.flags.SharedStoreFlags;
 import io.davit.app.up.flags.TracingFlags;
 import io.davit.dns.ClusterDns;
 import io.davit.operator.runtime.controller.Controller;
@@ -118,7 +118,7 @@ public final class UpCommand implements Callable<Integer> {
     private KubeconfigSecret secret = new KubeconfigSecret();
 
     @Mixin
-    private SharingFlags sharing = new SharingFlags();
+    private SharedStoreFlags sharing = new SharedStoreFlags();
 
     @Mixin
     private NodesFlag nodes = new NodesFlag();
@@ -136,7 +136,7 @@ public final class UpCommand implements Callable<Integer> {
     private ConsoleFlag console = new ConsoleFlag();
 
     @Mixin
-    private BalancerFlag balancer = new BalancerFlag();
+    private LoadBalancerFlag balancer = new LoadBalancerFlag();
 
     @Mixin
     private BackupFlags backups = new BackupFlags();
@@ -148,7 +148,7 @@ public final class UpCommand implements Callable<Integer> {
     private TracingFlags tracing = new TracingFlags();
 
     @Mixin
-    private FlowFlags flow = new FlowFlags();
+    private FlowControlFlags flow = new FlowControlFlags();
 
     @Mixin
     private AdmissionFlags admission = new AdmissionFlags();
@@ -178,7 +178,7 @@ public final class UpCommand implements Callable<Integer> {
     /**
      * @param directory null if nothing is stored on disk
      */
-    record Started(Launch launch, @Nullable Path directory, Optional<ClusterDns> dns) {}
+    record Started(RunningServer launch, @Nullable Path directory, Optional<ClusterDns> dns) {}
 
     /** Starts the server as configured by the flags. The caller must close it. */
     Started start() {
@@ -188,12 +188,12 @@ public final class UpCommand implements Callable<Integer> {
         Logging.verbosity(verbosity.length);
         secret.check();
         Path directory = dataDirectory();
-        Sharing shared = sharing.read(inMemory ? null : directory, access.reach());
+        SharedStoreSettings shared = sharing.read(inMemory ? null : directory, access.reach());
         if (shared != null && damaged) {
             throw new ParameterException(
                     spec.commandLine(), "--open-damaged only applies to a store in a data directory, not to etcd");
         }
-        Duration events = TimeFlag.withDays(spec, "--event-ttl", eventTtl, Duration.ZERO);
+        Duration events = DurationFlag.withDays(spec, "--event-ttl", eventTtl, Duration.ZERO);
         UnaryOperator<DavitServerOptions> given = access.settings();
         UnaryOperator<DavitServerOptions> settings =
                 options -> given.apply(runtime.isReal() ? options.withBootstrapTokens() : options);
@@ -209,12 +209,12 @@ public final class UpCommand implements Callable<Integer> {
         TracingSettings traced = tracing.read();
         UnaryOperator<DavitServerOptions> limits = flow.settings();
         UnaryOperator<DavitServerOptions> plugins = admission.settings();
-        Launch launch = Launch.of(new Launch.Plan(
+        RunningServer runningServer = RunningServer.of(new RunningServer.Plan(
                 directory,
                 inMemory,
                 port,
                 kubeconfig,
-                TimeFlag.withDays(spec, "--keep-history", keep, Duration.ofSeconds(1)),
+                DurationFlag.withDays(spec, "--keep-history", keep, Duration.ofSeconds(1)),
                 running,
                 backups.home(directory),
                 damaged,
@@ -225,38 +225,38 @@ public final class UpCommand implements Callable<Integer> {
                                 .withAudit(audited)
                                 .withTracing(traced)))))),
                 shared));
-        return new Started(launch, directory, dns);
+        return new Started(runningServer, directory, dns);
     }
 
     private int serve(Started started) throws InterruptedException {
-        Launch launch = started.launch();
+        RunningServer runningServer = started.launch();
         Path directory = started.directory();
         CountDownLatch stopped = new CountDownLatch(1);
         CompletableFuture<Runnable> stopNode = new CompletableFuture<>();
         Runtime.getRuntime()
-                .addShutdownHook(new Thread(() -> stop(stopNode.getNow(() -> {}), launch, stopped), "stop"));
+                .addShutdownHook(new Thread(() -> stop(stopNode.getNow(() -> {}), runningServer, stopped), "stop"));
         PrintWriter out = spec.commandLine().getOut();
-        Optional<String> consoleLine = console.serve(launch.server(), launch.address(), schedulers);
-        secret.follow(launch.kubeconfig());
-        new FullHeap(this::endWithoutMemory).watch();
-        out.println(readyLine(launch.address(), launch.awaitReady()));
-        out.println(Kubeconfig.export(launch.kubeconfig()));
+        Optional<String> consoleLine = console.serve(runningServer.server(), runningServer.address(), schedulers);
+        secret.follow(runningServer.kubeconfig());
+        new GcOverheadMonitor(this::endWithoutMemory).watch();
+        out.println(readyLine(runningServer.address(), runningServer.awaitReady()));
+        out.println(Kubeconfig.export(runningServer.kubeconfig()));
         consoleLine.ifPresent(out::println);
         started.dns()
                 .ifPresent(each ->
                         out.println("DNS is at 127.0.0.1:" + each.address().getPort()));
         out.flush();
         if (directory != null) {
-            sharing.tellHowToJoin(out, directory, launch.kubeconfig());
+            sharing.tellHowToJoin(out, directory, runningServer.kubeconfig());
         }
         AtomicInteger code = new AtomicInteger(ExitCode.OK);
         Consumer<RuntimeException> fail = cause -> {
-            complain(Problem.describe(cause));
+            complain(CommandException.describe(cause));
             code.set(ExitCode.SOFTWARE);
             stopped.countDown();
         };
-        launch.whenLost(fail::accept);
-        stopNode.complete(runtime.startNode(launch.kubeconfig(), out, fail));
+        runningServer.whenLost(fail::accept);
+        stopNode.complete(runtime.startNode(runningServer.kubeconfig(), out, fail));
         stopped.await();
         return code.get();
     }
@@ -298,12 +298,12 @@ public final class UpCommand implements Callable<Integer> {
         err.flush();
     }
 
-    private void stop(Runnable stopNode, Launch launch, CountDownLatch stopped) {
+    private void stop(Runnable stopNode, RunningServer runningServer, CountDownLatch stopped) {
         try {
             stopNode.run();
-            launch.close();
+            runningServer.close();
         } catch (RuntimeException e) {
-            complain(Problem.describe(e));
+            complain(CommandException.describe(e));
         } finally {
             stopped.countDown();
         }

@@ -3,10 +3,10 @@ package io.davit.app.audit;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.davit.app.Davit;
-import io.davit.app.client.Access;
-import io.davit.app.client.Api;
-import io.davit.app.server.Launch;
-import io.davit.app.server.LaunchTest;
+import io.davit.app.client.ClientConfig;
+import io.davit.app.client.RawApiClient;
+import io.davit.app.server.RunningServer;
+import io.davit.app.server.RunningServerTest;
 import io.davit.kinds.codec.YamlBody;
 import io.davit.model.json.Json;
 import java.io.IOException;
@@ -33,7 +33,7 @@ class AuditCommandTest {
     @TempDir
     static Path temp;
 
-    private static Launch broken;
+    private static RunningServer broken;
 
     private record Run(int code, String out, String err) {
 
@@ -91,7 +91,7 @@ class AuditCommandTest {
 
     @Test
     void findsNothingInAClusterThatFollowsTheChecklist() throws Exception {
-        try (Launch sound = cluster("sound")) {
+        try (RunningServer sound = cluster("sound")) {
             Run run = audit(sound.kubeconfig(), "-o", "json");
 
             assertThat(run.code()).as(run.out()).isZero();
@@ -182,19 +182,19 @@ class AuditCommandTest {
                         .toList());
     }
 
-    private static Launch cluster(String name) throws Exception {
-        Launch launch = Launch.of(LaunchTest.plan(temp.resolve(name), 0, null));
-        try (Api api = new Api(Access.read(launch.kubeconfig()))) {
+    private static RunningServer cluster(String name) throws Exception {
+        RunningServer runningServer = RunningServer.of(RunningServerTest.plan(temp.resolve(name), 0, null));
+        try (RawApiClient api = new RawApiClient(ClientConfig.read(runningServer.kubeconfig()))) {
             for (String plural : List.of("backups", "restores", "etcdsnapshotschedules")) {
                 apply(api, Path.of("../../crds/manifests", plural + ".davit.io-v1.yml"));
             }
             apply(api, FIXTURES.resolve("definitions.yaml"));
             apply(api, FIXTURES.resolve(name + ".yaml"));
         }
-        return launch;
+        return runningServer;
     }
 
-    private static void apply(Api api, Path file) throws Exception {
+    private static void apply(RawApiClient api, Path file) throws Exception {
         for (YamlBody document : YamlBody.readAll(Files.readAllBytes(file))) {
             ObjectNode object = (ObjectNode) document.root();
             String version = object.path("apiVersion").asString();
@@ -205,7 +205,7 @@ class AuditCommandTest {
                     + (kind.endsWith("s") ? kind + "es" : kind.replaceAll("y$", "ie") + "s") + "/"
                     + object.at("/metadata/name").asString();
             for (String target : object.has("status") ? List.of(path, path + "/status") : List.of(path)) {
-                Api.Answer answer = api.apply(target, object);
+                RawApiClient.Answer answer = api.apply(target, object);
                 assertThat(answer.code()).as("%s: %s", target, answer.message()).isIn(200, 201);
             }
         }

@@ -3,8 +3,8 @@ package io.davit.app.audit;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.davit.app.client.Api;
 import io.davit.app.client.ClientException;
+import io.davit.app.client.RawApiClient;
 import io.davit.model.json.Json;
 import java.time.Instant;
 import java.util.ArrayDeque;
@@ -23,8 +23,8 @@ class ClusterTest {
     void listsInPagesAndOnlyOnce() {
         Cluster cluster = answering(page("a", "x/y="), page("b", ""));
 
-        assertThat(cluster.all(Resource.NODES).map(Item::name)).containsExactly("a", "b");
-        assertThat(cluster.all(Resource.NODES)).hasSize(2);
+        assertThat(cluster.all(AuditedResource.NODES).map(ClusterObject::name)).containsExactly("a", "b");
+        assertThat(cluster.all(AuditedResource.NODES)).hasSize(2);
         assertThat(asked)
                 .containsExactly("/version", "/api/v1/nodes?limit=500", "/api/v1/nodes?limit=500&continue=x%2Fy%3D");
     }
@@ -33,36 +33,36 @@ class ClusterTest {
     void beginsAgainWhenAListExpires() {
         Cluster cluster = answering(page("a", "next"), status(410), page("b", ""));
 
-        assertThat(cluster.all(Resource.NODES).map(Item::name)).containsExactly("b");
+        assertThat(cluster.all(AuditedResource.NODES).map(ClusterObject::name)).containsExactly("b");
     }
 
     @Test
     void halfAListIsNoList() {
         Cluster cluster = answering(page("a", "next"), status(503));
 
-        assertThatThrownBy(() -> cluster.all(Resource.NODES)).isInstanceOf(Cluster.Unreadable.class);
+        assertThatThrownBy(() -> cluster.all(AuditedResource.NODES)).isInstanceOf(Cluster.Unreadable.class);
     }
 
     @Test
     void onlyOptionalResourcesMayBeMissing() {
         Cluster cluster = answering(status(404), status(404));
 
-        assertThat(cluster.serves(Resource.BACKUPS)).isFalse();
-        assertThatThrownBy(() -> cluster.all(Resource.NODES)).isInstanceOf(Cluster.Unreadable.class);
+        assertThat(cluster.serves(AuditedResource.BACKUPS)).isFalse();
+        assertThatThrownBy(() -> cluster.all(AuditedResource.NODES)).isInstanceOf(Cluster.Unreadable.class);
     }
 
     @Test
     void refusedCredentialsEndTheAudit() {
         Cluster cluster = answering(status(401));
 
-        assertThatThrownBy(() -> cluster.all(Resource.NODES))
+        assertThatThrownBy(() -> cluster.all(AuditedResource.NODES))
                 .isInstanceOf(ClientException.class)
                 .hasMessageContaining("credentials");
     }
 
-    private Cluster answering(Api.Answer... answers) {
-        Deque<Api.Answer> left = new ArrayDeque<>(List.of(answers));
-        left.addFirst(new Api.Answer(200, Json.object().put("gitVersion", "v1.36.0")));
+    private Cluster answering(RawApiClient.Answer... answers) {
+        Deque<RawApiClient.Answer> left = new ArrayDeque<>(List.of(answers));
+        left.addFirst(new RawApiClient.Answer(200, Json.object().put("gitVersion", "v1.36.0")));
         return new Cluster(
                 path -> {
                     asked.add(path);
@@ -72,14 +72,14 @@ class ClusterTest {
                 Instant.EPOCH);
     }
 
-    private static Api.Answer page(String name, String next) {
+    private static RawApiClient.Answer page(String name, String next) {
         ObjectNode list = Json.object();
         list.putObject("metadata").put("continue", next);
         list.putArray("items").addObject().putObject("metadata").put("name", name);
-        return new Api.Answer(200, list);
+        return new RawApiClient.Answer(200, list);
     }
 
-    private static Api.Answer status(int code) {
-        return new Api.Answer(code, Json.object());
+    private static RawApiClient.Answer status(int code) {
+        return new RawApiClient.Answer(code, Json.object());
     }
 }

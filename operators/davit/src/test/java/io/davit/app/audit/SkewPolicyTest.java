@@ -21,8 +21,8 @@ class SkewPolicyTest {
 
     @Test
     void controlPlaneComponentsHaveOneVersion() {
-        Release older = of("1.35.2");
-        Release newer = of("1.36.0");
+        ComponentVersion older = of("1.35.2");
+        ComponentVersion newer = of("1.36.0");
 
         assertThat(SkewPolicy.ofControlPlane(newer, older, newer, true)).isEmpty();
         assertThat(SkewPolicy.ofControlPlane(newer, older, newer, false))
@@ -61,7 +61,7 @@ class SkewPolicyTest {
                 .isEqualTo(supported);
     }
 
-    private static Release of(String version) {
-        return Release.of(version).orElseThrow();
+    private static ComponentVersion of(String version) {
+        return ComponentVersion.of(version).orElseThrow();
     }
 }

@@ -3,9 +3,9 @@ package io.davit.app.backup;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.davit.app.Davit;
-import io.davit.app.server.Launch;
-import io.davit.app.server.Reach;
-import io.davit.copies.location.Home;
+import io.davit.app.server.RunningServer;
+import io.davit.app.server.ServerAddresses;
+import io.davit.copies.location.DefaultLocation;
 import io.davit.storage.compaction.CompactionSchedule;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import io.fabric8.kubernetes.client.Config;
@@ -41,12 +41,12 @@ class BackupCommandTest {
 
     @Test
     void backsUpAndReadsWhatItHasCopied() throws IOException {
-        Home home = new Home(temp.resolve("backups"), temp.resolve("backup.key"));
-        try (Launch launch = Launch.of(plan(home));
+        DefaultLocation defaultLocation = new DefaultLocation(temp.resolve("backups"), temp.resolve("backup.key"));
+        try (RunningServer runningServer = RunningServer.of(plan(defaultLocation));
                 KubernetesClient client = new KubernetesClientBuilder()
-                        .withConfig(Config.fromKubeconfig(Files.readString(launch.kubeconfig())))
+                        .withConfig(Config.fromKubeconfig(Files.readString(runningServer.kubeconfig())))
                         .build()) {
-            String kubeconfig = launch.kubeconfig().toString();
+            String kubeconfig = runningServer.kubeconfig().toString();
             client.apiextensions()
                     .v1()
                     .customResourceDefinitions()
@@ -116,17 +116,17 @@ class BackupCommandTest {
         }
     }
 
-    private Launch.Plan plan(Home home) {
-        return new Launch.Plan(
+    private RunningServer.Plan plan(DefaultLocation defaultLocation) {
+        return new RunningServer.Plan(
                 null,
                 true,
                 0,
                 temp.resolve("kubeconfig"),
                 CompactionSchedule.DEFAULT_KEEP,
                 List.of(),
-                home,
+                defaultLocation,
                 false,
-                Reach.THIS_MACHINE,
+                ServerAddresses.THIS_MACHINE,
                 UnaryOperator.identity(),
                 null);
     }

@@ -3,12 +3,12 @@ package io.davit.app.backup;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.davit.app.Davit;
-import io.davit.app.server.Launch;
-import io.davit.app.server.Reach;
-import io.davit.copies.location.Home;
+import io.davit.app.server.RunningServer;
+import io.davit.app.server.ServerAddresses;
+import io.davit.copies.location.DefaultLocation;
 import io.davit.repository.Repository;
-import io.davit.repository.blobstore.DirectoryPlace;
-import io.davit.repository.crypto.Key;
+import io.davit.repository.blobstore.FileBlobStore;
+import io.davit.repository.crypto.KeyEncryptionKey;
 import io.davit.storage.compaction.CompactionSchedule;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.client.Config;
@@ -163,15 +163,15 @@ class RehearsalTest {
         cluster.create(BACKUP, "denied", "{source: default, retention: 1, locationRef: {name: archive}}");
         cluster.create("BackupRun", "denied", "{backupRef: {name: denied}}");
         cluster.await("BackupRun", "denied", "failed: BackupLocation archive is read-only");
-        assertThat(new DirectoryPlace(archive).list(""))
-                .isEqualTo(new DirectoryPlace(fixture.resolve("repository")).list(""));
+        assertThat(new FileBlobStore(archive).list(""))
+                .isEqualTo(new FileBlobStore(fixture.resolve("repository")).list(""));
     }
 
     private List<String> runsOf(Cluster cluster) throws IOException {
         String uid = cluster.uid();
         try (Repository repository = Repository.openExisting(
-                new DirectoryPlace(temp.resolve("backups/own")),
-                Key.of(Files.readAllBytes(temp.resolve("backup.key"))),
+                new FileBlobStore(temp.resolve("backups/own")),
+                KeyEncryptionKey.of(Files.readAllBytes(temp.resolve("backup.key"))),
                 InstantSource.system())) {
             return repository.runs().stream()
                     .filter(run -> run.cluster().orElseThrow().equals(uid))
@@ -181,24 +181,24 @@ class RehearsalTest {
     }
 
     private final class Cluster implements AutoCloseable {
-        private final Launch launch;
+        private final RunningServer runningServer;
         private final KubernetesClient client;
 
         Cluster(String name) throws IOException {
-            launch = Launch.of(new Launch.Plan(
+            runningServer = RunningServer.of(new RunningServer.Plan(
                     temp.resolve(name),
                     false,
                     0,
                     null,
                     CompactionSchedule.DEFAULT_KEEP,
                     List.of(),
-                    new Home(temp.resolve("backups"), temp.resolve("backup.key")),
+                    new DefaultLocation(temp.resolve("backups"), temp.resolve("backup.key")),
                     false,
-                    Reach.THIS_MACHINE,
+                    ServerAddresses.THIS_MACHINE,
                     UnaryOperator.identity(),
                     null));
             client = new KubernetesClientBuilder()
-                    .withConfig(Config.fromKubeconfig(Files.readString(launch.kubeconfig())))
+                    .withConfig(Config.fromKubeconfig(Files.readString(runningServer.kubeconfig())))
                     .build();
             Awaitility.await()
                     .atMost(30, TimeUnit.SECONDS)
@@ -260,7 +260,7 @@ class RehearsalTest {
         @Override
         public void close() {
             client.close();
-            launch.close();
+            runningServer.close();
         }
     }
 }

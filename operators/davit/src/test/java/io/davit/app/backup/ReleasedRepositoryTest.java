@@ -13,9 +13,9 @@ import io.davit.pki.HostNames;
 import io.davit.pki.Keyring;
 import io.davit.pki.Pem;
 import io.davit.repository.Repository;
-import io.davit.repository.blobstore.DirectoryPlace;
-import io.davit.repository.blobstore.Place;
-import io.davit.repository.crypto.Key;
+import io.davit.repository.blobstore.BlobStore;
+import io.davit.repository.blobstore.FileBlobStore;
+import io.davit.repository.crypto.KeyEncryptionKey;
 import io.davit.snapshot.EtcdDatabase;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -214,12 +214,13 @@ class ReleasedRepositoryTest {
         Path directory = temp.resolve("repository");
         List<String> list =
                 List.of("backup", "list", "--location", directory.toString(), "--kms-endpoint", "unix://" + socket);
-        Key key = Key.of(Base64.getMimeDecoder().decode(Files.readAllBytes(temp.resolve("backup.key"))));
+        KeyEncryptionKey key =
+                KeyEncryptionKey.of(Base64.getMimeDecoder().decode(Files.readAllBytes(temp.resolve("backup.key"))));
         try (var _ = new KmsPlugin(socket);
                 Repository repository =
-                        Repository.openExisting(new DirectoryPlace(directory), key, InstantSource.system())) {
-            repository.addKey(Key.ofKms(socket));
-            repository.removeOtherKeys(Key.ofKms(socket));
+                        Repository.openExisting(new FileBlobStore(directory), key, InstantSource.system())) {
+            repository.addKey(KeyEncryptionKey.ofKms(socket));
+            repository.removeOtherKeys(KeyEncryptionKey.ofKms(socket));
 
             assertThat(run(list)).as("%s", said).isZero();
             assertThat(said.toString()).contains("nightly-1");
@@ -255,11 +256,11 @@ class ReleasedRepositoryTest {
     /** Serves the repository under the prefix {@code west}. */
     private void respond(HttpExchange exchange) throws IOException {
         requests.add(exchange.getRequestHeaders().entrySet().toString());
-        Place place = new DirectoryPlace(temp.resolve("repository"));
+        BlobStore blobStore = new FileBlobStore(temp.resolve("repository"));
         String query = exchange.getRequestURI().getQuery();
         byte[] body = query == null
-                ? place.read(exchange.getRequestURI().getPath().replaceFirst("^(/bucket)?/west/", ""))
-                : place.list("").stream()
+                ? blobStore.read(exchange.getRequestURI().getPath().replaceFirst("^(/bucket)?/west/", ""))
+                : blobStore.list("").stream()
                         .filter(file ->
                                 ("west/" + file.name()).startsWith(query.replaceFirst(".*prefix=([^&]*).*", "$1")))
                         .map(file -> "<Contents><Key>west/%s</Key><Size>%d</Size></Contents>"

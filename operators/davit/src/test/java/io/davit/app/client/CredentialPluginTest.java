@@ -30,7 +30,7 @@ class CredentialPluginTest {
                 echo "$KUBERNETES_EXEC_INFO" > "$0.request"
                 echo '{"kind":"ExecCredential","status":{"token":"'$1-$REGION'"}}'""");
 
-        assertThat(Access.readAsKubectl(kubeconfig).token()).isEqualTo("shop-west");
+        assertThat(ClientConfig.readAsKubectl(kubeconfig).token()).isEqualTo("shop-west");
         assertThat(directory.resolve("login.request"))
                 .content()
                 .contains("\"interactive\":false", "https://127.0.0.1:1");
@@ -40,7 +40,7 @@ class CredentialPluginTest {
     void isRunAgainOnlyWhenItsTokenExpires() throws IOException {
         AtomicReference<Instant> now = new AtomicReference<>(Instant.parse("2026-01-01T00:00:00Z"));
         InstantSource time = now::get;
-        Supplier<Access> access = Access.renewing(kubeconfig("""
+        Supplier<ClientConfig> access = ClientConfig.renewing(kubeconfig("""
                 echo '{"status": {"token": "'$$'", "expirationTimestamp": "2026-01-01T01:00:00Z"}}'"""), time.withZone(ZoneOffset.UTC));
 
         String first = access.get().token();
@@ -54,7 +54,7 @@ class CredentialPluginTest {
     void isNotRunForTheFilesOfAServer() throws IOException {
         Path kubeconfig = kubeconfig("touch \"$0.ran\"");
 
-        assertThatThrownBy(() -> Access.read(kubeconfig)).hasMessageContaining("uses an exec credential plugin");
+        assertThatThrownBy(() -> ClientConfig.read(kubeconfig)).hasMessageContaining("uses an exec credential plugin");
         assertThat(directory.resolve("login.ran")).doesNotExist();
     }
 
@@ -67,7 +67,7 @@ class CredentialPluginTest {
     void failsWithoutShowingItsAnswer(String script, String message) throws IOException {
         Path kubeconfig = kubeconfig(script);
 
-        assertThatThrownBy(() -> Access.readAsKubectl(kubeconfig))
+        assertThatThrownBy(() -> ClientConfig.readAsKubectl(kubeconfig))
                 .isInstanceOf(ClientException.class)
                 .hasMessageContaining(message)
                 .hasMessageNotContaining("s3cret");
@@ -78,7 +78,7 @@ class CredentialPluginTest {
         Path kubeconfig = kubeconfig("");
         Files.delete(directory.resolve("login"));
 
-        assertThatThrownBy(() -> Access.readAsKubectl(kubeconfig))
+        assertThatThrownBy(() -> ClientConfig.readAsKubectl(kubeconfig))
                 .hasMessageContainingAll("\"./login\"", "is it installed? Ask Jane.");
     }
 

@@ -3,10 +3,10 @@ package io.davit.app.credentials;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.davit.app.Davit;
-import io.davit.app.client.Access;
-import io.davit.app.client.Api;
-import io.davit.app.server.Launch;
-import io.davit.app.server.LaunchTest;
+import io.davit.app.client.ClientConfig;
+import io.davit.app.client.RawApiClient;
+import io.davit.app.server.RunningServer;
+import io.davit.app.server.RunningServerTest;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -26,18 +26,18 @@ class KubeconfigCommandTest {
     private static final String PODS = "/api/v1/namespaces/%s/pods";
 
     private Path temp;
-    private Launch launch;
+    private RunningServer runningServer;
     private String said = "";
 
     @BeforeAll
     void start(@TempDir Path directory) {
         temp = directory;
-        launch = Launch.of(LaunchTest.plan(temp.resolve("data"), 0, null));
+        runningServer = RunningServer.of(RunningServerTest.plan(temp.resolve("data"), 0, null));
     }
 
     @AfterAll
     void stop() {
-        launch.close();
+        runningServer.close();
     }
 
     @Test
@@ -48,7 +48,7 @@ class KubeconfigCommandTest {
 
         assertThat(said).contains("jane is bound to ClusterRole \"cluster-admin\" in namespace \"default\"");
         assertThat(said).contains("export KUBECONFIG=" + file());
-        try (Api asJane = new Api(Access.read(file()))) {
+        try (RawApiClient asJane = new RawApiClient(ClientConfig.read(file()))) {
             assertThat(asJane.get(PODS.formatted("default")).code()).isEqualTo(200);
             assertThat(asJane.get(PODS.formatted("kube-system")).message())
                     .startsWith("pods is forbidden: User \"jane\"");
@@ -64,7 +64,7 @@ class KubeconfigCommandTest {
                 .as(said)
                 .isZero();
 
-        try (Api asRoot = new Api(Access.read(file()))) {
+        try (RawApiClient asRoot = new RawApiClient(ClientConfig.read(file()))) {
             assertThat(asRoot.get(PODS.formatted("kube-system")).code()).isEqualTo(200);
         }
     }
@@ -72,7 +72,7 @@ class KubeconfigCommandTest {
     @Test
     void aRoleThatIsNotThereWritesNothing() {
         assertThat(run("--user", "eve", "--role", "edti")).isEqualTo(1);
-        assertThat(said).contains("ClusterRole \"edti\" not found on " + launch.address());
+        assertThat(said).contains("ClusterRole \"edti\" not found on " + runningServer.address());
         assertThat(run("--user", "eve", "--role", "edti", "-n", "default")).isEqualTo(1);
         assertThat(said).contains("neither a ClusterRole \"edti\" nor a Role with that name in namespace \"default\"");
         assertThat(file()).doesNotExist();
@@ -87,7 +87,7 @@ class KubeconfigCommandTest {
                 .contains("there are no certificates in " + nothing.resolve("pki") + ": ./davit up generates them");
 
         Path other = temp.resolve("other");
-        Launch.of(LaunchTest.plan(other, 0, null)).close();
+        RunningServer.of(RunningServerTest.plan(other, 0, null)).close();
         Path its = other.resolve("kubeconfig");
         assertThat(run("--user", "eve", "--kubeconfig", its.toString())).isEqualTo(1);
         assertThat(said).contains("belongs to a different server than");

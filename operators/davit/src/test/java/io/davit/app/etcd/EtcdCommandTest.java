@@ -7,11 +7,11 @@ import io.davit.app.Davit;
 import io.davit.etcd.copy.RecoveryPoints;
 import io.davit.etcd.copy.RecoveryTarget;
 import io.davit.etcd.datadir.RevisionHash;
-import io.davit.etcd.member.Hashed;
+import io.davit.etcd.member.KeyValueHash;
 import io.davit.model.json.Json;
 import io.davit.repository.Repository;
-import io.davit.repository.blobstore.DirectoryPlace;
-import io.davit.repository.crypto.Key;
+import io.davit.repository.blobstore.FileBlobStore;
+import io.davit.repository.crypto.KeyEncryptionKey;
 import io.davit.repository.run.Origin;
 import io.davit.repository.run.RunId;
 import io.davit.repository.run.RunWriter;
@@ -58,12 +58,12 @@ class EtcdCommandTest {
         try (EtcdDatabase snapshot = EtcdDatabase.open(file)) {
             revision = snapshot.revision();
         }
-        byte[] key = Key.random();
+        byte[] key = KeyEncryptionKey.random();
         Files.write(temp.resolve("key"), key);
         RunId id = new RunId("shop/etcd/main", "first");
         try (Repository repository = Repository.open(
-                        new DirectoryPlace(temp.resolve("copies")),
-                        Key.of(key),
+                        new FileBlobStore(temp.resolve("copies")),
+                        KeyEncryptionKey.of(key),
                         InstantSource.fixed(Instant.parse("2026-03-01T12:00:00.5Z")));
                 RunWriter writer = repository.begin(id);
                 InputStream content = Files.newInputStream(file)) {
@@ -132,11 +132,11 @@ class EtcdCommandTest {
 
         assertThat(run("restore", "--data-dir", data)).as(said.toString()).isZero();
         try (EtcdDatabase restored = EtcdDatabase.open(temp.resolve("data/member/snap/db"))) {
-            Hashed original = new Hashed(7, -1, 1750484124);
+            KeyValueHash original = new KeyValueHash(7, -1, 1750484124);
             assertThat(RevisionHash.of(restored, original).hash()).isEqualTo(original.hash());
         }
         try (Repository repository = Repository.openExisting(
-                new DirectoryPlace(temp.resolve("copies")), Key.of(new byte[32]), InstantSource.system())) {
+                new FileBlobStore(temp.resolve("copies")), KeyEncryptionKey.of(new byte[32]), InstantSource.system())) {
             Instant later = repository.runs().getFirst().started().plusSeconds(3600);
             assertThatThrownBy(() -> new RecoveryPoints(repository, "shop/etcd/main")
                             .find(new RecoveryTarget(null, null, later), later))
@@ -192,8 +192,8 @@ class EtcdCommandTest {
         for (String cluster : List.of("production", "rehearsal")) {
             RunId id = new RunId("shop/etcd/main", "of-" + cluster);
             try (Repository repository = Repository.open(
-                                    new DirectoryPlace(temp.resolve("copies")),
-                                    Key.of(Files.readAllBytes(temp.resolve("key"))),
+                                    new FileBlobStore(temp.resolve("copies")),
+                                    KeyEncryptionKey.of(Files.readAllBytes(temp.resolve("key"))),
                                     InstantSource.system())
                             .usedBy(_ -> new Origin(cluster, 1));
                     RunWriter writer = repository.begin(id)) {
@@ -215,8 +215,8 @@ class EtcdCommandTest {
                 .isZero();
 
         try (Repository production = Repository.open(
-                        new DirectoryPlace(temp.resolve("copies")),
-                        Key.of(Files.readAllBytes(temp.resolve("key"))),
+                        new FileBlobStore(temp.resolve("copies")),
+                        KeyEncryptionKey.of(Files.readAllBytes(temp.resolve("key"))),
                         InstantSource.system())
                 .usedBy(_ -> new Origin("production", 1))) {
             assertThat(new RecoveryPoints(production, "shop/etcd/main")

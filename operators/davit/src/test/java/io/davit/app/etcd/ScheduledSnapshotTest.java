@@ -3,9 +3,9 @@ package io.davit.app.etcd;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.davit.app.Davit;
-import io.davit.app.server.Launch;
-import io.davit.app.server.Reach;
-import io.davit.copies.location.Home;
+import io.davit.app.server.RunningServer;
+import io.davit.app.server.ServerAddresses;
+import io.davit.copies.location.DefaultLocation;
 import io.davit.storage.compaction.CompactionSchedule;
 import io.davit.storage.embedded.EmbeddedStore;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
@@ -45,9 +45,9 @@ class ScheduledSnapshotTest {
 
     @Test
     void takesTheFirstAtOnceAndRestoresIt() throws IOException {
-        try (Launch launch = Launch.of(plan());
+        try (RunningServer runningServer = RunningServer.of(plan());
                 KubernetesClient client = new KubernetesClientBuilder()
-                        .withConfig(Config.fromKubeconfig(Files.readString(launch.kubeconfig())))
+                        .withConfig(Config.fromKubeconfig(Files.readString(runningServer.kubeconfig())))
                         .build()) {
             client.apiextensions()
                     .v1()
@@ -85,17 +85,17 @@ class ScheduledSnapshotTest {
         }
     }
 
-    private Launch.Plan plan() {
-        return new Launch.Plan(
+    private RunningServer.Plan plan() {
+        return new RunningServer.Plan(
                 temp.resolve("data"),
                 false,
                 0,
                 null,
                 CompactionSchedule.DEFAULT_KEEP,
                 List.of(),
-                new Home(temp.resolve("backups"), temp.resolve("backup.key")),
+                new DefaultLocation(temp.resolve("backups"), temp.resolve("backup.key")),
                 false,
-                Reach.THIS_MACHINE,
+                ServerAddresses.THIS_MACHINE,
                 UnaryOperator.identity(),
                 null);
     }

@@ -3,8 +3,8 @@ package io.davit.app.explain;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.davit.app.Davit;
-import io.davit.app.server.Launch;
-import io.davit.app.server.LaunchTest;
+import io.davit.app.server.RunningServer;
+import io.davit.app.server.RunningServerTest;
 import io.davit.storage.embedded.EmbeddedStore;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -34,8 +34,8 @@ class ExplainCommandTest {
                     {"apiVersion":"v1","kind":"Pod","metadata":{"name":"web","namespace":"shop","uid":"1"},\
                     "spec":{"schedulerName":"default-scheduler","containers":[{"name":"web","image":"web"}]}}""");
         }
-        try (Launch launch = Launch.of(LaunchTest.plan(temp, 0, null))) {
-            String kubeconfig = launch.kubeconfig().toString();
+        try (RunningServer runningServer = RunningServer.of(RunningServerTest.plan(temp, 0, null))) {
+            String kubeconfig = runningServer.kubeconfig().toString();
 
             assertThat(run("explain", "schedule", "web", "-n", "shop", "--kubeconfig", kubeconfig))
                     .as(said.toString())
@@ -75,8 +75,8 @@ class ExplainCommandTest {
                     "labels":{"kubernetes.io/service-name":"db"}},"addressType":"IPv4","ports":[{"name":"","port":5432}],\
                     "endpoints":[{"addresses":["10.1.0.2"]}]}""");
         }
-        try (Launch launch = Launch.of(LaunchTest.plan(temp, 0, null))) {
-            String kubeconfig = launch.kubeconfig().toString();
+        try (RunningServer runningServer = RunningServer.of(RunningServerTest.plan(temp, 0, null))) {
+            String kubeconfig = runningServer.kubeconfig().toString();
 
             assertThat(run(
                             "explain",

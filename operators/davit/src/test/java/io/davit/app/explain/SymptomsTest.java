@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.davit.apiserver.DavitServerOptions;
 import io.davit.app.Davit;
-import io.davit.app.server.Launch;
-import io.davit.app.server.Reach;
+import io.davit.app.server.RunningServer;
+import io.davit.app.server.ServerAddresses;
 import io.davit.await.Await;
 import io.davit.controllers.ControlPlane;
-import io.davit.node.Nodes;
+import io.davit.node.KubeletController;
 import io.davit.node.simulation.SimulatedRuntime;
 import io.davit.operator.runtime.controller.Controller;
 import io.davit.scheduler.Scheduler;
@@ -107,7 +107,7 @@ class SymptomsTest {
     @TempDir
     static Path temp;
 
-    private static Launch launch;
+    private static RunningServer runningServer;
     private static KubernetesClient client;
 
     @BeforeAll
@@ -115,8 +115,8 @@ class SymptomsTest {
         List<Controller> controllers = new ArrayList<>(ControlPlane.controllers());
         controllers.addAll(ControlPlane.workloads());
         controllers.add(new Scheduler(Scheduler.DEFAULT));
-        controllers.add(Nodes.withTokens(Nodes.alike(2), new SimulatedRuntime()));
-        launch = Launch.of(new Launch.Plan(
+        controllers.add(KubeletController.withTokens(KubeletController.alike(2), new SimulatedRuntime()));
+        runningServer = RunningServer.of(new RunningServer.Plan(
                 null,
                 true,
                 0,
@@ -125,11 +125,11 @@ class SymptomsTest {
                 controllers,
                 null,
                 false,
-                Reach.THIS_MACHINE,
+                ServerAddresses.THIS_MACHINE,
                 DavitServerOptions::withServiceAccounts,
                 null));
         client = new KubernetesClientBuilder()
-                .withConfig(Config.fromKubeconfig(Files.readString(launch.kubeconfig())))
+                .withConfig(Config.fromKubeconfig(Files.readString(runningServer.kubeconfig())))
                 .build();
         // pods need an account, which a controller makes
         client.serviceAccounts()
@@ -143,9 +143,9 @@ class SymptomsTest {
 
     @AfterAll
     static void stop() {
-        if (launch != null) {
+        if (runningServer != null) {
             client.close();
-            launch.close();
+            runningServer.close();
         }
     }
 
@@ -161,7 +161,7 @@ class SymptomsTest {
         CommandLine davit = Davit.commandLine();
         davit.setOut(new PrintWriter(said, true));
         davit.setErr(new PrintWriter(said, true));
-        davit.execute(("explain " + question + " --kubeconfig " + launch.kubeconfig()).split(" "));
+        davit.execute(("explain " + question + " --kubeconfig " + runningServer.kubeconfig()).split(" "));
         return said.toString();
     }
 

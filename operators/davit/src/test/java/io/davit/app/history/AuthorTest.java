@@ -63,7 +63,7 @@ class AuthorTest {
     }
 
     private static @Nullable Author author(ObjectNode before, ObjectNode after) {
-        return Author.of(before, after, Differences.between(before, after));
+        return Author.of(before, after, FieldDiff.between(before, after));
     }
 
     private static ObjectNode object(String json, String entries) {

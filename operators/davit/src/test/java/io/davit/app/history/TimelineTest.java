@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.davit.apiserver.DavitServer;
 import io.davit.apiserver.DavitServerOptions;
 import io.davit.apiserver.request.Query;
-import io.davit.app.client.Access;
-import io.davit.app.client.Api;
+import io.davit.app.client.ClientConfig;
+import io.davit.app.client.RawApiClient;
 import io.davit.model.json.Json;
 import io.davit.pki.HostNames;
 import io.davit.pki.Keyring;
@@ -31,14 +31,15 @@ class TimelineTest {
 
     private static Store store;
     private static DavitServer server;
-    private static Api api;
+    private static RawApiClient api;
 
     @BeforeAll
     static void start() {
         Keyring keyring = Keyring.inMemory(HostNames.ofApiServer("10.0.0.1"), Clock.systemUTC());
         store = MemoryStore.create();
         server = DavitServer.start(DavitServerOptions.of(store, keyring));
-        api = new Api(new Access(server.url(), List.of(keyring.authority()), false, keyring.administrator(), "", ""));
+        api = new RawApiClient(
+                new ClientConfig(server.url(), List.of(keyring.authority()), false, keyring.administrator(), "", ""));
     }
 
     @AfterAll
@@ -141,7 +142,7 @@ class TimelineTest {
     }
 
     private static long apply(String path, String json) {
-        Api.Answer answer = api.apply(path, (ObjectNode) Json.parse(json));
+        RawApiClient.Answer answer = api.apply(path, (ObjectNode) Json.parse(json));
         assertThat(answer.code()).as(answer.message()).isLessThan(300);
         return Long.parseLong(answer.body().at("/metadata/resourceVersion").asString());
     }

@@ -3,8 +3,8 @@ package io.davit.app.hpa;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.davit.app.Davit;
-import io.davit.app.server.Launch;
-import io.davit.app.server.LaunchTest;
+import io.davit.app.server.RunningServer;
+import io.davit.app.server.RunningServerTest;
 import io.davit.storage.embedded.EmbeddedStore;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -37,8 +37,8 @@ class HpaCommandTest {
                     "spec":{"scaleTargetRef":{"apiVersion":"apps/v1","kind":"Deployment","name":"web"},"minReplicas":2,"maxReplicas":10,\
                     "metrics":[{"type":"Resource","resource":{"name":"cpu","target":{"type":"Utilization","averageUtilization":80}}}]}}""");
         }
-        try (Launch launch = Launch.of(LaunchTest.plan(temp, 0, null))) {
-            String kubeconfig = launch.kubeconfig().toString();
+        try (RunningServer runningServer = RunningServer.of(RunningServerTest.plan(temp, 0, null))) {
+            String kubeconfig = runningServer.kubeconfig().toString();
 
             assertThat(run(kubeconfig, "explain", "web", "-n", "shop"))
                     .startsWith("shop/web scales Deployment web, which has 3 of 2 to 10 replicas.")

@@ -3,7 +3,7 @@ package io.davit.app.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.davit.app.node.TestMachine.Daemon;
-import io.davit.containers.linux.Host;
+import io.davit.containers.linux.HostInfo;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
@@ -48,7 +48,7 @@ class NodeBenchTest {
             Duration before = process.info().totalCpuDuration().orElseThrow();
             Thread.sleep(IDLE);
             Duration used = process.info().totalCpuDuration().orElseThrow().minus(before);
-            String resident = Host.text("/proc/" + process.pid() + "/status")
+            String resident = HostInfo.text("/proc/" + process.pid() + "/status")
                     .lines()
                     .filter(line -> line.startsWith("VmRSS"))
                     .findFirst()

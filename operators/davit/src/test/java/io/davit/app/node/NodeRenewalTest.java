@@ -3,9 +3,9 @@ package io.davit.app.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.davit.apiserver.DavitServerOptions;
-import io.davit.app.client.Access;
-import io.davit.app.server.Launch;
-import io.davit.app.server.Reach;
+import io.davit.app.client.ClientConfig;
+import io.davit.app.server.RunningServer;
+import io.davit.app.server.ServerAddresses;
 import io.davit.controllers.ControlPlane;
 import io.davit.pki.Kubeconfig;
 import io.davit.storage.compaction.CompactionSchedule;
@@ -21,7 +21,7 @@ class NodeRenewalTest {
 
     @Test
     void aNodeRenewsItsCertificateWithTheOldOne() throws Exception {
-        try (Launch launch = Launch.of(new Launch.Plan(
+        try (RunningServer runningServer = RunningServer.of(new RunningServer.Plan(
                 temp.resolve("data"),
                 true,
                 0,
@@ -32,13 +32,13 @@ class NodeRenewalTest {
                         .toList(),
                 null,
                 false,
-                Reach.THIS_MACHINE,
+                ServerAddresses.THIS_MACHINE,
                 DavitServerOptions::withBootstrapTokens,
                 null))) {
             Instant now = Instant.now();
-            JoinToken token = JoinToken.create(Access.read(launch.kubeconfig()), now.plusSeconds(600));
+            JoinToken token = JoinToken.create(ClientConfig.read(runningServer.kubeconfig()), now.plusSeconds(600));
             NodeIdentity identity = new NodeIdentity(temp, "one");
-            Kubeconfig first = identity.join(token.access(launch.address()), now);
+            Kubeconfig first = identity.join(token.access(runningServer.address()), now);
             Instant end = first.user().certificate().getNotAfter().toInstant();
 
             assertThat(identity.renewed(first, now)).isEqualTo(first);

@@ -1,10 +1,10 @@
 package io.davit.app.node;
 
-import io.davit.containers.cri.Cri;
+import io.davit.containers.cri.CriClient;
 import io.davit.containers.cri.CriProto.ContainerConfig;
 import io.davit.containers.cri.CriProto.Mount;
 import io.davit.containers.cri.CriProto.PodSandboxConfig;
-import io.davit.containers.pods.Security;
+import io.davit.containers.pods.SecurityContextMapper;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -35,7 +35,7 @@ public final class PodStarts {
     public static void main(String[] arguments) throws Exception {
         List<Long> direct = new ArrayList<>();
         List<Long> through = new ArrayList<>();
-        try (Cri cri = new Cri(Path.of(arguments[0]));
+        try (CriClient cri = new CriClient(Path.of(arguments[0]));
                 KubernetesClient client = new KubernetesClientBuilder().build()) {
             BlockingQueue<Pod> changes = new LinkedBlockingQueue<>();
             client.pods().inNamespace("default").watch(new Watcher<>() {
@@ -63,7 +63,7 @@ public final class PodStarts {
     }
 
     /** The kernel removes a pod's network after the runtime has answered, and holds up the next pod meanwhile. */
-    private static void awaitRest(Cri cri) throws InterruptedException {
+    private static void awaitRest(CriClient cri) throws InterruptedException {
         while (!cri.sandboxes("").isEmpty()) {
             Thread.sleep(REST.dividedBy(10));
         }
@@ -109,7 +109,7 @@ public final class PodStarts {
     }
 
     /** With the mounts, the resolver, the resources and the security settings that the agent gives every pod. */
-    private static long direct(Cri cri, String name) throws IOException {
+    private static long direct(CriClient cri, String name) throws IOException {
         Path files = Files.createDirectories(Path.of("files")).toAbsolutePath();
         String file = Files.writeString(files.resolve("file"), "").toString();
         List<Mount> mounts = List.of(
@@ -127,7 +127,7 @@ public final class PodStarts {
                         .setHostPath(file)
                         .build());
         Pod pod = pod(name);
-        Security security = new Security(pod, files);
+        SecurityContextMapper security = new SecurityContextMapper(pod, files);
         var config = PodSandboxConfig.newBuilder()
                 .setHostname(name)
                 .setLogDirectory(Path.of("logs").toAbsolutePath().toString());
@@ -140,7 +140,7 @@ public final class PodStarts {
         long start = System.nanoTime();
         String id = cri.runSandbox(sandbox, "");
         cri.address(id);
-        Cri.Image image = cri.image(IMAGE).orElseThrow();
+        CriClient.Image image = cri.image(IMAGE).orElseThrow();
         var container = ContainerConfig.newBuilder().addAllMounts(mounts).setLogPath(name + ".log");
         container.getMetadataBuilder().setName("c");
         container.getImageBuilder().setImage(image.id());

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.davit.app.Davit;
 import io.davit.await.Await;
-import io.davit.containers.linux.Host;
-import io.davit.containers.linux.Programs;
+import io.davit.containers.linux.HostInfo;
+import io.davit.containers.linux.ProcessRunner;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -120,12 +120,12 @@ final class TestMachine implements AutoCloseable {
 
     /** Fails, with the reason, where containers cannot run. */
     static void requireContainers() throws IOException, InterruptedException {
-        assertThat(Host.isLinux() && Host.isRoot())
+        assertThat(HostInfo.isLinux() && HostInfo.isRoot())
                 .as("running as root on Linux")
                 .isTrue();
         for (String program : List.of(
                 "containerd", "ctr", "runc", "nft", "iptables", "ip", "kubectl", "curl", "unshare", "nsenter")) {
-            assertThat(Programs.find(program)).as(program + " on the PATH").isPresent();
+            assertThat(ProcessRunner.find(program)).as(program + " on the PATH").isPresent();
         }
         assertThat(Path.of("/usr/lib/cni/ptp")).as("the CNI plugins").exists();
         assertThat(Path.of("/bin/busybox"))
@@ -362,7 +362,7 @@ final class TestMachine implements AutoCloseable {
                     .map(each -> each.resolve(cgroup))
                     .filter(Files::exists)
                     .toList()) {
-                Programs.run(
+                ProcessRunner.run(
                         "sh", "-c", "[ ! -d \"$0\" ] || find \"$0\" -depth -type d -exec rmdir {} +", own.toString());
             }
         }

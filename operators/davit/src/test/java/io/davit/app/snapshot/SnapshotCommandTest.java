@@ -3,8 +3,8 @@ package io.davit.app.snapshot;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.davit.app.Davit;
-import io.davit.app.server.Launch;
-import io.davit.app.server.Reach;
+import io.davit.app.server.RunningServer;
+import io.davit.app.server.ServerAddresses;
 import io.davit.storage.Outcome;
 import io.davit.storage.compaction.CompactionSchedule;
 import io.davit.storage.embedded.EmbeddedStore;
@@ -38,8 +38,8 @@ class SnapshotCommandTest {
         Path data = temp.resolve("data");
         Path snapshot = temp.resolve("snapshot");
         write(data);
-        try (Launch launch = Launch.of(plan(data, false))) {
-            String kubeconfig = launch.kubeconfig().toString();
+        try (RunningServer runningServer = RunningServer.of(plan(data, false))) {
+            String kubeconfig = runningServer.kubeconfig().toString();
             assertThat(run("snapshot", "save", snapshot.toString(), "--kubeconfig", kubeconfig))
                     .as(said.toString())
                     .isZero();
@@ -65,21 +65,21 @@ class SnapshotCommandTest {
     @Test
     void aServerWithoutADiskHasNothingToSave() {
         Path snapshot = temp.resolve("snapshot");
-        try (Launch launch = Launch.of(plan(temp.resolve("data"), true))) {
+        try (RunningServer runningServer = RunningServer.of(plan(temp.resolve("data"), true))) {
             assertThat(run(
                             "snapshot",
                             "save",
                             snapshot.toString(),
                             "--kubeconfig",
-                            launch.kubeconfig().toString()))
+                            runningServer.kubeconfig().toString()))
                     .isEqualTo(1);
         }
         assertThat(said.toString()).contains("keeps its objects in memory only");
         assertThat(snapshot).doesNotExist();
     }
 
-    private static Launch.Plan plan(Path data, boolean inMemory) {
-        return new Launch.Plan(
+    private static RunningServer.Plan plan(Path data, boolean inMemory) {
+        return new RunningServer.Plan(
                 data,
                 inMemory,
                 0,
@@ -88,7 +88,7 @@ class SnapshotCommandTest {
                 List.of(),
                 null,
                 false,
-                Reach.THIS_MACHINE,
+                ServerAddresses.THIS_MACHINE,
                 UnaryOperator.identity(),
                 null);
     }

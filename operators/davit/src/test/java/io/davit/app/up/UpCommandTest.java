@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.davit.apiserver.discovery.Health;
-import io.davit.app.server.Launch;
+import io.davit.app.server.RunningServer;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Quantity;
@@ -35,9 +35,9 @@ class UpCommandTest {
 
     @Test
     void isUsableWhenReady() {
-        try (Launch launch = up("--nodes=2");
-                KubernetesClient client = client(launch)) {
-            assertThat(launch.awaitReady()).isEmpty();
+        try (RunningServer runningServer = up("--nodes=2");
+                KubernetesClient client = client(runningServer)) {
+            assertThat(runningServer.awaitReady()).isEmpty();
 
             assertThat(client.nodes().list().getItems()).hasSize(2);
             assertThat(client.resource(object("ServiceAccount", "default")).get())
@@ -54,16 +54,16 @@ class UpCommandTest {
                             .withName("backups.davit.io")
                             .get())
                     .isNotNull();
-            assertThat(launch.server().health().results())
+            assertThat(runningServer.server().health().results())
                     .contains(new Health.Result("poststarthook/start-controllers", "readyz", true));
         }
     }
 
     @Test
     void serviceAccountAdmissionDoesNotDependOnControllers() {
-        try (Launch launch = up("--controllers=", "--nodes=0", "--backup-dir=none");
-                KubernetesClient client = client(launch)) {
-            assertThat(launch.awaitReady()).isEmpty();
+        try (RunningServer runningServer = up("--controllers=", "--nodes=0", "--backup-dir=none");
+                KubernetesClient client = client(runningServer)) {
+            assertThat(runningServer.awaitReady()).isEmpty();
             assertThatThrownBy(() -> client.resource(POD).create())
                     .hasMessageContaining("serviceaccount \"default\" not found");
 
@@ -77,9 +77,9 @@ class UpCommandTest {
 
     @Test
     void aLocalVolumeIsExpandedIfItsClassAllowsIt() {
-        try (Launch launch = up("--controllers=persistentvolume-binder-controller", "--backup-dir=none");
-                KubernetesClient client = client(launch)) {
-            assertThat(launch.awaitReady()).isEmpty();
+        try (RunningServer runningServer = up("--controllers=persistentvolume-binder-controller", "--backup-dir=none");
+                KubernetesClient client = client(runningServer)) {
+            assertThat(runningServer.awaitReady()).isEmpty();
             client.storage()
                     .v1()
                     .storageClasses()
@@ -109,7 +109,7 @@ class UpCommandTest {
         }
     }
 
-    private Launch up(String... flags) {
+    private RunningServer up(String... flags) {
         UpCommand up = new UpCommand();
         Stream<String> common = Stream.of("--in-memory", "--port=0", "--load-balancer-range=none", "--data=" + data);
         var _ = new CommandLine(up)
@@ -117,9 +117,9 @@ class UpCommandTest {
         return up.start().launch();
     }
 
-    private static KubernetesClient client(Launch launch) {
+    private static KubernetesClient client(RunningServer runningServer) {
         return new KubernetesClientBuilder()
-                .withConfig(Config.fromKubeconfig(launch.kubeconfig().toFile()))
+                .withConfig(Config.fromKubeconfig(runningServer.kubeconfig().toFile()))
                 .build();
     }
 

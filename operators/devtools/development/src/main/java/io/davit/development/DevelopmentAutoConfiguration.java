@@ -27,7 +27,7 @@ import org.springframework.context.annotation.Conditional;
         name = "org.springframework.boot.test.context.SpringBootTestContextBootstrapper",
         havingValue = "false",
         matchIfMissing = true)
-@Conditional(OnNoNamedCluster.class)
+@Conditional(OnNoClusterConfiguredCondition.class)
 @ConditionalOnMissingBean(Config.class)
 @EnableConfigurationProperties(DevelopmentProperties.class)
 public final class DevelopmentAutoConfiguration {
@@ -46,8 +46,8 @@ public final class DevelopmentAutoConfiguration {
     }
 
     @Bean
-    DefinitionInstaller definitionInstaller(ConfigurableListableBeanFactory beans, DevelopmentServer server) {
-        return new DefinitionInstaller(beans, server.config());
+    CrdInstaller definitionInstaller(ConfigurableListableBeanFactory beans, DevelopmentServer server) {
+        return new CrdInstaller(beans, server.config());
     }
 
     @Bean

@@ -3,7 +3,7 @@ package io.davit.development;
 import io.davit.apiserver.DavitServer;
 import io.davit.apiserver.DavitServerOptions;
 import io.davit.controllers.ControlPlane;
-import io.davit.controllers.certificates.CertificateSigning;
+import io.davit.controllers.certificates.CsrSigningController;
 import io.davit.pki.HostNames;
 import io.davit.pki.Keyring;
 import io.davit.pki.Kubeconfig;
@@ -52,7 +52,7 @@ final class DevelopmentServer {
         kubeconfig.writeTo(file());
         this.controllers = CompletableFuture.supplyAsync(
                         () -> ControlPlane.start(
-                                config(), CertificateSigning.by(keyring.signer(), ControlPlane.controllers())),
+                                config(), CsrSigningController.by(keyring.signer(), ControlPlane.controllers())),
                         task -> Thread.ofPlatform().name("start-controllers").start(task))
                 .whenComplete((running, failed) -> {
                     if (failed != null) {

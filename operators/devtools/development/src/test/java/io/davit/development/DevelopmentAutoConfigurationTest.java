@@ -180,7 +180,7 @@ class DevelopmentAutoConfigurationTest {
                 .run(context -> assertThat(context)
                         .hasNotFailed()
                         .doesNotHaveBean(DevelopmentServer.class)
-                        .doesNotHaveBean(DefinitionInstaller.class));
+                        .doesNotHaveBean(CrdInstaller.class));
     }
 
     @Test

@@ -1,11 +1,11 @@
 package io.davit.etcd.application;
 
-import io.davit.copies.location.Home;
-import io.davit.etcd.EtcdMaintenances;
+import io.davit.copies.location.DefaultLocation;
+import io.davit.etcd.EtcdMaintenanceController;
 import io.davit.etcd.EtcdOperators;
-import io.davit.etcd.EtcdRestores;
-import io.davit.etcd.EtcdSnapshotSchedules;
-import io.davit.etcd.EtcdSnapshots;
+import io.davit.etcd.EtcdRestoreController;
+import io.davit.etcd.EtcdSnapshotController;
+import io.davit.etcd.EtcdSnapshotScheduleController;
 import io.davit.etcd.LocationStatusController;
 import io.davit.operator.runtime.api.KubernetesJson;
 import io.davit.operator.runtime.schedule.OperatorClock;
@@ -46,7 +46,7 @@ public class EtcdSnapshotApplication {
         return EtcdOperators.of(
                 client,
                 json,
-                new Home(properties.directory(), properties.keyFile()),
+                new DefaultLocation(properties.directory(), properties.keyFile()),
                 mover.toDataMover(),
                 null,
                 properties.scratchDirectoryOrDefault(),
@@ -55,22 +55,22 @@ public class EtcdSnapshotApplication {
     }
 
     @Bean
-    EtcdSnapshots etcdSnapshots(EtcdOperators operators) {
+    EtcdSnapshotController etcdSnapshots(EtcdOperators operators) {
         return operators.snapshots();
     }
 
     @Bean
-    EtcdSnapshotSchedules etcdSnapshotSchedules(EtcdOperators operators) {
+    EtcdSnapshotScheduleController etcdSnapshotSchedules(EtcdOperators operators) {
         return operators.schedules();
     }
 
     @Bean
-    EtcdMaintenances etcdMaintenances(EtcdOperators operators) {
+    EtcdMaintenanceController etcdMaintenances(EtcdOperators operators) {
         return operators.maintenances();
     }
 
     @Bean
-    EtcdRestores etcdRestores(EtcdOperators operators) {
+    EtcdRestoreController etcdRestores(EtcdOperators operators) {
         return operators.restores();
     }
 

@@ -2,8 +2,8 @@ package io.davit.etcd.change;
 
 import io.davit.etcd.member.EtcdException;
 import io.davit.etcd.member.EtcdException.Reason;
-import io.davit.etcd.member.Member;
-import io.davit.etcd.member.Watch;
+import io.davit.etcd.member.EtcdWatch;
+import io.davit.etcd.member.MemberClient;
 import io.etcd.jetcd.api.Event;
 import io.etcd.jetcd.api.KeyValue;
 import io.etcd.jetcd.api.WatchResponse;
@@ -46,11 +46,11 @@ public final class ChangeRecorder implements AutoCloseable {
     /** The TTL to record for a lease that has expired by the time it is queried, and so had little time left. */
     private static final long SHORT_LEASE = 60;
 
-    private final Member member;
-    private final Chain chain;
+    private final MemberClient member;
+    private final ChangeLog changeLog;
     private final long pause;
     private final InstantSource clock;
-    private final Watch watch;
+    private final EtcdWatch watch;
     private final Map<Long, Long> known = new HashMap<>();
 
     private long written;
@@ -73,34 +73,34 @@ public final class ChangeRecorder implements AutoCloseable {
     /** When the member was last known to have every recorded revision. */
     private long level = System.nanoTime();
 
-    private List<Change> changes = new ArrayList<>();
+    private List<KeyChange> changes = new ArrayList<>();
     private Map<Long, Long> leases = new HashMap<>();
 
     /**
      * @param after the revision of a snapshot, or the end of the change log
      */
-    public ChangeRecorder(Member member, Chain chain, long after) {
-        this(member, chain, after, InstantSource.system());
+    public ChangeRecorder(MemberClient member, ChangeLog changeLog, long after) {
+        this(member, changeLog, after, InstantSource.system());
     }
 
     /**
      * @param clock timestamps the changes
      */
-    public ChangeRecorder(Member member, Chain chain, long after, InstantSource clock) {
-        this(member, chain, after, PAUSE, clock);
+    public ChangeRecorder(MemberClient member, ChangeLog changeLog, long after, InstantSource clock) {
+        this(member, changeLog, after, PAUSE, clock);
     }
 
     /**
      * @param pause the flush interval
      */
-    ChangeRecorder(Member member, Chain chain, long after, Duration pause) {
-        this(member, chain, after, pause, InstantSource.system());
+    ChangeRecorder(MemberClient member, ChangeLog changeLog, long after, Duration pause) {
+        this(member, changeLog, after, pause, InstantSource.system());
     }
 
-    private ChangeRecorder(Member member, Chain chain, long after, Duration pause, InstantSource clock) {
+    private ChangeRecorder(MemberClient member, ChangeLog changeLog, long after, Duration pause, InstantSource clock) {
         this.clock = clock;
         this.member = member;
-        this.chain = chain;
+        this.changeLog = changeLog;
         this.pause = pause.toNanos();
         this.written = after;
         this.seen = after;
@@ -119,7 +119,7 @@ public final class ChangeRecorder implements AutoCloseable {
      *     continue only from a new snapshot; with {@code Overtaken} if another process is writing the log; with {@code
      *     WentBack} if etcd lacks recorded revisions, so that it has a different history
      */
-    public void goOn() throws InterruptedException {
+    public void poll() throws InterruptedException {
         try {
             receive();
         } catch (EtcdException e) {
@@ -145,7 +145,7 @@ public final class ChangeRecorder implements AutoCloseable {
         } else if (System.nanoTime() - heard > SILENCE.toNanos()) {
             throw new EtcdException(Reason.Unavailable, "etcd at %s stopped responding".formatted(member.endpoint()));
         } else {
-            watch.askForProgress();
+            watch.requestProgress();
         }
         List<Event> events = answer.map(WatchResponse::getEventsList).orElse(List.of());
         if (known.size() > MAX_KNOWN_LEASES) {
@@ -160,7 +160,7 @@ public final class ChangeRecorder implements AutoCloseable {
         }
         events.forEach(this::take);
         if (!events.isEmpty()) {
-            fragmented = Watch.isFragment(answer.orElseThrow());
+            fragmented = EtcdWatch.isFragment(answer.orElseThrow());
         }
     }
 
@@ -198,9 +198,9 @@ public final class ChangeRecorder implements AutoCloseable {
         if (changes.isEmpty()) {
             since = System.nanoTime();
         }
-        Change change = event.getType() == Event.EventType.DELETE
-                ? Change.deleted(revision, place, keyValue.getKey())
-                : Change.written(revision, place, keyValue.toByteString());
+        KeyChange change = event.getType() == Event.EventType.DELETE
+                ? KeyChange.deleted(revision, place, keyValue.getKey())
+                : KeyChange.written(revision, place, keyValue.toByteString());
         changes.add(change.receivedAt(clock.instant(), revision > backlog));
         size += changes.getLast().size();
         if (size > MAX_LINK) {
@@ -226,9 +226,9 @@ public final class ChangeRecorder implements AutoCloseable {
         if (last <= written) {
             return;
         }
-        List<Change> complete =
+        List<KeyChange> complete =
                 changes.stream().takeWhile(change -> change.revision() <= last).toList();
-        if (!chain.add(new Link(written, last, complete, leases))) {
+        if (!changeLog.add(new ChangeLogSegment(written, last, complete, leases))) {
             throw new EtcdException(
                     Reason.Overtaken,
                     "another writer has already recorded the changes after revision %d".formatted(written));
@@ -236,7 +236,7 @@ public final class ChangeRecorder implements AutoCloseable {
         written = last;
         changes = new ArrayList<>(changes.subList(complete.size(), changes.size()));
         leases = changes.isEmpty() ? new HashMap<>() : leases;
-        size = changes.stream().mapToInt(Change::size).sum();
+        size = changes.stream().mapToInt(KeyChange::size).sum();
     }
 
     @Override

@@ -14,7 +14,7 @@ import tools.jackson.databind.JsonNode;
 record LatestSnapshot(String name, Instant started, String history, long revision, Optional<String> cluster) {
 
     static LatestSnapshot of(Run run) {
-        SnapshotFacts facts = SnapshotFacts.of(run);
+        SnapshotMetadata facts = SnapshotMetadata.of(run);
         return new LatestSnapshot(run.id().name(), run.started(), facts.history(), facts.revision(), run.cluster());
     }
 

@@ -1,7 +1,7 @@
 package io.davit.etcd.copy;
 
-import io.davit.etcd.change.Change;
-import io.davit.etcd.change.Changes;
+import io.davit.etcd.change.ChangeSet;
+import io.davit.etcd.change.KeyChange;
 import io.davit.etcd.member.EtcdException;
 import io.davit.etcd.member.EtcdException.Reason;
 import io.davit.repository.Repository;
@@ -49,7 +49,7 @@ public final class RecoveryPoints {
     public record Range(long revision, Instant time, Optional<String> damage) {}
 
     public Range range(Run run) {
-        Changes changes = changes(run, Long.MAX_VALUE);
+        ChangeSet changes = changes(run, Long.MAX_VALUE);
         return new Range(
                 changes.last(),
                 changes.lastReceived().filter(run.started()::isBefore).orElse(run.started()),
@@ -93,7 +93,7 @@ public final class RecoveryPoints {
         if (revision != null) {
             return new RecoveryPoint(run, atRevision(run, revision));
         }
-        Changes changes = changes(run, Long.MAX_VALUE);
+        ChangeSet changes = changes(run, Long.MAX_VALUE);
         long reached = time == null ? atEnd(run, changes) : atTime(run, changes, time);
         if (target.snapshot() == null) {
             rejectLostSnapshot(run, reached, target);
@@ -101,22 +101,24 @@ public final class RecoveryPoints {
         return new RecoveryPoint(run, reached);
     }
 
-    private Changes changes(Run run, long until) {
-        return SnapshotCopies.chain(repository, run).after(SnapshotFacts.of(run).revision(), until);
+    private ChangeSet changes(Run run, long until) {
+        return EtcdSnapshotRepository.chain(repository, run)
+                .after(SnapshotMetadata.of(run).revision(), until);
     }
 
     private long atRevision(Run run, long revision) {
-        Changes changes = changes(run, revision);
+        ChangeSet changes = changes(run, revision);
         if (changes.last() < revision) {
             throw new EtcdException(
                     Reason.NoRevision,
                     "revision %d cannot be restored from %s, which covers revisions %d to %d"
-                            .formatted(revision, run.id(), SnapshotFacts.of(run).revision(), atEnd(run, changes)));
+                            .formatted(
+                                    revision, run.id(), SnapshotMetadata.of(run).revision(), atEnd(run, changes)));
         }
         return revision;
     }
 
-    private long atEnd(Run run, Changes changes) {
+    private long atEnd(Run run, ChangeSet changes) {
         if (changes.damage().isPresent() && !haveExpired(run, changes)) {
             throw RecoveryPoint.damaged(changes.damage().get(), run, changes.last());
         }
@@ -127,27 +129,27 @@ public final class RecoveryPoints {
      * Returns whether retention has deleted the changes, as it does with those before the second newest verified
      * snapshot.
      */
-    private boolean haveExpired(Run run, Changes changes) {
-        SnapshotFacts facts = SnapshotFacts.of(run);
+    private boolean haveExpired(Run run, ChangeSet changes) {
+        SnapshotMetadata facts = SnapshotMetadata.of(run);
         return changes.last() == facts.revision()
                 && runs.stream()
                                 .filter(Run::isVerified)
-                                .map(SnapshotFacts::of)
+                                .map(SnapshotMetadata::of)
                                 .filter(other ->
                                         other.history().equals(facts.history()) && other.revision() > facts.revision())
                                 .count()
                         >= 2;
     }
 
-    private long atTime(Run run, Changes changes, Instant time) throws IOException {
-        Cutoff cutoff = new Cutoff(SnapshotFacts.of(run).revision(), time);
+    private long atTime(Run run, ChangeSet changes, Instant time) throws IOException {
+        Cutoff cutoff = new Cutoff(SnapshotMetadata.of(run).revision(), time);
         changes.each(cutoff);
         if (cutoff.passed && cutoff.exact) {
             return cutoff.revision;
         }
         boolean unknown = cutoff.revision < changes.last()
                 || atEnd(run, changes)
-                        < lastSnapshotRevision(SnapshotFacts.of(run).history());
+                        < lastSnapshotRevision(SnapshotMetadata.of(run).history());
         // The time that davit etcd list shows for a snapshot is rounded up to the second.
         if (unknown && time.isAfter(cutoff.known(run).plusSeconds(1))) {
             throw new EtcdException(
@@ -177,7 +179,7 @@ public final class RecoveryPoints {
 
     /** Fails if a later snapshot is unusable, unless the changes reach past it. */
     private void rejectLostSnapshot(Run run, long reached, RecoveryTarget target) {
-        String history = SnapshotFacts.of(run).history();
+        String history = SnapshotMetadata.of(run).history();
         Optional<String> damage = snapshots()
                 .filter(each -> each.started().isAfter(run.started()) && target.includes(each.started()))
                 .filter(each -> !each.history().equals(history) || each.revision() > reached)
@@ -224,11 +226,12 @@ public final class RecoveryPoints {
                 .orElse("");
         return new EtcdException(
                 Reason.NoSnapshot,
-                "%s has no %s%s: see davit etcd list".formatted(Series.shown(series), target.describe(), cause));
+                "%s has no %s%s: see davit etcd list"
+                        .formatted(SnapshotSeries.displayName(series), target.describe(), cause));
     }
 
     /** Finds the last revision that is known to have been written by a given time. */
-    private static final class Cutoff implements Changes.Reader {
+    private static final class Cutoff implements ChangeSet.Reader {
 
         private final Instant time;
         private long revision;
@@ -246,7 +249,7 @@ public final class RecoveryPoints {
         }
 
         @Override
-        public void read(Change change) {
+        public void read(KeyChange change) {
             Instant at = change.received();
             if (passed || at == null || change.revision() <= revision) {
                 return;

@@ -20,7 +20,7 @@ public record RecoveryTarget(
         return (snapshot == null ? run.isVerified() : run.id().name().equals(snapshot))
                 && (revision == null
                         ? includes(run.started())
-                        : SnapshotFacts.of(run).revision() <= revision);
+                        : SnapshotMetadata.of(run).revision() <= revision);
     }
 
     boolean includes(Instant instant) {

@@ -1,6 +1,6 @@
 package io.davit.etcd.datadir;
 
-import io.davit.etcd.member.Hashed;
+import io.davit.etcd.member.KeyValueHash;
 import io.davit.snapshot.EtcdDatabase;
 import io.davit.snapshot.RevisionKey;
 import java.io.IOException;
@@ -22,7 +22,7 @@ public record RevisionHash(int hash, long writes) {
     /**
      * @param like etcd's hash, whose revisions determine the range to hash
      */
-    public static RevisionHash of(EtcdDatabase database, Hashed like) throws IOException {
+    public static RevisionHash of(EtcdDatabase database, KeyValueHash like) throws IOException {
         BitSet kept = like.compactedRevision() > 0 ? database.currentWrites(like.revision()) : new BitSet();
         CRC32C hash = new CRC32C();
         long[] writes = {0};

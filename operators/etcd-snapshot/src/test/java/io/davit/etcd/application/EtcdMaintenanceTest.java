@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.davit.await.Await;
 import io.davit.crds.etcd.EtcdMaintenance;
-import io.davit.etcd.member.Member;
+import io.davit.etcd.member.MemberClient;
 import io.davit.storage.etcd.EtcdServer;
 import io.davit.storage.etcd.NeedsEtcd;
 import io.davit.test.OperatorTest;
@@ -45,7 +45,7 @@ class EtcdMaintenanceTest {
     @Test
     void endsNoSpaceWhileItCannotTellOfIt(TestCluster cluster) throws Exception {
         try (EtcdServer etcd = EtcdServer.start(folder, "--quota-backend-bytes=2000000");
-                Member member = Member.at(etcd.url(), null)) {
+                MemberClient member = MemberClient.at(etcd.url(), null)) {
             assertThatThrownBy(() -> {
                         for (int i = 0; i < 100; i++) {
                             etcd.run("put", "key", LARGE);

@@ -4,16 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.davit.await.Await;
-import io.davit.copies.command.OwnPod;
-import io.davit.copies.command.OwnPods;
-import io.davit.copies.command.Pods;
+import io.davit.copies.command.ExecPods;
+import io.davit.copies.command.HelperPod;
+import io.davit.copies.command.HelperPodSpecs;
 import io.davit.copies.command.RunningCommand;
 import io.davit.crds.etcd.EtcdMaintenance;
 import io.davit.crds.etcd.EtcdRestore;
 import io.davit.crds.etcd.EtcdSnapshot;
 import io.davit.etcd.member.EtcdException;
-import io.davit.etcd.member.ListedMember;
-import io.davit.etcd.member.Member;
+import io.davit.etcd.member.MemberClient;
+import io.davit.etcd.member.MemberInfo;
 import io.davit.storage.etcd.EtcdServer;
 import io.davit.storage.etcd.LocalEtcd;
 import io.davit.storage.etcd.NeedsEtcd;
@@ -167,13 +167,15 @@ class EtcdRestoreTest {
 
     /** Copies the data directory out of its claim. */
     private static void read(KubernetesClient client, String namespace, Path into) throws IOException {
-        try (OwnPod pod = new Pods(client)
-                .start(OwnPods.withVolume(namespace, "busybox", "data-etcd-0", true, null), Duration.ofSeconds(30))) {
+        try (HelperPod pod = new ExecPods(client)
+                .start(
+                        HelperPodSpecs.withVolume(namespace, "busybox", "data-etcd-0", true, null),
+                        Duration.ofSeconds(30))) {
             for (String file : FILES) {
                 Path target = into.resolve(file);
                 Files.createDirectories(target.getParent());
-                List<String> command = List.of("cat", OwnPods.FILES + "/default.etcd/" + file);
-                try (RunningCommand running = RunningCommand.start(client, pod.place(), command, false);
+                List<String> command = List.of("cat", HelperPodSpecs.FILES + "/default.etcd/" + file);
+                try (RunningCommand running = RunningCommand.start(client, pod.container(), command, false);
                         InputStream content = running.output()) {
                     Files.copy(content, target);
                 }
@@ -184,14 +186,14 @@ class EtcdRestoreTest {
     @Test
     void aLostMemberIsReplacedWhileTheOthersGoOn(TestCluster cluster) throws Exception {
         List<LocalEtcd> members = LocalEtcd.startCluster(3, folder.resolve("three"));
-        try (Member first = Member.at(members.getFirst().url().toString(), null);
+        try (MemberClient first = MemberClient.at(members.getFirst().url().toString(), null);
                 ServerSocket silent = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            List<ListedMember> before = first.members();
-            ListedMember lost = before.stream()
+            List<MemberInfo> before = first.members();
+            MemberInfo lost = before.stream()
                     .filter(member -> member.name().equals("member-2"))
                     .findFirst()
                     .orElseThrow();
-            ListedMember other = addLearner(first, "http://127.0.0.1:" + silent.getLocalPort());
+            MemberInfo other = addLearner(first, "http://127.0.0.1:" + silent.getLocalPort());
             assertThat(first.addLearner(List.of("http://localhost:" + silent.getLocalPort())))
                     .as("etcd takes a second learner")
                     .isFalse();
@@ -226,7 +228,7 @@ class EtcdRestoreTest {
                     "--election-timeout=1000")) {
                 assertThat(cluster.awaitReady(restore).getStatus().progress())
                         .contains("has caught up and is a voting member");
-                assertThat(first.members()).hasSize(3).noneMatch(ListedMember::learner);
+                assertThat(first.members()).hasSize(3).noneMatch(MemberInfo::learner);
                 assertThat(anew.url()).isNotNull();
             }
         } finally {
@@ -235,17 +237,14 @@ class EtcdRestoreTest {
     }
 
     /** As if another lost member was being replaced. Etcd refuses it until its members have known each other for some seconds. */
-    private static ListedMember addLearner(Member member, String peer) {
+    private static MemberInfo addLearner(MemberClient member, String peer) {
         boolean added = Await.atMost(Duration.ofMinutes(1))
                 .pollInterval(Duration.ofMillis(200))
                 .ignoreExceptionsMatching(e -> e instanceof EtcdException
                         && String.valueOf(e.getMessage()).contains("unhealthy cluster"))
                 .until(() -> member.addLearner(List.of(peer)), _ -> true);
         assertThat(added).isTrue();
-        return member.members().stream()
-                .filter(ListedMember::learner)
-                .findFirst()
-                .orElseThrow();
+        return member.members().stream().filter(MemberInfo::learner).findFirst().orElseThrow();
     }
 
     @Test

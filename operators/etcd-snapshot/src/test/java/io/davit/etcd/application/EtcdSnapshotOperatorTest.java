@@ -8,15 +8,15 @@ import io.davit.crds.backup.BackupRun;
 import io.davit.crds.etcd.EtcdMaintenance;
 import io.davit.crds.etcd.EtcdSnapshot;
 import io.davit.crds.etcd.EtcdSnapshotSchedule;
-import io.davit.etcd.change.Chain;
-import io.davit.etcd.copy.SnapshotCopies;
-import io.davit.etcd.copy.SnapshotFacts;
+import io.davit.etcd.change.ChangeLog;
+import io.davit.etcd.copy.EtcdSnapshotRepository;
+import io.davit.etcd.copy.SnapshotMetadata;
 import io.davit.pki.CertificateDirectory;
 import io.davit.pki.HostNames;
 import io.davit.pki.Keyring;
 import io.davit.repository.Repository;
-import io.davit.repository.blobstore.DirectoryPlace;
-import io.davit.repository.crypto.Key;
+import io.davit.repository.blobstore.FileBlobStore;
+import io.davit.repository.crypto.KeyEncryptionKey;
 import io.davit.repository.run.Run;
 import io.davit.repository.run.RunId;
 import io.davit.repository.run.Verification;
@@ -83,8 +83,8 @@ class EtcdSnapshotOperatorTest {
 
     private static Repository repository() throws IOException {
         return Repository.openExisting(
-                new DirectoryPlace(folder.resolve("backups/own")),
-                Key.of(Files.readAllBytes(folder.resolve("key"))),
+                new FileBlobStore(folder.resolve("backups/own")),
+                KeyEncryptionKey.of(Files.readAllBytes(folder.resolve("key"))),
                 InstantSource.system());
     }
 
@@ -133,17 +133,17 @@ class EtcdSnapshotOperatorTest {
         etcd.run("put", "ship", "changed");
         try (Repository repository = repository()) {
             Run first = repository.runs(namespace + "/etcd/main").getFirst();
-            long snapshot = SnapshotFacts.of(first).revision();
-            Chain chain = SnapshotCopies.chain(repository, first);
+            long snapshot = SnapshotMetadata.of(first).revision();
+            ChangeLog changeLog = EtcdSnapshotRepository.chain(repository, first);
             Await.atMost(Duration.ofMinutes(1))
                     .pollInterval(Duration.ofMillis(100))
                     .alias("a change is recorded")
-                    .until(() -> chain.end().isPresent());
-            assertThat(chain.after(snapshot, Long.MAX_VALUE).last()).isEqualTo(snapshot + 1);
+                    .until(() -> changeLog.end().isPresent());
+            assertThat(changeLog.after(snapshot, Long.MAX_VALUE).last()).isEqualTo(snapshot + 1);
 
             cluster.advance(Duration.ofMinutes(1)); // past the periodic checks of a running recording
             etcd.run("put", "ship", "changed again");
-            await().until(() -> chain.end().orElseThrow() == snapshot + 2);
+            await().until(() -> changeLog.end().orElseThrow() == snapshot + 2);
         }
         cluster.delete(schedule);
     }
@@ -174,7 +174,7 @@ class EtcdSnapshotOperatorTest {
                     etcd.run("put", "ship", "moved");
                     // One file is the record of the snapshot.
                     return Files.exists(journals)
-                            && new DirectoryPlace(journals).list("").size() > 1;
+                            && new FileBlobStore(journals).list("").size() > 1;
                 });
         cluster.delete(schedule);
     }

@@ -3,14 +3,14 @@ package io.davit.etcd.change;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.davit.etcd.copy.SnapshotCopies;
-import io.davit.etcd.copy.SnapshotFacts;
+import io.davit.etcd.copy.EtcdSnapshotRepository;
+import io.davit.etcd.copy.SnapshotMetadata;
 import io.davit.etcd.member.EtcdException;
 import io.davit.etcd.member.EtcdException.Reason;
-import io.davit.etcd.member.Member;
+import io.davit.etcd.member.MemberClient;
 import io.davit.repository.Repository;
-import io.davit.repository.blobstore.DirectoryPlace;
-import io.davit.repository.crypto.Key;
+import io.davit.repository.blobstore.FileBlobStore;
+import io.davit.repository.crypto.KeyEncryptionKey;
 import io.davit.repository.run.Run;
 import io.davit.repository.run.RunId;
 import io.davit.repository.run.Verification;
@@ -42,17 +42,20 @@ class LeadersTest {
         long seed = Long.getLong("davit.etcd.seed", 1);
         Random random = new Random(seed);
         try (EtcdServer etcd = EtcdServer.start(folder);
-                Member member = Member.at(etcd.url(), null);
+                MemberClient member = MemberClient.at(etcd.url(), null);
                 Repository repository = Repository.open(
-                        new DirectoryPlace(folder.resolve("copies")), Key.of(Key.random()), InstantSource.system())) {
-            SnapshotCopies copies = new SnapshotCopies(repository, folder.resolve("scratch"), InstantSource.system());
+                        new FileBlobStore(folder.resolve("copies")),
+                        KeyEncryptionKey.of(KeyEncryptionKey.random()),
+                        InstantSource.system())) {
+            EtcdSnapshotRepository copies =
+                    new EtcdSnapshotRepository(repository, folder.resolve("scratch"), InstantSource.system());
             Run first = copies.take(member, new RunId(SERIES, "first"), "test", doing -> {});
-            Chain chain = SnapshotCopies.chain(repository, first);
-            long start = SnapshotFacts.of(first).revision();
+            ChangeLog changeLog = EtcdSnapshotRepository.chain(repository, first);
+            long start = SnapshotMetadata.of(first).revision();
 
             for (int leader = 0; leader < Integer.getInteger("davit.etcd.leaders", 8); leader++) {
-                Thread old = lead(member, chain, start);
-                Thread successor = lead(member, chain, start);
+                Thread old = lead(member, changeLog, start);
+                Thread successor = lead(member, changeLog, start);
                 for (int i = random.nextInt(6); i >= 0; i--) {
                     etcd.run(random.nextInt(4) == 0 ? "del" : "put", "key" + random.nextInt(5), "value " + i);
                 }
@@ -64,12 +67,12 @@ class LeadersTest {
             assertThat(unexpected).isEmpty();
             Run second = copies.take(member, new RunId(SERIES, "second"), "test", doing -> {});
             try (ChangeRecorder last =
-                    new ChangeRecorder(member, chain, chain.end().orElse(start), PAUSE)) {
-                while (last.written() < SnapshotFacts.of(second).revision()) {
-                    last.goOn();
+                    new ChangeRecorder(member, changeLog, changeLog.end().orElse(start), PAUSE)) {
+                while (last.written() < SnapshotMetadata.of(second).revision()) {
+                    last.poll();
                 }
             }
-            assertThat(copies.proveChanges(first, second))
+            assertThat(copies.verifyChanges(first, second))
                     .as("seed %d", seed)
                     .matches(Verification::passed, "has everything once");
         }
@@ -79,31 +82,33 @@ class LeadersTest {
     @SuppressWarnings("try") // etcd stops early
     void writesWhatItHasReceivedWhenEtcdStops() throws Exception {
         try (EtcdServer etcd = EtcdServer.start(folder);
-                Member member = Member.at(etcd.url(), null);
+                MemberClient member = MemberClient.at(etcd.url(), null);
                 Repository repository = Repository.open(
-                        new DirectoryPlace(folder.resolve("copies")), Key.of(Key.random()), InstantSource.system())) {
-            Chain chain = new Chain(repository, SERIES);
+                        new FileBlobStore(folder.resolve("copies")),
+                        KeyEncryptionKey.of(KeyEncryptionKey.random()),
+                        InstantSource.system())) {
+            ChangeLog changeLog = new ChangeLog(repository, SERIES);
             etcd.run("put", "last", "words");
-            try (ChangeRecorder recorder = new ChangeRecorder(member, chain, 1, Duration.ofMinutes(1))) {
-                recorder.goOn(); // the watch is created
-                recorder.goOn();
-                assertThat(chain.end()).isEmpty();
+            try (ChangeRecorder recorder = new ChangeRecorder(member, changeLog, 1, Duration.ofMinutes(1))) {
+                recorder.poll(); // the watch is created
+                recorder.poll();
+                assertThat(changeLog.end()).isEmpty();
 
                 etcd.close();
 
-                assertThatThrownBy(recorder::goOn).isInstanceOf(EtcdException.class);
+                assertThatThrownBy(recorder::poll).isInstanceOf(EtcdException.class);
             }
-            assertThat(chain.end()).contains(2L);
+            assertThat(changeLog.end()).contains(2L);
         }
     }
 
-    private Thread lead(Member member, Chain chain, long start) {
+    private Thread lead(MemberClient member, ChangeLog changeLog, long start) {
         return Thread.ofVirtual().start(() -> {
             while (!Thread.currentThread().isInterrupted()) {
                 try (ChangeRecorder recorder =
-                        new ChangeRecorder(member, chain, chain.end().orElse(start), PAUSE)) {
+                        new ChangeRecorder(member, changeLog, changeLog.end().orElse(start), PAUSE)) {
                     while (true) {
-                        recorder.goOn();
+                        recorder.poll();
                     }
                 } catch (InterruptedException e) {
                     return;

@@ -4,17 +4,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
+import io.davit.etcd.copy.EtcdSnapshotRepository;
 import io.davit.etcd.copy.RecoveryPoint;
 import io.davit.etcd.copy.RecoveryPoints;
 import io.davit.etcd.copy.RecoveryTarget;
-import io.davit.etcd.copy.SnapshotCopies;
-import io.davit.etcd.copy.SnapshotFacts;
+import io.davit.etcd.copy.SnapshotMetadata;
 import io.davit.etcd.datadir.InitialCluster;
 import io.davit.etcd.member.EtcdException;
-import io.davit.etcd.member.Member;
+import io.davit.etcd.member.MemberClient;
 import io.davit.repository.Repository;
-import io.davit.repository.blobstore.DirectoryPlace;
-import io.davit.repository.crypto.Key;
+import io.davit.repository.blobstore.FileBlobStore;
+import io.davit.repository.crypto.KeyEncryptionKey;
 import io.davit.repository.error.RepositoryException;
 import io.davit.repository.run.Run;
 import io.davit.repository.run.RunId;
@@ -54,20 +54,20 @@ class RecoveryTest {
     private static final long SEED = Long.getLong("davit.etcd.seed", 1);
 
     private final Random random = new Random(SEED);
-    private final Key key = Key.of(Key.random());
+    private final KeyEncryptionKey key = KeyEncryptionKey.of(KeyEncryptionKey.random());
 
     @TempDir
     private Path folder;
 
     private EtcdServer etcd;
-    private Member member;
+    private MemberClient member;
     private Repository repository;
 
     @BeforeEach
     void start() throws Exception {
         etcd = EtcdServer.start(folder);
-        member = Member.at(etcd.url(), null);
-        repository = Repository.open(new DirectoryPlace(folder.resolve("copies")), key, InstantSource.system());
+        member = MemberClient.at(etcd.url(), null);
+        repository = Repository.open(new FileBlobStore(folder.resolve("copies")), key, InstantSource.system());
     }
 
     @AfterEach
@@ -77,21 +77,24 @@ class RecoveryTest {
         etcd.close();
     }
 
-    private SnapshotCopies copies(Repository of) {
-        return new SnapshotCopies(of, folder.resolve("scratch"), InstantSource.system());
+    private EtcdSnapshotRepository copies(Repository of) {
+        return new EtcdSnapshotRepository(of, folder.resolve("scratch"), InstantSource.system());
     }
 
     private Run take(String name) throws IOException {
         Run run = copies(repository).take(member, new RunId(SERIES, name), name, _ -> {});
-        repository.add(run.id(), copies(repository).prove(run));
+        repository.add(run.id(), copies(repository).verify(run));
         return run;
     }
 
     private ChangeRecorder recorder(Run run) throws InterruptedException {
-        Chain chain = SnapshotCopies.chain(repository, run);
+        ChangeLog changeLog = EtcdSnapshotRepository.chain(repository, run);
         ChangeRecorder recorder = new ChangeRecorder(
-                member, chain, chain.end().orElse(SnapshotFacts.of(run).revision()), Duration.ofMillis(200));
-        recorder.goOn(); // the watch is created
+                member,
+                changeLog,
+                changeLog.end().orElse(SnapshotMetadata.of(run).revision()),
+                Duration.ofMillis(200));
+        recorder.poll(); // the watch is created
         return recorder;
     }
 
@@ -103,7 +106,7 @@ class RecoveryTest {
     private long record(ChangeRecorder recorder) throws Exception {
         long revision = put();
         while (recorder.written() < revision) {
-            recorder.goOn();
+            recorder.poll();
         }
         return revision;
     }
@@ -115,7 +118,7 @@ class RecoveryTest {
     private State restore(RecoveryTarget target) throws IOException {
         Path data = Files.createTempDirectory(folder, "restored");
         try (Repository found =
-                Repository.openExisting(new DirectoryPlace(folder.resolve("copies")), key, InstantSource.system())) {
+                Repository.openExisting(new FileBlobStore(folder.resolve("copies")), key, InstantSource.system())) {
             RecoveryPoint point = new RecoveryPoints(found, SERIES).find(target, Instant.now());
             InitialCluster cluster = InitialCluster.of("m1=http://127.0.0.1:2380", "restored");
             copies(found).restore(point.run(), Optional.of(point.revision()), cluster, "m1", 1000, data);
@@ -144,7 +147,7 @@ class RecoveryTest {
                 take("second");
                 record(recorder);
                 record(recorder);
-                SnapshotCopies.chain(repository, first).merge();
+                EtcdSnapshotRepository.chain(repository, first).merge();
                 record(recorder);
                 record(recorder);
             }
@@ -223,7 +226,7 @@ class RecoveryTest {
                 }
             }
         }
-        SnapshotCopies.chain(repository, first).merge();
+        EtcdSnapshotRepository.chain(repository, first).merge();
 
         for (int i = 0; i < times.size(); i++) {
             assertThat(revisionAt(times.get(i))).isEqualTo(i + 1);
@@ -240,10 +243,10 @@ class RecoveryTest {
         Run first = take("first");
         long revision = put();
         Instant later = Instant.now().plusSeconds(3600);
-        try (ChangeRecorder late =
-                new ChangeRecorder(member, SnapshotCopies.chain(repository, first), 1, InstantSource.fixed(later))) {
+        try (ChangeRecorder late = new ChangeRecorder(
+                member, EtcdSnapshotRepository.chain(repository, first), 1, InstantSource.fixed(later))) {
             while (late.written() < revision) {
-                late.goOn();
+                late.poll();
             }
         }
         RecoveryPoints points = new RecoveryPoints(repository, SERIES);
@@ -263,7 +266,7 @@ class RecoveryTest {
             record(recorder);
             take("third");
         }
-        SnapshotCopies.chain(repository, first).forgetBefore(2);
+        EtcdSnapshotRepository.chain(repository, first).deleteBefore(2);
 
         assertThat(restore(new RecoveryTarget("first", null, null)).revision()).isEqualTo(1);
         assertThat(restore(new RecoveryTarget("second", null, null)).revision()).isEqualTo(3);

@@ -2,12 +2,12 @@ package io.davit.etcd.change;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.davit.etcd.copy.SnapshotCopies;
-import io.davit.etcd.copy.SnapshotFacts;
-import io.davit.etcd.member.Member;
+import io.davit.etcd.copy.EtcdSnapshotRepository;
+import io.davit.etcd.copy.SnapshotMetadata;
+import io.davit.etcd.member.MemberClient;
 import io.davit.repository.Repository;
-import io.davit.repository.blobstore.DirectoryPlace;
-import io.davit.repository.crypto.Key;
+import io.davit.repository.blobstore.FileBlobStore;
+import io.davit.repository.crypto.KeyEncryptionKey;
 import io.davit.repository.run.Run;
 import io.davit.repository.run.RunId;
 import io.davit.storage.etcd.EtcdServer;
@@ -36,9 +36,9 @@ final class SmallHeapTest {
 
     @Test
     void recordsAndVerifiesMoreChangesThanFitIntoTheHeap(@TempDir Path folder) throws Exception {
-        Files.write(folder.resolve("key"), Key.random());
+        Files.write(folder.resolve("key"), KeyEncryptionKey.random());
         try (EtcdServer etcd = EtcdServer.start(folder)) {
-            try (Member member = Member.at(etcd.url(), null);
+            try (MemberClient member = MemberClient.at(etcd.url(), null);
                     Repository repository = repository(folder)) {
                 copies(repository, folder).take(member, new RunId(SERIES, "first"), "test", _ -> {});
             }
@@ -92,13 +92,13 @@ final class SmallHeapTest {
 
     private static Repository repository(Path folder) throws IOException {
         return Repository.open(
-                new DirectoryPlace(folder.resolve("copies")),
-                Key.of(Files.readAllBytes(folder.resolve("key"))),
+                new FileBlobStore(folder.resolve("copies")),
+                KeyEncryptionKey.of(Files.readAllBytes(folder.resolve("key"))),
                 InstantSource.system());
     }
 
-    private static SnapshotCopies copies(Repository repository, Path folder) {
-        return new SnapshotCopies(repository, folder.resolve("scratch"), InstantSource.system());
+    private static EtcdSnapshotRepository copies(Repository repository, Path folder) {
+        return new EtcdSnapshotRepository(repository, folder.resolve("scratch"), InstantSource.system());
     }
 
     /** The process with the small heap. */
@@ -108,23 +108,23 @@ final class SmallHeapTest {
 
         static void main(String... arguments) throws Exception {
             Path folder = Path.of(arguments[1]);
-            try (Member member = Member.at(arguments[0], null);
+            try (MemberClient member = MemberClient.at(arguments[0], null);
                     Repository repository = repository(folder)) {
-                SnapshotCopies copies = copies(repository, folder);
+                EtcdSnapshotRepository copies = copies(repository, folder);
                 Run first = repository.runs(SERIES).getFirst();
-                Chain chain = SnapshotCopies.chain(repository, first);
+                ChangeLog changeLog = EtcdSnapshotRepository.chain(repository, first);
                 long end = member.status().revision();
                 try (ChangeRecorder recorder = new ChangeRecorder(
-                        member, chain, SnapshotFacts.of(first).revision())) {
+                        member, changeLog, SnapshotMetadata.of(first).revision())) {
                     while (recorder.written() < end) {
-                        recorder.goOn();
+                        recorder.poll();
                     }
                 }
                 System.out.println("recorded");
-                chain.merge();
+                changeLog.merge();
                 System.out.println("merged");
                 Run second = copies.take(member, new RunId(SERIES, "second"), "test", _ -> {});
-                var result = copies.proveChanges(first, second);
+                var result = copies.verifyChanges(first, second);
                 System.out.println("passed: " + result.passed() + ", writes: " + result.compared());
             }
             System.exit(0);

@@ -1,8 +1,8 @@
 package io.davit.etcd.copy;
 
-import io.davit.repository.blobstore.Place;
+import io.davit.repository.blobstore.BlobStore;
+import io.davit.repository.blobstore.S3BlobStore;
 import io.davit.repository.blobstore.S3Gateway;
-import io.davit.repository.blobstore.S3Place;
 import io.davit.storage.etcd.NeedsEtcd;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -13,7 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The same stories with copies in S3. */
 @NeedsEtcd
-class CopiesInS3Test extends SnapshotCopiesTest {
+class CopiesInS3Test extends EtcdSnapshotRepositoryTest {
 
     private static final AtomicInteger PLACES = new AtomicInteger();
 
@@ -33,7 +33,7 @@ class CopiesInS3Test extends SnapshotCopiesTest {
     }
 
     @Override
-    Place place() {
-        return new S3Place(server.bucket().withPrefix("place-" + PLACES.incrementAndGet()));
+    BlobStore place() {
+        return new S3BlobStore(server.bucket().withPrefix("place-" + PLACES.incrementAndGet()));
     }
 }

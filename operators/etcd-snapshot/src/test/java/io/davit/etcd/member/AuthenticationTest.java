@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.davit.etcd.change.ChangeRecorder;
-import io.davit.etcd.copy.SnapshotCopies;
-import io.davit.etcd.maintenance.Upkeep;
+import io.davit.etcd.copy.EtcdSnapshotRepository;
+import io.davit.etcd.maintenance.MaintenanceTask;
 import io.davit.etcd.member.EtcdException.Reason;
 import io.davit.repository.Repository;
-import io.davit.repository.blobstore.DirectoryPlace;
-import io.davit.repository.crypto.Key;
+import io.davit.repository.blobstore.FileBlobStore;
+import io.davit.repository.crypto.KeyEncryptionKey;
 import io.davit.repository.run.Run;
 import io.davit.repository.run.RunId;
 import io.davit.storage.etcd.EtcdServer;
@@ -29,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 @NeedsEtcd
 class AuthenticationTest {
 
-    private static final User ROOT = new User("root", "sesame");
+    private static final EtcdUser ROOT = new EtcdUser("root", "sesame");
     private static final String AS_ROOT = "--user=root:sesame";
     private static final Duration TTL = Duration.ofSeconds(3);
 
@@ -64,34 +64,40 @@ class AuthenticationTest {
     @Test
     void snapshotsChangesAndMaintenanceOutliveTheirToken() throws Exception {
         try (EtcdServer etcd = start();
-                Member member = Member.at(etcd.url(), null, ROOT);
+                MemberClient member = MemberClient.at(etcd.url(), null, ROOT);
                 Repository repository = Repository.open(
-                        new DirectoryPlace(folder.resolve("copies")), Key.of(Key.random()), InstantSource.system())) {
+                        new FileBlobStore(folder.resolve("copies")),
+                        KeyEncryptionKey.of(KeyEncryptionKey.random()),
+                        InstantSource.system())) {
             etcd.run("auth", "enable");
-            SnapshotCopies copies = new SnapshotCopies(repository, folder.resolve("scratch"), InstantSource.system());
+            EtcdSnapshotRepository copies =
+                    new EtcdSnapshotRepository(repository, folder.resolve("scratch"), InstantSource.system());
             Run first = copies.take(member, new RunId("shop/etcd/main", "first"), "test", _ -> {});
-            try (ChangeRecorder recorder = new ChangeRecorder(member, SnapshotCopies.chain(repository, first), 1)) {
+            try (ChangeRecorder recorder =
+                    new ChangeRecorder(member, EtcdSnapshotRepository.chain(repository, first), 1)) {
                 Instant expired = Instant.now().plus(TTL).plusSeconds(1);
                 while (Instant.now().isBefore(expired)) {
-                    recorder.goOn();
+                    recorder.poll();
                 }
                 String lease = etcd.run(AS_ROOT, "lease", "grant", "3600").split(" ", -1)[1];
                 etcd.run(AS_ROOT, "put", "ship", "sound", "--lease=" + lease);
                 while (recorder.written() < 2) {
-                    recorder.goOn();
+                    recorder.poll();
                 }
             }
             // This makes all tokens invalid, too.
             etcd.run(AS_ROOT, "user", "add", "other:word");
             member.compact(2);
             member.defragment();
-            assertThat(new Upkeep(List.of(member), 0, true, false, _ -> {})
+            assertThat(new MaintenanceTask(List.of(member), 0, true, false, _ -> {})
                             .run()
                             .members())
                     .hasSize(1);
             Run second = copies.take(member, new RunId("shop/etcd/main", "second"), "test", _ -> {});
-            assertThat(copies.prove(second).passed()).isTrue();
-            assertThat(SnapshotCopies.chain(repository, first).after(1, 2).leases())
+            assertThat(copies.verify(second).passed()).isTrue();
+            assertThat(EtcdSnapshotRepository.chain(repository, first)
+                            .after(1, 2)
+                            .leases())
                     .containsValue(3600L);
         }
     }
@@ -99,15 +105,15 @@ class AuthenticationTest {
     @Test
     void saysWhyCredentialsAreRejected() throws Exception {
         try (EtcdServer etcd = start();
-                Member root = Member.at(etcd.url(), null, ROOT);
-                Member nobody = Member.at(etcd.url(), null);
-                Member guest = Member.at(etcd.url(), null, new User("guest", "welcome"));
-                Member wrong = Member.at(etcd.url(), null, new User("root", "guessed"))) {
+                MemberClient root = MemberClient.at(etcd.url(), null, ROOT);
+                MemberClient nobody = MemberClient.at(etcd.url(), null);
+                MemberClient guest = MemberClient.at(etcd.url(), null, new EtcdUser("guest", "welcome"));
+                MemberClient wrong = MemberClient.at(etcd.url(), null, new EtcdUser("root", "guessed"))) {
             assertThat(root.snapshot()).as("before authentication is enabled").hasNext();
             etcd.run("auth", "enable");
 
             root.catchUp();
-            for (Member member : List.of(nobody, guest, wrong)) {
+            for (MemberClient member : List.of(nobody, guest, wrong)) {
                 assertThatThrownBy(member::catchUp)
                         .hasMessageContaining("root role")
                         .hasMessageNotContaining("guessed")

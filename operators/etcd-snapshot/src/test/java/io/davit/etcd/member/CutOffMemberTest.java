@@ -27,8 +27,8 @@ class CutOffMemberTest {
     void isNotTrusted() throws Exception {
         try (EtcdServer etcd = EtcdServer.start(folder);
                 ServerSocket silent = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
-                Member member = Member.at(etcd.url(), null);
-                Watch watch = member.watch(1)) {
+                MemberClient member = MemberClient.at(etcd.url(), null);
+                EtcdWatch watch = member.watch(1)) {
             etcd.run("put", "ship", "sound");
             member.catchUp();
 

@@ -1,7 +1,7 @@
 package io.davit.hpa.application;
 
-import io.davit.hpa.decision.Settings;
-import io.davit.hpa.explanation.Present;
+import io.davit.hpa.decision.HpaSettings;
+import io.davit.hpa.explanation.DecisionDryRun;
 import io.davit.hpa.replay.Replay;
 import io.davit.hpa.replay.ReplayException;
 import io.davit.hpa.replay.SpecChange;
@@ -32,10 +32,10 @@ final class AutoscalersEndpoint {
     private static final MimeType SVG = MimeType.valueOf("image/svg+xml");
 
     private final ApiClient api;
-    private final Settings settings;
+    private final HpaSettings settings;
     private final Supplier<Instant> now;
 
-    AutoscalersEndpoint(ApiClient api, Settings settings, Supplier<Instant> now) {
+    AutoscalersEndpoint(ApiClient api, HpaSettings settings, Supplier<Instant> now) {
         this.api = api;
         this.settings = settings;
         this.now = now;
@@ -45,7 +45,7 @@ final class AutoscalersEndpoint {
     @Nullable
     String explain(@Selector String namespace, @Selector String name) {
         return api.get(AUTOSCALERS, namespace, name)
-                .map(autoscaler -> new Present(api, settings, now.get()).explain(autoscaler))
+                .map(autoscaler -> new DecisionDryRun(api, settings, now.get()).explain(autoscaler))
                 .orElse(null);
     }
 

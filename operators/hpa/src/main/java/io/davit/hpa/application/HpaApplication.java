@@ -1,6 +1,6 @@
 package io.davit.hpa.application;
 
-import io.davit.hpa.Autoscaling;
+import io.davit.hpa.HpaController;
 import io.davit.hpa.application.HpaProperties.PrometheusServer;
 import io.davit.hpa.prometheus.DirectMetrics;
 import io.davit.hpa.prometheus.Prometheus;
@@ -53,7 +53,7 @@ public class HpaApplication {
                 .sorted()
                 .findFirst()
                 .orElseGet(() -> Objects.requireNonNullElse(config.getNamespace(), "default"));
-        return new Autoscaling(
+        return new HpaController(
                 properties.settings(),
                 new DirectMetrics(prometheus(properties.prometheus()), properties.scrapeTimeout(), clock::now),
                 new Key(namespace, Objects.requireNonNullElse(lease, name)));

@@ -1,6 +1,6 @@
 package io.davit.hpa.application;
 
-import io.davit.hpa.decision.Settings;
+import io.davit.hpa.decision.HpaSettings;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
@@ -41,7 +41,7 @@ public record HpaProperties(
             @DefaultValue("1m") Duration maxAge,
             @Nullable Path tokenFile) {}
 
-    Settings settings() {
-        return new Settings(tolerance, downscaleStabilization, cpuInitializationPeriod, initialReadinessDelay);
+    HpaSettings settings() {
+        return new HpaSettings(tolerance, downscaleStabilization, cpuInitializationPeriod, initialReadinessDelay);
     }
 }

@@ -24,9 +24,9 @@ public record DesiredReplicas(
         int replicas,
         String reason,
         Outcome outcome,
-        List<Answer> answers,
-        List<Limited> limits,
-        History history) {
+        List<MetricResult> answers,
+        List<LimitedReplicas> limits,
+        ScalingHistory history) {
 
     public DesiredReplicas {
         answers = List.copyOf(answers);
@@ -72,16 +72,17 @@ public record DesiredReplicas(
             HorizontalPodAutoscalerSpec spec,
             Workload workload,
             Metrics metrics,
-            History history,
-            Settings settings,
+            ScalingHistory history,
+            HpaSettings settings,
             Mode mode,
             boolean scaledToZero,
             Instant now) {
         int current = workload.specReplicas();
         int least = Objects.requireNonNullElse(spec.getMinReplicas(), 1);
         int most = spec.getMaxReplicas();
-        Duration memory = Pace.memory(spec.getBehavior(), settings);
-        History seeded = history.recommendations().isEmpty() ? history.recommended(current, now, memory) : history;
+        Duration memory = ScalingBehavior.memory(spec.getBehavior(), settings);
+        ScalingHistory seeded =
+                history.recommendations().isEmpty() ? history.recommended(current, now, memory) : history;
         boolean wakes = current == 0 && scaledToZero && hasMetricsWithoutPods(spec);
         if (current == 0 && !wakes && !(scaledToZero && least != 0)) {
             return without(current, current, "", new Outcome.Disabled(), seeded);
@@ -106,17 +107,17 @@ public record DesiredReplicas(
             return without(current, current, "", unknown(workload.problem()), seeded);
         }
         Tolerances tolerances = Tolerances.of(spec.getBehavior(), settings);
-        Evaluation evaluation = new Evaluation(workload, metrics, tolerances, settings, mode, now);
+        MetricEvaluator metricEvaluator = new MetricEvaluator(workload, metrics, tolerances, settings, mode, now);
         Highest highest =
-                Highest.of(spec.getMetrics().stream().map(evaluation::ask).toList());
+                Highest.of(spec.getMetrics().stream().map(metricEvaluator::ask).toList());
         if (highest.isUnusable(current)) {
             return new DesiredReplicas(current, current, "", highest.unknown(), highest.answers(), List.of(), seeded);
         }
-        Pace pace = new Pace(spec.getBehavior(), settings, seeded, now);
-        Limited stable = pace.stabilize(current, highest.replicas());
-        Limited limited = pace.limit(current, stable.replicas(), least, most);
+        ScalingBehavior scalingBehavior = new ScalingBehavior(spec.getBehavior(), settings, seeded, now);
+        LimitedReplicas stable = scalingBehavior.stabilize(current, highest.replicas());
+        LimitedReplicas limited = scalingBehavior.limit(current, stable.replicas(), least, most);
         if (wakes && limited.replicas() < least) {
-            limited = Limited.tooFew(stable.replicas(), least);
+            limited = LimitedReplicas.tooFew(stable.replicas(), least);
         }
         return new DesiredReplicas(
                 current,
@@ -133,7 +134,8 @@ public record DesiredReplicas(
                 .anyMatch(metric -> "Object".equals(metric.getType()) || "External".equals(metric.getType()));
     }
 
-    private static DesiredReplicas without(int current, int replicas, String reason, Outcome outcome, History history) {
+    private static DesiredReplicas without(
+            int current, int replicas, String reason, Outcome outcome, ScalingHistory history) {
         return new DesiredReplicas(current, replicas, reason, outcome, List.of(), List.of(), history);
     }
 
@@ -156,7 +158,7 @@ public record DesiredReplicas(
 
     /** Returns the current metrics for the HPA's status. */
     public List<MetricStatus> metrics() {
-        return answers.stream().map(Answer::status).toList();
+        return answers.stream().map(MetricResult::status).toList();
     }
 
     /** Returns the conditions that follow from the decision alone, in order. */
@@ -174,7 +176,7 @@ public record DesiredReplicas(
                                         "ValidMetricFound",
                                         "the HPA was able to successfully calculate a replica count from "
                                                 + measured.metric())),
-                                limits.stream().map(Limited::condition))
+                                limits.stream().map(LimitedReplicas::condition))
                         .toList();
         };
     }
@@ -182,8 +184,8 @@ public record DesiredReplicas(
     /** Returns the warning Events, in order. */
     public List<Warning> warnings() {
         List<Warning> warnings = new ArrayList<>();
-        for (Answer answer : answers) {
-            if (answer instanceof Answer.Failed failed) {
+        for (MetricResult answer : answers) {
+            if (answer instanceof MetricResult.Failed failed) {
                 warnings.add(
                         new Warning(failed.problem().reason(), failed.problem().message()));
             }
@@ -195,16 +197,17 @@ public record DesiredReplicas(
     }
 
     /** The highest proposal among the metrics. */
-    private record Highest(int replicas, String name, List<Answer> answers, List<MetricProblem> problems) {
+    private record Highest(
+            int replicas, String name, List<MetricResult> answers, List<MetricEvaluationException> problems) {
 
-        static Highest of(List<Answer> answers) {
+        static Highest of(List<MetricResult> answers) {
             int replicas = 0;
             String name = "";
-            List<MetricProblem> problems = new ArrayList<>();
-            for (Answer answer : answers) {
+            List<MetricEvaluationException> problems = new ArrayList<>();
+            for (MetricResult answer : answers) {
                 switch (answer) {
-                    case Answer.Failed failed -> problems.add(failed.problem());
-                    case Answer.Asked asked -> {
+                    case MetricResult.Failed failed -> problems.add(failed.problem());
+                    case MetricResult.Asked asked -> {
                         int wanted = asked.proposal().replicas();
                         if (replicas == 0 || wanted > replicas) {
                             replicas = wanted;
@@ -230,8 +233,9 @@ public record DesiredReplicas(
         }
 
         Outcome unknown() {
-            MetricProblem first = problems.isEmpty()
-                    ? new MetricProblem("InvalidMetricSourceType", "the spec has no metrics", "invalid metric source")
+            MetricEvaluationException first = problems.isEmpty()
+                    ? new MetricEvaluationException(
+                            "InvalidMetricSourceType", "the spec has no metrics", "invalid metric source")
                     : problems.getFirst();
             return new Outcome.Unknown(
                     Condition.active(

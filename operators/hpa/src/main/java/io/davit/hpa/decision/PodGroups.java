@@ -1,6 +1,6 @@
 package io.davit.hpa.decision;
 
-import io.davit.hpa.decision.Standing.Group;
+import io.davit.hpa.decision.PodClassification.Group;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodCondition;
 import java.time.Duration;
@@ -19,25 +19,25 @@ import org.jspecify.annotations.Nullable;
  * @param standings the classification by pod name
  * @param serving the number of ready pods, whether or not they count
  */
-record PodGroups(Map<String, Standing> standings, int serving) {
+record PodGroups(Map<String, PodClassification> standings, int serving) {
 
     /** How long a pod must have been ready before it counts in safe mode. */
     private static final Duration WARM_UP = Duration.ofMinutes(1);
 
     /** Decides whether a pod's sample reflects its load. */
     private interface Rule {
-        Standing of(Pod pod, Sample sample);
+        PodClassification of(Pod pod, Sample sample);
     }
 
     /** Groups pods as Kubernetes does: starting pods do not count for CPU. */
     static PodGroups of(
-            Collection<Pod> pods, Map<String, Sample> metrics, String resource, Settings settings, Instant now) {
+            Collection<Pod> pods, Map<String, Sample> metrics, String resource, HpaSettings settings, Instant now) {
         return of(
                 pods,
                 metrics,
                 resource.equals("cpu")
                         ? (pod, sample) -> ofCpu(pod, sample, settings, now)
-                        : (pod, sample) -> Standing.COUNTS);
+                        : (pod, sample) -> PodClassification.COUNTS);
     }
 
     /** Groups pods for safe mode: only pods that have warmed up count, for every metric. */
@@ -46,11 +46,11 @@ record PodGroups(Map<String, Standing> standings, int serving) {
     }
 
     private static PodGroups of(Collection<Pod> pods, Map<String, Sample> metrics, Rule rule) {
-        Map<String, Standing> standings = LinkedHashMap.newLinkedHashMap(pods.size());
+        Map<String, PodClassification> standings = LinkedHashMap.newLinkedHashMap(pods.size());
         int serving = 0;
         for (Pod pod : pods) {
             String name = pod.getMetadata().getName();
-            Standing standing = of(pod, metrics.get(name), rule);
+            PodClassification standing = of(pod, metrics.get(name), rule);
             standings.put(name, standing);
             if (standing.group() != Group.IGNORED && isReady(pod)) {
                 serving++;
@@ -59,14 +59,14 @@ record PodGroups(Map<String, Standing> standings, int serving) {
         return new PodGroups(standings, serving);
     }
 
-    private static Standing of(Pod pod, @Nullable Sample sample, Rule rule) {
+    private static PodClassification of(Pod pod, @Nullable Sample sample, Rule rule) {
         if (pod.getMetadata().getDeletionTimestamp() != null) {
-            return Standing.DELETED;
+            return PodClassification.DELETED;
         }
         return switch (phase(pod)) {
-            case "Succeeded", "Failed" -> Standing.ENDED;
-            case "Pending" -> Standing.PENDING;
-            default -> sample == null ? Standing.UNMEASURED : rule.of(pod, sample);
+            case "Succeeded", "Failed" -> PodClassification.ENDED;
+            case "Pending" -> PodClassification.PENDING;
+            default -> sample == null ? PodClassification.UNMEASURED : rule.of(pod, sample);
         };
     }
 
@@ -77,30 +77,34 @@ record PodGroups(Map<String, Standing> standings, int serving) {
     }
 
     /** Classifies a pod for CPU, whose usage may reflect startup rather than load. */
-    private static Standing ofCpu(Pod pod, Sample sample, Settings settings, Instant now) {
+    private static PodClassification ofCpu(Pod pod, Sample sample, HpaSettings settings, Instant now) {
         Optional<PodCondition> ready = readiness(pod);
         if (ready.isEmpty() || pod.getStatus().getStartTime() == null) {
-            return Standing.UNKNOWN;
+            return PodClassification.UNKNOWN;
         }
         Instant start = Instant.parse(pod.getStatus().getStartTime());
         Instant changed = time(ready.get().getLastTransitionTime());
         boolean isUnready = "False".equals(ready.get().getStatus());
         if (start.plus(settings.cpuInitialization()).isAfter(now)) {
             return isUnready
-                    ? Standing.STARTING
-                    : sample.at().isBefore(changed.plus(sample.window())) ? Standing.JUST_READY : Standing.COUNTS;
+                    ? PodClassification.STARTING
+                    : sample.at().isBefore(changed.plus(sample.window()))
+                            ? PodClassification.JUST_READY
+                            : PodClassification.COUNTS;
         }
         return isUnready && start.plus(settings.initialReadiness()).isAfter(changed)
-                ? Standing.NEVER_READY
-                : Standing.COUNTS;
+                ? PodClassification.NEVER_READY
+                : PodClassification.COUNTS;
     }
 
-    private static Standing ofSettled(Pod pod, Sample sample) {
+    private static PodClassification ofSettled(Pod pod, Sample sample) {
         if (!isReady(pod)) {
-            return Standing.NOT_READY;
+            return PodClassification.NOT_READY;
         }
         Instant since = time(readiness(pod).orElseThrow().getLastTransitionTime());
-        return sample.at().minus(sample.window()).isBefore(since.plus(WARM_UP)) ? Standing.WARMING_UP : Standing.COUNTS;
+        return sample.at().minus(sample.window()).isBefore(since.plus(WARM_UP))
+                ? PodClassification.WARMING_UP
+                : PodClassification.COUNTS;
     }
 
     static boolean isReady(Pod pod) {
@@ -142,7 +146,7 @@ record PodGroups(Map<String, Standing> standings, int serving) {
     Map<String, Long> counted(Map<String, Sample> samples) {
         Map<String, Long> counted = new LinkedHashMap<>();
         samples.forEach((pod, sample) -> {
-            if (standings.getOrDefault(pod, Standing.COUNTS) == Standing.COUNTS) {
+            if (standings.getOrDefault(pod, PodClassification.COUNTS) == PodClassification.COUNTS) {
                 counted.put(pod, sample.milli());
             }
         });

@@ -8,13 +8,13 @@ import org.jspecify.annotations.Nullable;
 /** The maximum deviations of the metric-to-target ratio from 1 that do not trigger scaling. */
 public record Tolerances(double up, double down) {
 
-    public static Tolerances of(@Nullable HorizontalPodAutoscalerBehavior behavior, Settings settings) {
+    public static Tolerances of(@Nullable HorizontalPodAutoscalerBehavior behavior, HpaSettings settings) {
         return behavior == null
                 ? new Tolerances(settings.tolerance(), settings.tolerance())
                 : new Tolerances(of(behavior.getScaleUp(), settings), of(behavior.getScaleDown(), settings));
     }
 
-    private static double of(@Nullable HPAScalingRules rules, Settings settings) {
+    private static double of(@Nullable HPAScalingRules rules, HpaSettings settings) {
         return rules == null || rules.getTolerance() == null ? settings.tolerance() : approximate(rules.getTolerance());
     }
 

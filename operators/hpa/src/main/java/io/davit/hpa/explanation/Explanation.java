@@ -1,16 +1,16 @@
 package io.davit.hpa.explanation;
 
-import io.davit.hpa.decision.Answer;
 import io.davit.hpa.decision.DesiredReplicas;
 import io.davit.hpa.decision.DesiredReplicas.Outcome;
-import io.davit.hpa.decision.Limited;
+import io.davit.hpa.decision.LimitedReplicas;
+import io.davit.hpa.decision.MetricResult;
+import io.davit.hpa.decision.PodClassification;
 import io.davit.hpa.decision.Proposal;
 import io.davit.hpa.decision.Sample;
-import io.davit.hpa.decision.Standing;
 import io.davit.hpa.decision.Tolerances;
 import io.davit.hpa.recording.Load;
 import io.davit.hpa.requests.RequestAdvice;
-import io.davit.operator.runtime.explain.Columns;
+import io.davit.operator.runtime.explain.TextTable;
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.autoscaling.v2.MetricSpec;
 import io.fabric8.kubernetes.api.model.autoscaling.v2.MetricTarget;
@@ -67,7 +67,7 @@ final class Explanation {
     }
 
     private void unknown(Outcome.Unknown unknown) {
-        boolean isSomeKnown = decision.answers().stream().anyMatch(Answer.Asked.class::isInstance);
+        boolean isSomeKnown = decision.answers().stream().anyMatch(MetricResult.Asked.class::isInstance);
         step(
                 isSomeKnown
                         ? "The other metrics recommend scaling down, which is unsafe while a metric is unavailable: no change."
@@ -77,13 +77,13 @@ final class Explanation {
         }
     }
 
-    private void metric(Answer answer) {
-        switch (answer) {
-            case Answer.Failed failed -> {
+    private void metric(MetricResult metricResult) {
+        switch (metricResult) {
+            case MetricResult.Failed failed -> {
                 step(name(failed.spec()) + " is unavailable.");
                 line(String.valueOf(failed.why()));
             }
-            case Answer.Asked asked -> {
+            case MetricResult.Asked asked -> {
                 step(asked.name() + " recommends " + replicas(asked.proposal().replicas()) + ".");
                 calculation(asked);
                 pods(asked);
@@ -104,7 +104,7 @@ final class Explanation {
         };
     }
 
-    private void calculation(Answer.Asked asked) {
+    private void calculation(MetricResult.Asked asked) {
         Proposal proposal = asked.proposal();
         String metric = resource(asked.spec());
         line("Current %s, target %s: the ratio is %s."
@@ -137,42 +137,42 @@ final class Explanation {
     }
 
     private static String ratio(double ratio) {
-        return Amounts.ratio(ratio);
+        return MetricFormat.ratio(ratio);
     }
 
     private static String measured(String metric, Proposal proposal) {
         return proposal.utilization() == null
-                ? Amounts.text(metric, proposal.milli())
+                ? MetricFormat.text(metric, proposal.milli())
                 : proposal.utilization() + " % of requests";
     }
 
     private static String wanted(String metric, MetricTarget target) {
         Quantity value = target.getAverageValue() == null ? target.getValue() : target.getAverageValue();
-        return value == null ? target.getAverageUtilization() + " %" : Amounts.text(metric, Sample.milli(value));
+        return value == null ? target.getAverageUtilization() + " %" : MetricFormat.text(metric, Sample.milli(value));
     }
 
-    private void pods(Answer.Asked asked) {
+    private void pods(MetricResult.Asked asked) {
         if (asked.pods().isEmpty()) {
             return;
         }
         String metric = resource(asked.spec());
         boolean ofRequests = !asked.requests().isEmpty();
-        Columns columns = new Columns();
-        columns.add(ofRequests ? List.of("POD", "USES", "REQUESTS", "") : List.of("POD", "USES", ""));
-        new TreeMap<>(asked.pods()).forEach((pod, standing) -> {
+        TextTable textTable = new TextTable();
+        textTable.add(ofRequests ? List.of("POD", "USES", "REQUESTS", "") : List.of("POD", "USES", ""));
+        new TreeMap<>(asked.pods()).forEach((pod, classification) -> {
             Sample sample = asked.samples().get(pod);
-            String uses = sample == null ? "?" : Amounts.text(metric, sample.milli());
-            String why = why(standing, asked.proposal().taken(), pod, metric);
-            columns.add(
+            String uses = sample == null ? "?" : MetricFormat.text(metric, sample.milli());
+            String why = why(classification, asked.proposal().taken(), pod, metric);
+            textTable.add(
                     ofRequests
                             ? List.of(
                                     pod,
                                     uses,
-                                    Amounts.text(metric, asked.requests().getOrDefault(pod, 0L)),
+                                    MetricFormat.text(metric, asked.requests().getOrDefault(pod, 0L)),
                                     why)
                             : List.of(pod, uses, why));
         });
-        columns.toString().lines().forEach(this::line);
+        textTable.toString().lines().forEach(this::line);
         if (ofRequests) {
             advise(metric, asked.samples().values());
         }
@@ -188,15 +188,15 @@ final class Explanation {
         advice.ifPresent(each -> line("Based on current usage, each pod should request about " + each.target() + "."));
     }
 
-    private static String why(Standing standing, Map<String, Long> taken, String pod, String metric) {
+    private static String why(PodClassification classification, Map<String, Long> taken, String pod, String metric) {
         Long assumed = taken.get(pod);
-        return standing == Standing.COUNTS
-                ? standing.why()
-                : standing.why()
-                        + (assumed == null ? ": does not count" : ": counts as " + Amounts.text(metric, assumed));
+        return classification == PodClassification.COUNTS
+                ? classification.why()
+                : classification.why()
+                        + (assumed == null ? ": does not count" : ": counts as " + MetricFormat.text(metric, assumed));
     }
 
-    private void limit(Limited limited) {
+    private void limit(LimitedReplicas limited) {
         String what = switch (limited.rule()) {
             case STABILIZATION -> "Stabilization";
             case LIMITS -> "Limits";

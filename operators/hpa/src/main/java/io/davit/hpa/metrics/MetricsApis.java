@@ -48,16 +48,16 @@ public final class MetricsApis implements Metrics {
 
     private final ApiClient api;
     private final Supplier<Instant> clock;
-    private final Plurals plurals;
+    private final RestMapper restMapper;
     private Map<String, List<JsonNode>> used = Map.of();
     private Instant at = Instant.MIN;
 
     /** The last error, cached for one period so that not every HPA waits for an unresponsive server. */
     private @Nullable String problem;
 
-    public MetricsApis(ApiClient api, Plurals plurals, Supplier<Instant> clock) {
+    public MetricsApis(ApiClient api, RestMapper restMapper, Supplier<Instant> clock) {
         this.api = api;
-        this.plurals = plurals;
+        this.restMapper = restMapper;
         this.clock = clock;
     }
 
@@ -169,7 +169,7 @@ public final class MetricsApis implements Metrics {
             return "metrics";
         }
         try {
-            return plurals.groupResource(Objects.requireNonNullElse(object.getApiVersion(), "v1"), object.getKind())
+            return restMapper.groupResource(Objects.requireNonNullElse(object.getApiVersion(), "v1"), object.getKind())
                     + "/" + segment(object.getName());
         } catch (KubernetesClientException e) {
             throw new MissingException("unable to fetch metrics from custom metrics API: " + e.getMessage());

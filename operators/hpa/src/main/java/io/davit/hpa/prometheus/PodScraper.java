@@ -65,7 +65,9 @@ final class PodScraper {
                         .formatted(pod.getMetadata().getName(), Simulation.USE_REAL_NODES);
             } else if (isReadable(pod)) {
                 pages.put(
-                        pod, Http.begin(HttpRequest.newBuilder(page(place, pod)).header("Accept", "text/plain")));
+                        pod,
+                        BoundedHttpClient.begin(
+                                HttpRequest.newBuilder(page(place, pod)).header("Accept", "text/plain")));
             }
         }
         Instant deadline = Instant.now().plus(timeout);
@@ -74,7 +76,7 @@ final class PodScraper {
             String name = page.getKey().getMetadata().getName();
             try {
                 Duration left = Duration.between(Instant.now(), deadline);
-                String text = text(Http.await(page.getValue(), left.isNegative() ? Duration.ZERO : left));
+                String text = text(BoundedHttpClient.await(page.getValue(), left.isNegative() ? Duration.ZERO : left));
                 String key = reader + " " + page.getKey().getMetadata().getUid() + " " + metric;
                 Optional<Sample> sample = sample(key, text, metric);
                 sample.ifPresent(found -> samples.put(name, found));

@@ -74,7 +74,7 @@ public record Prometheus(
         if (tokenFile != null) {
             request.header("Authorization", "Bearer " + token(tokenFile));
         }
-        return read(Http.send(request, timeout));
+        return read(BoundedHttpClient.send(request, timeout));
     }
 
     private static String form(Map<String, String> parameters) {

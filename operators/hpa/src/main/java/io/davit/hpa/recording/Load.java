@@ -1,6 +1,6 @@
 package io.davit.hpa.recording;
 
-import io.davit.hpa.decision.Answer;
+import io.davit.hpa.decision.MetricResult;
 import io.davit.hpa.decision.Sample;
 import io.fabric8.kubernetes.api.model.autoscaling.v2.MetricSpec;
 import io.fabric8.kubernetes.api.model.autoscaling.v2.MetricTarget;
@@ -60,7 +60,7 @@ public record Load(long request, List<Point> points) {
     }
 
     /** Returns a copy with the metric's latest value. */
-    public Load with(Answer.Asked answer, int replicas, Instant now) {
+    public Load with(MetricResult.Asked answer, int replicas, Instant now) {
         long requested =
                 answer.requests().values().stream().mapToLong(Long::longValue).sum();
         long each =
@@ -68,7 +68,7 @@ public record Load(long request, List<Point> points) {
         return new Load(each, with(new Point(now, total(answer, replicas))));
     }
 
-    private static long total(Answer.Asked answer, int replicas) {
+    private static long total(MetricResult.Asked answer, int replicas) {
         return answer.samples().isEmpty()
                 ? answer.proposal().milli() * Math.max(1, replicas)
                 : answer.samples().values().stream().mapToLong(Sample::milli).sum();

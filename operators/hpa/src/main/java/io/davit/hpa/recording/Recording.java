@@ -2,12 +2,12 @@ package io.davit.hpa.recording;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.davit.hpa.decision.Answer;
 import io.davit.hpa.decision.DesiredReplicas;
-import io.davit.hpa.decision.History;
-import io.davit.hpa.decision.History.Change;
-import io.davit.hpa.decision.History.Recommendation;
+import io.davit.hpa.decision.MetricResult;
 import io.davit.hpa.decision.Mode;
+import io.davit.hpa.decision.ScalingHistory;
+import io.davit.hpa.decision.ScalingHistory.Change;
+import io.davit.hpa.decision.ScalingHistory.Recommendation;
 import io.fabric8.kubernetes.api.model.autoscaling.v2.HorizontalPodAutoscaler;
 import java.time.DateTimeException;
 import java.time.Instant;
@@ -24,7 +24,7 @@ import java.util.TreeMap;
  *
  * @param load the load by {@linkplain Load#id metric}
  */
-public record Recording(History history, Map<String, Load> load) {
+public record Recording(ScalingHistory history, Map<String, Load> load) {
 
     /**
      * If {@code "true"}, enables safe mode, in which neither a rollout nor a missing metric causes scaling. Implies
@@ -38,7 +38,7 @@ public record Recording(History history, Map<String, Load> load) {
     /** The annotation that holds the history. */
     public static final String HISTORY = "hpa.davit.io/history";
 
-    public static final Recording NONE = new Recording(History.NONE, Map.of());
+    public static final Recording NONE = new Recording(ScalingHistory.NONE, Map.of());
 
     private static final ObjectMapper JSON = new ObjectMapper();
 
@@ -90,7 +90,7 @@ public record Recording(History history, Map<String, Load> load) {
                                             .map(pair -> new Load.Point(Instant.ofEpochSecond(pair[0]), pair[1]))
                                             .toList())));
             return new Recording(
-                    new History(
+                    new ScalingHistory(
                             written.asked().stream()
                                     .map(pair -> new Recommendation(
                                             pair[0] == 0 ? now : Instant.ofEpochSecond(pair[0]), (int) pair[1]))
@@ -110,15 +110,19 @@ public record Recording(History history, Map<String, Load> load) {
     /** Returns a copy with the decision added. */
     public Recording with(DesiredReplicas decision, Instant now) {
         Map<String, Load> all = new HashMap<>();
-        for (Answer answer : decision.answers()) {
-            String id = Load.id(answer.spec());
+        for (MetricResult metricResult : decision.answers()) {
+            String id = Load.id(metricResult.spec());
             Load before = load.getOrDefault(id, Load.NONE);
-            all.put(id, answer instanceof Answer.Asked asked ? before.with(asked, decision.current(), now) : before);
+            all.put(
+                    id,
+                    metricResult instanceof MetricResult.Asked asked
+                            ? before.with(asked, decision.current(), now)
+                            : before);
         }
         return new Recording(decision.history(), decision.answers().isEmpty() ? load : all);
     }
 
-    public Recording with(History changed) {
+    public Recording with(ScalingHistory changed) {
         return new Recording(changed, load);
     }
 

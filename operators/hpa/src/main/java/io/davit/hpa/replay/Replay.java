@@ -1,8 +1,8 @@
 package io.davit.hpa.replay;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.davit.hpa.decision.Settings;
-import io.davit.hpa.explanation.Present;
+import io.davit.hpa.decision.HpaSettings;
+import io.davit.hpa.explanation.DecisionDryRun;
 import io.davit.hpa.recording.Load;
 import io.davit.hpa.recording.Load.Point;
 import io.davit.hpa.recording.Recording;
@@ -30,10 +30,10 @@ public final class Replay {
     public static final Set<String> MADE_UP = Set.of("steps", "spike", "daily");
 
     private final ApiClient api;
-    private final Settings settings;
+    private final HpaSettings settings;
     private final Instant now;
 
-    public Replay(ApiClient api, Settings settings, Instant now) {
+    public Replay(ApiClient api, HpaSettings settings, Instant now) {
         this.api = api;
         this.settings = settings;
         this.now = now;
@@ -82,7 +82,7 @@ public final class Replay {
     }
 
     private Map<String, Load> given(HorizontalPodAutoscaler autoscaler, String load) {
-        Map<String, Long> requests = new Present(api, settings, now).requests(autoscaler);
+        Map<String, Long> requests = new DecisionDryRun(api, settings, now).requests(autoscaler);
         if (MADE_UP.contains(load)) {
             return Loads.generated(load, autoscaler.getSpec(), requests);
         }

@@ -1,11 +1,11 @@
 package io.davit.hpa.replay;
 
 import io.davit.hpa.decision.DesiredReplicas;
-import io.davit.hpa.decision.History;
+import io.davit.hpa.decision.HpaSettings;
 import io.davit.hpa.decision.Metrics;
 import io.davit.hpa.decision.Mode;
 import io.davit.hpa.decision.Sample;
-import io.davit.hpa.decision.Settings;
+import io.davit.hpa.decision.ScalingHistory;
 import io.davit.hpa.decision.Workload;
 import io.davit.hpa.recording.Load;
 import io.davit.hpa.recording.Load.Point;
@@ -41,14 +41,14 @@ final class Simulation {
 
     private final HorizontalPodAutoscalerSpec spec;
     private final Mode mode;
-    private final Settings settings;
+    private final HpaSettings settings;
     private final Map<String, Load> loads;
     private final Map<String, Long> capacities;
     private final List<Replica> replicas = new ArrayList<>();
-    private History history = History.NONE;
+    private ScalingHistory history = ScalingHistory.NONE;
     private int made;
 
-    private Simulation(HorizontalPodAutoscalerSpec spec, Mode mode, Settings settings, Map<String, Load> loads) {
+    private Simulation(HorizontalPodAutoscalerSpec spec, Mode mode, HpaSettings settings, Map<String, Load> loads) {
         this.spec = spec;
         this.mode = mode;
         this.settings = settings;
@@ -71,7 +71,7 @@ final class Simulation {
     }
 
     /** Runs the simulation with the given load per {@linkplain Load#id metric}. */
-    static Curve run(HorizontalPodAutoscalerSpec spec, Mode mode, Settings settings, Map<String, Load> loads) {
+    static Curve run(HorizontalPodAutoscalerSpec spec, Mode mode, HpaSettings settings, Map<String, Load> loads) {
         return new Simulation(spec, mode, settings, loads).run();
     }
 

@@ -3,7 +3,7 @@ package io.davit.hpa.application;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.davit.hpa.application.HpaProperties.PrometheusServer;
-import io.davit.hpa.decision.Settings;
+import io.davit.hpa.decision.HpaSettings;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.context.properties.bind.Binder;
@@ -16,7 +16,7 @@ class HpaPropertiesTest {
         HpaProperties properties =
                 new Binder(new MapConfigurationPropertySource()).bindOrCreate("davit.hpa", HpaProperties.class);
 
-        assertThat(properties.settings()).isEqualTo(Settings.USUAL);
+        assertThat(properties.settings()).isEqualTo(HpaSettings.USUAL);
         assertThat(properties.scrapeTimeout()).isEqualTo(Duration.ofSeconds(3));
         assertThat(properties.prometheus())
                 .isEqualTo(new PrometheusServer(null, Duration.ofSeconds(5), Duration.ofMinutes(1), null));

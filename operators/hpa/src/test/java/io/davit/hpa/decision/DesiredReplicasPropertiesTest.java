@@ -41,7 +41,7 @@ class DesiredReplicasPropertiesTest {
             spec.setMinReplicas(least);
             spec.setMaxReplicas(most);
             Pods pods = Pods.of(current, pods(current));
-            History past = History.NONE
+            ScalingHistory past = ScalingHistory.NONE
                     .recommended(
                             least + random.nextInt(most),
                             Pods.NOW.minusSeconds(random.nextInt(700)),
@@ -63,7 +63,7 @@ class DesiredReplicasPropertiesTest {
     }
 
     /** Only an older recommendation may hold more than there are now. */
-    private static int highest(History past, int current) {
+    private static int highest(ScalingHistory past, int current) {
         return Math.max(current, past.recommendations().getFirst().replicas());
     }
 
@@ -99,7 +99,8 @@ class DesiredReplicasPropertiesTest {
             }
             int replicas = 1 + random.nextInt(20);
             int each = 1 + random.nextInt(1500);
-            History past = History.NONE.recommended(replicas, Pods.NOW.minusSeconds(900), Duration.ofHours(1));
+            ScalingHistory past =
+                    ScalingHistory.NONE.recommended(replicas, Pods.NOW.minusSeconds(900), Duration.ofHours(1));
             if (decide(spec, Pods.of(replicas, replicas + "*" + each), past, Mode.SAFE)
                     .isChange()) {
                 continue; // it was not right before

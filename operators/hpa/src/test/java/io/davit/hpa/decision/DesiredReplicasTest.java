@@ -3,8 +3,8 @@ package io.davit.hpa.decision;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.davit.hpa.decision.DesiredReplicas.Warning;
-import io.davit.hpa.decision.History.Change;
-import io.davit.hpa.decision.History.Recommendation;
+import io.davit.hpa.decision.ScalingHistory.Change;
+import io.davit.hpa.decision.ScalingHistory.Recommendation;
 import io.fabric8.kubernetes.api.model.LabelSelector;
 import io.fabric8.kubernetes.api.model.autoscaling.v2.HorizontalPodAutoscaler;
 import io.fabric8.kubernetes.api.model.autoscaling.v2.HorizontalPodAutoscalerSpec;
@@ -26,12 +26,12 @@ class DesiredReplicasTest {
         return Serialization.unmarshal(yaml, HorizontalPodAutoscalerSpec.class);
     }
 
-    static DesiredReplicas decide(HorizontalPodAutoscalerSpec spec, Pods pods, History history, Mode mode) {
-        return DesiredReplicas.of(spec, pods.workload(), pods, history, Settings.USUAL, mode, false, Pods.NOW);
+    static DesiredReplicas decide(HorizontalPodAutoscalerSpec spec, Pods pods, ScalingHistory history, Mode mode) {
+        return DesiredReplicas.of(spec, pods.workload(), pods, history, HpaSettings.USUAL, mode, false, Pods.NOW);
     }
 
     private static DesiredReplicas decide(String spec, Pods pods) {
-        return decide(spec(spec), pods, History.NONE, Mode.USUAL);
+        return decide(spec(spec), pods, ScalingHistory.NONE, Mode.USUAL);
     }
 
     @Test
@@ -83,8 +83,8 @@ class DesiredReplicasTest {
                 spec(CPU.formatted(80)),
                 workload,
                 Pods.of(3, "3*9000"),
-                History.NONE,
-                Settings.USUAL,
+                ScalingHistory.NONE,
+                HpaSettings.USUAL,
                 Mode.USUAL,
                 false,
                 Pods.NOW);
@@ -106,11 +106,11 @@ class DesiredReplicasTest {
                   - {type: AbleToScale, status: "True", reason: SucceededGetScale, lastTransitionTime: "2026-01-01T00:00:00Z"}
                   - {type: ScalingActive, status: "False", reason: ScalingDisabled, lastTransitionTime: "2026-01-01T00:00:00Z"}
                 """, HorizontalPodAutoscaler.class);
-        Told told = new Told(before, Pods.NOW);
+        HpaConditions hpaConditions = new HpaConditions(before, Pods.NOW);
 
-        decide(CPU.formatted(80), Pods.of(3, "3*800")).conditions().forEach(told::tell);
+        decide(CPU.formatted(80), Pods.of(3, "3*800")).conditions().forEach(hpaConditions::tell);
 
-        assertThat(told.conditions())
+        assertThat(hpaConditions.conditions())
                 .extracting(each -> each.getType() + " " + each.getReason() + " " + each.getLastTransitionTime())
                 .containsExactly(
                         "AbleToScale ReadyForNewScale 2026-01-01T00:00:00Z",
@@ -121,7 +121,7 @@ class DesiredReplicasTest {
     @Test
     void remembersOnlyWhatCanStillMatter() {
         Duration memory = Duration.ofMinutes(5);
-        History history = History.NONE;
+        ScalingHistory history = ScalingHistory.NONE;
         int second = 0;
         for (int replicas : new int[] {3, 9, 5, 4, 6, 6, 5, 5}) {
             history = history.recommended(replicas, Pods.NOW.plusSeconds(second++), memory);
@@ -141,8 +141,8 @@ class DesiredReplicasTest {
         HorizontalPodAutoscalerSpec spec = spec(
                 CPU.formatted(80) + "behavior: {scaleUp: {policies: [{type: Pods, value: 4, periodSeconds: 60}]}}");
 
-        assertThat(History.NONE.changed(2, Pods.NOW, null)).isEqualTo(History.NONE);
-        History history = History.NONE
+        assertThat(ScalingHistory.NONE.changed(2, Pods.NOW, null)).isEqualTo(ScalingHistory.NONE);
+        ScalingHistory history = ScalingHistory.NONE
                 .changed(2, Pods.NOW.minusSeconds(90), spec.getBehavior())
                 .changed(3, Pods.NOW.minusSeconds(50), spec.getBehavior())
                 .changed(-1, Pods.NOW.minusSeconds(40), spec.getBehavior());

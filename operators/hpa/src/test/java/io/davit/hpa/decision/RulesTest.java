@@ -2,8 +2,8 @@ package io.davit.hpa.decision;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.davit.hpa.decision.History.Change;
-import io.davit.hpa.decision.History.Recommendation;
+import io.davit.hpa.decision.ScalingHistory.Change;
+import io.davit.hpa.decision.ScalingHistory.Recommendation;
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.autoscaling.v2.ContainerResourceMetricSource;
 import io.fabric8.kubernetes.api.model.autoscaling.v2.CrossVersionObjectReference;
@@ -107,7 +107,7 @@ class RulesTest {
                     measured.workload(),
                     measured,
                     history(current),
-                    Settings.USUAL,
+                    HpaSettings.USUAL,
                     options.contains("safe") ? Mode.SAFE : Mode.USUAL,
                     options.contains("zero"),
                     Pods.NOW);
@@ -184,9 +184,9 @@ class RulesTest {
         }
 
         /** Of {@code 5@30} for 5 replicas that were asked for 30 seconds ago, {@code +2@30} for a change, and {@code new} for the first sight. */
-        private History history(int current) {
+        private ScalingHistory history(int current) {
             if (past.equals("new")) {
-                return History.NONE;
+                return ScalingHistory.NONE;
             }
             List<Recommendation> asked = new ArrayList<>();
             List<Change> changes = new ArrayList<>();
@@ -202,7 +202,7 @@ class RulesTest {
             if (asked.isEmpty()) {
                 asked.add(new Recommendation(Pods.NOW.minusSeconds(4000), current));
             }
-            return new History(asked, changes);
+            return new ScalingHistory(asked, changes);
         }
     }
 }

@@ -3,10 +3,10 @@ package io.davit.hpa.explanation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.davit.hpa.decision.DesiredReplicas;
-import io.davit.hpa.decision.History;
+import io.davit.hpa.decision.HpaSettings;
 import io.davit.hpa.decision.Mode;
 import io.davit.hpa.decision.Pods;
-import io.davit.hpa.decision.Settings;
+import io.davit.hpa.decision.ScalingHistory;
 import io.davit.hpa.decision.Tolerances;
 import io.fabric8.kubernetes.api.model.autoscaling.v2.HorizontalPodAutoscalerSpec;
 import io.fabric8.kubernetes.client.utils.Serialization;
@@ -17,8 +17,8 @@ class ExplanationTest {
     private static String explain(String spec, Pods pods) {
         HorizontalPodAutoscalerSpec parsed = Serialization.unmarshal(spec, HorizontalPodAutoscalerSpec.class);
         DesiredReplicas decision = DesiredReplicas.of(
-                parsed, pods.workload(), pods, History.NONE, Settings.USUAL, Mode.USUAL, false, Pods.NOW);
-        return new Explanation(decision, Tolerances.of(parsed.getBehavior(), Settings.USUAL)).text();
+                parsed, pods.workload(), pods, ScalingHistory.NONE, HpaSettings.USUAL, Mode.USUAL, false, Pods.NOW);
+        return new Explanation(decision, Tolerances.of(parsed.getBehavior(), HpaSettings.USUAL)).text();
     }
 
     @Test

@@ -3,10 +3,10 @@ package io.davit.hpa.recording;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.davit.hpa.decision.DesiredReplicas;
-import io.davit.hpa.decision.History.Recommendation;
+import io.davit.hpa.decision.HpaSettings;
 import io.davit.hpa.decision.Mode;
 import io.davit.hpa.decision.Pods;
-import io.davit.hpa.decision.Settings;
+import io.davit.hpa.decision.ScalingHistory.Recommendation;
 import io.fabric8.kubernetes.api.model.autoscaling.v2.HorizontalPodAutoscaler;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.time.Instant;
@@ -31,7 +31,7 @@ class RecordingTest {
                 measured.workload(),
                 measured,
                 before.history(),
-                Settings.USUAL,
+                HpaSettings.USUAL,
                 Mode.USUAL,
                 false,
                 now);

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.davit.hpa.decision.HpaSettings;
 import io.davit.hpa.decision.Mode;
-import io.davit.hpa.decision.Settings;
 import io.davit.hpa.recording.Load;
 import io.fabric8.kubernetes.api.model.autoscaling.v2.HorizontalPodAutoscalerSpec;
 import io.fabric8.kubernetes.client.utils.Serialization;
@@ -32,7 +32,7 @@ class SimulationTest {
     }
 
     private static Curve run(HorizontalPodAutoscalerSpec spec, String load) {
-        return Simulation.run(spec, Mode.USUAL, Settings.USUAL, Loads.generated(load, USUAL, REQUESTS));
+        return Simulation.run(spec, Mode.USUAL, HpaSettings.USUAL, Loads.generated(load, USUAL, REQUESTS));
     }
 
     @Test
@@ -73,7 +73,7 @@ class SimulationTest {
         HorizontalPodAutoscalerSpec spec = spec("minReplicas: 1\nmaxReplicas: 10\nmetrics: [%s]".formatted(metric));
         Map<String, Load> load = Loads.generated("steps", spec, Map.of("ContainerResource/app/cpu", 500L));
 
-        assertThat(Simulation.run(spec, Mode.USUAL, Settings.USUAL, load).peak())
+        assertThat(Simulation.run(spec, Mode.USUAL, HpaSettings.USUAL, load).peak())
                 .isBetween(8, 10);
     }
 
@@ -81,7 +81,7 @@ class SimulationTest {
     void readsALoadFromATable() {
         Map<String, Load> load = Loads.table(List.of("seconds,cpu", "0,320m", "600,1", "1200,1"), USUAL, REQUESTS);
 
-        assertThat(Simulation.run(USUAL, Mode.USUAL, Settings.USUAL, load).peak())
+        assertThat(Simulation.run(USUAL, Mode.USUAL, HpaSettings.USUAL, load).peak())
                 .as("1000m / (80 % of 200m)")
                 .isEqualTo(7);
         assertThatThrownBy(() -> Loads.table(List.of("0,1", "noon,2"), USUAL, REQUESTS))

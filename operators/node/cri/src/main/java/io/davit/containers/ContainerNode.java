@@ -1,20 +1,20 @@
 package io.davit.containers;
 
-import io.davit.containers.cri.Cri;
+import io.davit.containers.cri.CriClient;
 import io.davit.containers.linux.Mounts;
 import io.davit.containers.network.NodeNetwork;
 import io.davit.containers.pods.CriRuntime;
 import io.davit.containers.pods.NodeContext;
 import io.davit.containers.settings.NodeSettings;
 import io.davit.network.state.NetworkState;
-import io.davit.node.access.Surroundings;
-import io.davit.node.server.KubeletPaths;
-import io.davit.node.server.NodeServer;
+import io.davit.node.access.ClusterView;
+import io.davit.node.server.KubeletApi;
+import io.davit.node.server.KubeletServer;
 import io.davit.operator.runtime.api.ApiClient;
 import io.davit.operator.runtime.controller.Cluster;
 import io.davit.operator.runtime.controller.Controller;
+import io.davit.operator.runtime.informer.InformerCache;
 import io.davit.operator.runtime.watch.Key;
-import io.davit.operator.runtime.watch.Watched;
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.PersistentVolume;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -67,37 +67,37 @@ public final class ContainerNode implements Controller {
                 : key.equals(NodeNetwork.KEY) ? work.network.reconcile() : work.pods.reconcile(key);
     }
 
-    private final class Work implements Surroundings {
+    private final class Work implements ClusterView {
 
         private final Cluster cluster;
         private final NodeNetwork network;
         private final NodeContext node;
         private final CriRuntime runtime;
-        private final Watched<Node> nodes;
+        private final InformerCache<Node> nodes;
         private final NodePods pods;
-        private final Pressure pressure = new Pressure(settings);
-        private final NodeReport report;
+        private final PressureMonitor pressure = new PressureMonitor(settings);
+        private final NodeStatusReporter report;
         private final Optional<StaticPods> staticPods;
         private boolean begun;
         private int unready = 1;
 
         Work(Cluster cluster) {
             this.cluster = cluster;
-            Cri cri = new Cri(settings.socket());
+            CriClient cri = new CriClient(settings.socket());
             cluster.onStop(cri);
             this.network = new NodeNetwork(cluster, settings, cri);
             cluster.onStop(network);
             this.node = new NodeContext(
-                    cluster, settings, cri, network, NodeReport.allocatable(settings), cgroupParent(cri));
+                    cluster, settings, cri, network, NodeStatusReporter.allocatable(settings), cgroupParent(cri));
             this.runtime = new CriRuntime(node);
             cluster.onStop(runtime);
             this.nodes = cluster.watch(
                     Node.class, each -> each.getMetadata().getName().equals(settings.name()) ? STATUS : null);
             this.pods = new NodePods(node, runtime, nodes);
-            NodeServer server = NodeServer.start(
-                    new KubeletPaths(this, runtime.access(this), settings.name()), authorities, settings.listening());
+            KubeletServer server = KubeletServer.start(
+                    new KubeletApi(this, runtime.access(this), settings.name()), authorities, settings.listening());
             cluster.onStop(server);
-            this.report = new NodeReport(node, pressure, server, runtime.version());
+            this.report = new NodeStatusReporter(node, pressure, server, runtime.version());
             this.staticPods = settings.staticPods().map(directory -> new StaticPods(cluster, directory));
             cluster.watch(PersistentVolume.class, any -> null).onChange(change -> reclaim(change.object()));
         }
@@ -107,7 +107,7 @@ public final class ContainerNode implements Controller {
                 begun = true;
                 runtime.begin();
             }
-            Optional<Pressure.Crossed> crossed = pressure.measure(cluster.now());
+            Optional<PressureMonitor.Crossed> crossed = pressure.measure(cluster.now());
             Optional<Node> own = nodes.get(new Key(null, settings.name()));
             Optional<String> problem = report.report(own, cluster.now());
             if (problem.isEmpty() && unready > 0) {
@@ -121,7 +121,7 @@ public final class ContainerNode implements Controller {
             if (staticPods.isPresent() && own.isPresent()) {
                 staticPods.get().sync(own.get(), pods.all());
             }
-            return Next.after(unready > 0 && unready < QUICK_TRIES ? SOON : NodeReport.INTERVAL);
+            return Next.after(unready > 0 && unready < QUICK_TRIES ? SOON : NodeStatusReporter.INTERVAL);
         }
 
         /** Deletes the data of a released volume. A volume that is merely missing keeps its data. */
@@ -146,7 +146,7 @@ public final class ContainerNode implements Controller {
             }
         }
 
-        private String cgroupParent(Cri cri) {
+        private String cgroupParent(CriClient cri) {
             boolean systemd = cri.configuration().replace(" ", "").contains("\"SystemdCgroup\":true");
             return systemd
                     ? "kubepods.slice"

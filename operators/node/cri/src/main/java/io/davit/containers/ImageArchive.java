@@ -1,8 +1,8 @@
 package io.davit.containers;
 
-import io.davit.containers.linux.Host;
+import io.davit.containers.linux.HostInfo;
 import io.davit.containers.linux.NodeException;
-import io.davit.containers.linux.Programs;
+import io.davit.containers.linux.ProcessRunner;
 import io.davit.containers.pods.ImageName;
 import java.io.BufferedInputStream;
 import java.io.IOException;
@@ -38,10 +38,10 @@ public final class ImageArchive {
         if (!Files.exists(file)) {
             throw new NodeException(file + " does not exist");
         }
-        if (!Host.isLinux() || !Host.isRoot()) {
+        if (!HostInfo.isLinux() || !HostInfo.isRoot()) {
             throw new NodeException("loading images needs root on Linux (use sudo)");
         }
-        NodeMachine.runtimeProblem(socket).ifPresent(problem -> {
+        NodeSetup.runtimeProblem(socket).ifPresent(problem -> {
             throw new NodeException("loading images needs " + problem);
         });
         List<String> imported = importFrom(file);
@@ -99,7 +99,7 @@ public final class ImageArchive {
 
     private static InputStream open(Path file) throws IOException {
         if (Files.isDirectory(file)) {
-            return Programs.outputOf("tar", "-C", file.toAbsolutePath().toString(), "-cf", "-", ".");
+            return ProcessRunner.outputOf("tar", "-C", file.toAbsolutePath().toString(), "-cf", "-", ".");
         }
         InputStream in = new BufferedInputStream(Files.newInputStream(file));
         in.mark(2);
@@ -112,6 +112,6 @@ public final class ImageArchive {
         List<String> command =
                 new ArrayList<>(List.of("ctr", "--address", socket.toString(), "--namespace", "k8s.io", "images"));
         command.addAll(List.of(arguments));
-        return Programs.run(input, command);
+        return ProcessRunner.run(input, command);
     }
 }

@@ -2,17 +2,17 @@ package io.davit.containers;
 
 import io.davit.containers.pods.CriRuntime;
 import io.davit.containers.pods.NodeContext;
-import io.davit.network.state.Addresses;
-import io.davit.node.Agent;
-import io.davit.node.access.Usage;
-import io.davit.node.admission.Admission;
+import io.davit.network.state.IpAddresses;
+import io.davit.node.PodSynchronizer;
+import io.davit.node.access.ResourceUsage;
+import io.davit.node.admission.PodAdmitter;
 import io.davit.node.admission.Rejection;
-import io.davit.node.eviction.Critical;
-import io.davit.node.eviction.End;
-import io.davit.node.eviction.Preemption;
+import io.davit.node.eviction.CriticalPodPreemption;
+import io.davit.node.eviction.CriticalPods;
+import io.davit.node.eviction.TerminationReason;
 import io.davit.operator.runtime.controller.Controller.Next;
+import io.davit.operator.runtime.informer.InformerCache;
 import io.davit.operator.runtime.watch.Key;
-import io.davit.operator.runtime.watch.Watched;
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.io.IOException;
@@ -30,27 +30,27 @@ import java.util.stream.Stream;
 final class NodePods {
 
     private static final Duration MAKING_ROOM = Duration.ofMillis(500);
-    private static final End DEADLINE =
-            new End("DeadlineExceeded", "Pod was active on the node longer than the specified deadline", "");
+    private static final TerminationReason DEADLINE = new TerminationReason(
+            "DeadlineExceeded", "Pod was active on the node longer than the specified deadline", "");
 
     private final NodeContext node;
     private final CriRuntime runtime;
-    private final Watched<Pod> pods;
-    private final Admission admission;
-    private final Agent agent;
+    private final InformerCache<Pod> pods;
+    private final PodAdmitter podAdmitter;
+    private final PodSynchronizer podSynchronizer;
 
     /**
      * Pods to terminate, by UID. Each is terminated in its own reconciliation, so that nothing restarts it
      * concurrently.
      */
-    private final Map<String, End> ending = new ConcurrentHashMap<>();
+    private final Map<String, TerminationReason> ending = new ConcurrentHashMap<>();
 
-    NodePods(NodeContext node, CriRuntime runtime, Watched<Node> nodes) {
+    NodePods(NodeContext node, CriRuntime runtime, InformerCache<Node> nodes) {
         this.node = node;
         this.runtime = runtime;
         this.pods = node.cluster().watch(Pod.class, pod -> isHere(pod) ? Key.of(pod) : null);
-        this.admission = new Admission(pods, nodes);
-        this.agent = Agent.ofNode(node.cluster(), runtime);
+        this.podAdmitter = new PodAdmitter(pods, nodes);
+        this.podSynchronizer = PodSynchronizer.ofNode(node.cluster(), runtime);
     }
 
     Optional<Pod> get(Key key) {
@@ -68,26 +68,26 @@ final class NodePods {
             return Next.change();
         }
         String address = node.settings().address();
-        if (Addresses.hasEnded(pod)) {
+        if (IpAddresses.hasEnded(pod)) {
             runtime.finish(pod);
-            return agent.attend(pod, address);
+            return podSynchronizer.attend(pod, address);
         }
         Optional<Duration> left = timeLeft(pod);
-        End end = left.filter(time -> !time.isPositive()).isPresent()
+        TerminationReason reason = left.filter(time -> !time.isPositive()).isPresent()
                 ? DEADLINE
                 : ending.get(pod.getMetadata().getUid());
-        if (end != null) {
+        if (reason != null) {
             runtime.finish(pod);
-            agent.end(pod, address, end);
+            podSynchronizer.end(pod, address, reason);
             return Next.change();
         }
-        Optional<Rejection> rejection = admission.check(pod);
+        Optional<Rejection> rejection = podAdmitter.check(pod);
         if (rejection.isPresent()) {
-            return makeRoom(pod) ? Next.after(MAKING_ROOM) : agent.reject(pod, rejection.get());
+            return makeRoom(pod) ? Next.after(MAKING_ROOM) : podSynchronizer.reject(pod, rejection.get());
         }
         Next next;
         try {
-            next = agent.attend(pod, address);
+            next = podSynchronizer.attend(pod, address);
         } finally {
             runtime.recordStarts(pod);
         }
@@ -95,7 +95,7 @@ final class NodePods {
     }
 
     /** Evicts one pod, unless an eviction is still in progress. */
-    void evict(Pressure.Crossed crossed, Usage usage) {
+    void evict(PressureMonitor.Crossed crossed, ResourceUsage usage) {
         if (!isEnding()) {
             crossed.shortage()
                     .victim(running(), usage)
@@ -104,12 +104,13 @@ final class NodePods {
     }
 
     private boolean makeRoom(Pod refused) {
-        Map<String, Long> missing = admission.missing(refused);
-        if (!Critical.is(refused) || missing.isEmpty()) {
+        Map<String, Long> missing = podAdmitter.missing(refused);
+        if (!CriticalPods.is(refused) || missing.isEmpty()) {
             return false;
         }
         if (!isEnding()) {
-            Preemption.victims(refused, missing, running()).forEach(victim -> end(victim, Preemption.end()));
+            CriticalPodPreemption.victims(refused, missing, running())
+                    .forEach(victim -> end(victim, CriticalPodPreemption.end()));
         }
         return !ending.isEmpty();
     }
@@ -122,14 +123,14 @@ final class NodePods {
         return !ending.isEmpty();
     }
 
-    private void end(Pod pod, End why) {
+    private void end(Pod pod, TerminationReason why) {
         ending.put(pod.getMetadata().getUid(), why);
         node.cluster().wake(Key.of(pod));
     }
 
     private List<Pod> running() {
         return all().stream()
-                .filter(pod -> pod.getStatus().getStartTime() != null && !Addresses.hasEnded(pod))
+                .filter(pod -> pod.getStatus().getStartTime() != null && !IpAddresses.hasEnded(pod))
                 .toList();
     }
 

@@ -1,7 +1,7 @@
 package io.davit.dns;
 
-import io.davit.network.dns.ClusterNames;
-import io.davit.network.state.LiveNetwork;
+import io.davit.network.dns.ClusterDnsZone;
+import io.davit.network.state.NetworkInformers;
 import io.davit.network.state.NetworkState;
 import io.davit.operator.runtime.controller.Cluster;
 import io.davit.operator.runtime.controller.Controller;
@@ -37,7 +37,7 @@ public final class ClusterDns implements Controller, AutoCloseable {
      */
     public static ClusterDns open(int port) throws IOException {
         NetworkState network = new NetworkState();
-        return new ClusterDns(DnsServer.open(port, new Answers(new ClusterNames(network))), network);
+        return new ClusterDns(DnsServer.open(port, new DnsQueryHandler(new ClusterDnsZone(network))), network);
     }
 
     public InetSocketAddress address() {
@@ -51,7 +51,7 @@ public final class ClusterDns implements Controller, AutoCloseable {
 
     @Override
     public Reconcile start(Cluster cluster) {
-        LiveNetwork live = LiveNetwork.of(cluster, KINDS, network);
+        NetworkInformers live = NetworkInformers.of(cluster, KINDS, network);
         live.state(); // this call starts the indexing
         server.answerWhen(live::isComplete);
         return key -> Next.change();

@@ -35,32 +35,32 @@ final class DnsServer implements AutoCloseable {
 
     private final DatagramSocket datagrams;
     private final ServerSocket connections;
-    private final Answers answers;
+    private final DnsQueryHandler dnsQueryHandler;
     private final Semaphore waiting = new Semaphore(FORWARDED);
     private final Semaphore free = new Semaphore(CONNECTIONS);
     private volatile BooleanSupplier known = () -> false;
     private volatile boolean ready;
 
-    private DnsServer(DatagramSocket datagrams, ServerSocket connections, Answers answers) {
+    private DnsServer(DatagramSocket datagrams, ServerSocket connections, DnsQueryHandler dnsQueryHandler) {
         this.datagrams = datagrams;
         this.connections = connections;
-        this.answers = answers;
+        this.dnsQueryHandler = dnsQueryHandler;
     }
 
     /**
      * @param port 0 picks a port that is free for both protocols
      */
-    static DnsServer open(int port, Answers answers) throws IOException {
-        return open(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), answers);
+    static DnsServer open(int port, DnsQueryHandler dnsQueryHandler) throws IOException {
+        return open(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), dnsQueryHandler);
     }
 
-    static DnsServer open(InetSocketAddress address, Answers answers) throws IOException {
+    static DnsServer open(InetSocketAddress address, DnsQueryHandler dnsQueryHandler) throws IOException {
         int port = address.getPort();
         for (int tries = 1; ; tries++) {
             ServerSocket connections = new ServerSocket(port, CONNECTIONS, address.getAddress());
             try {
                 DatagramSocket datagrams = new DatagramSocket(connections.getLocalSocketAddress());
-                DnsServer server = new DnsServer(datagrams, connections, answers);
+                DnsServer server = new DnsServer(datagrams, connections, dnsQueryHandler);
                 Thread.ofVirtual().name("dns-udp").start(server::datagrams);
                 Thread.ofVirtual().name("dns-tcp").start(server::connections);
                 return server;
@@ -96,7 +96,7 @@ final class DnsServer implements AutoCloseable {
                 DatagramPacket packet = new DatagramPacket(buffer, buffer.length);
                 datagrams.receive(packet);
                 byte[] question = Arrays.copyOf(buffer, packet.getLength());
-                if (!answers.forwards()) {
+                if (!dnsQueryHandler.forwards()) {
                     reply(question, packet.getSocketAddress());
                 } else if (waiting.tryAcquire()) {
                     Thread.ofVirtual().name("dns-query").start(() -> replyLater(question, packet.getSocketAddress()));
@@ -178,7 +178,10 @@ final class DnsServer implements AutoCloseable {
             Message query = new Message(question);
             OPTRecord options = query.getOPT();
             int room = connected ? LARGEST : options == null ? SMALL : Math.max(SMALL, options.getPayloadSize());
-            return answers.to(query, isReady()).map(each -> each.toWire(room)).orElse(null);
+            return dnsQueryHandler
+                    .to(query, isReady())
+                    .map(each -> each.toWire(room))
+                    .orElse(null);
         } catch (IOException | RuntimeException e) {
             LOG.log(Level.DEBUG, "Received a malformed message", e);
             return null;

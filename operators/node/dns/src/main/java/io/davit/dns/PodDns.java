@@ -1,6 +1,6 @@
 package io.davit.dns;
 
-import io.davit.network.dns.ClusterNames;
+import io.davit.network.dns.ClusterDnsZone;
 import io.davit.network.state.NetworkState;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -23,7 +23,8 @@ public final class PodDns implements AutoCloseable {
      */
     public static PodDns open(InetSocketAddress address, NetworkState network, List<InetSocketAddress> upstream)
             throws IOException {
-        DnsServer server = DnsServer.open(address, new Answers(new ClusterNames(network), new Upstream(upstream)));
+        DnsServer server = DnsServer.open(
+                address, new DnsQueryHandler(new ClusterDnsZone(network), new UpstreamServers(upstream)));
         server.answerWhen(() -> true);
         return new PodDns(server);
     }

@@ -3,7 +3,7 @@ package io.davit.dns;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.davit.network.dns.ClusterNames;
+import io.davit.network.dns.ClusterDnsZone;
 import io.davit.network.state.NetworkState;
 import io.fabric8.kubernetes.api.model.NamespaceBuilder;
 import io.fabric8.kubernetes.api.model.ServiceBuilder;
@@ -37,7 +37,7 @@ class DnsServerTest {
                 .withName("shop")
                 .endMetadata()
                 .build());
-        server = DnsServer.open(0, new Answers(new ClusterNames(network)));
+        server = DnsServer.open(0, new DnsQueryHandler(new ClusterDnsZone(network)));
         server.answerWhen(() -> true);
     }
 
@@ -114,7 +114,7 @@ class DnsServerTest {
 
     @Test
     void clientsWaitUntilTheClusterIsKnown() throws IOException {
-        try (DnsServer early = DnsServer.open(0, new Answers(new ClusterNames(network)))) {
+        try (DnsServer early = DnsServer.open(0, new DnsQueryHandler(new ClusterDnsZone(network)))) {
             SimpleResolver client = new SimpleResolver(early.address());
             Message answer = client.send(Message.newQuery(
                     Record.newRecord(Name.fromString("web.shop.svc.cluster.local."), Type.A, DClass.IN)));
@@ -135,7 +135,8 @@ class DnsServerTest {
 
     @Test
     void aPortIsTakenOnce() {
-        assertThatThrownBy(() -> DnsServer.open(server.address().getPort(), new Answers(new ClusterNames(network))))
+        assertThatThrownBy(() ->
+                        DnsServer.open(server.address().getPort(), new DnsQueryHandler(new ClusterDnsZone(network))))
                 .isInstanceOf(BindException.class);
     }
 }

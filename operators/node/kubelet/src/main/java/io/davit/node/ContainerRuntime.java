@@ -1,7 +1,7 @@
 package io.davit.node;
 
+import io.davit.node.access.ClusterView;
 import io.davit.node.access.PodAccess;
-import io.davit.node.access.Surroundings;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerStatus;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -13,7 +13,7 @@ import java.util.Optional;
 public interface ContainerRuntime {
 
     /** Returns access to the logs, exec and ports of the containers in one cluster. */
-    PodAccess access(Surroundings around);
+    PodAccess access(ClusterView around);
 
     /** Returns the name and version, such as {@code containerd://2.1.0}. */
     String version();
@@ -45,7 +45,7 @@ public interface ContainerRuntime {
     Start start(Pod pod, Container container, int attempt, Instant now);
 
     /** Returns the state of a started container. */
-    State look(Pod pod, Container container, ContainerStatus reported, Instant now);
+    State inspect(Pod pod, Container container, ContainerStatus reported, Instant now);
 
     /**
      * Stops a container gracefully.
@@ -75,7 +75,7 @@ public interface ContainerRuntime {
     record Preparing(Instant done) implements Start {}
 
     /** @param reason such as {@code ErrImagePull} */
-    record Refused(String reason, String message) implements Start {}
+    record StartFailed(String reason, String message) implements Start {}
 
     /** The state of a container. */
     sealed interface State {}

@@ -1,11 +1,11 @@
 package io.davit.node;
 
-import io.davit.node.access.Usage;
-import io.davit.node.eviction.Critical;
-import io.davit.node.eviction.End;
-import io.davit.node.eviction.Preemption;
-import io.davit.node.eviction.Shortage;
-import io.davit.operator.runtime.watch.Watched;
+import io.davit.node.access.ResourceUsage;
+import io.davit.node.eviction.CriticalPodPreemption;
+import io.davit.node.eviction.CriticalPods;
+import io.davit.node.eviction.ResourcePressure;
+import io.davit.node.eviction.TerminationReason;
+import io.davit.operator.runtime.informer.InformerCache;
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.time.Duration;
@@ -25,14 +25,18 @@ final class Evictions {
     /** By node, when the pressure began or the last pod was evicted. */
     private final Map<String, Instant> last = new ConcurrentHashMap<>();
 
-    private final Watched<Pod> pods;
-    private final Agent agent;
-    private final AddressBook addresses;
-    private final Supplier<Usage> usage;
+    private final InformerCache<Pod> pods;
+    private final PodSynchronizer podSynchronizer;
+    private final PodIpAllocator addresses;
+    private final Supplier<ResourceUsage> usage;
 
-    Evictions(Watched<Pod> pods, Agent agent, AddressBook addresses, Supplier<Usage> usage) {
+    Evictions(
+            InformerCache<Pod> pods,
+            PodSynchronizer podSynchronizer,
+            PodIpAllocator addresses,
+            Supplier<ResourceUsage> usage) {
         this.pods = pods;
-        this.agent = agent;
+        this.podSynchronizer = podSynchronizer;
         this.addresses = addresses;
         this.usage = usage;
     }
@@ -40,12 +44,12 @@ final class Evictions {
     /** Evicts the next pod of a node under pressure. */
     void relieve(Node node, Instant now) {
         String name = node.getMetadata().getName();
-        Optional<Shortage> shortage = Trouble.of(node).shortage(node);
+        Optional<ResourcePressure> shortage = NodeFault.of(node).shortage(node);
         if (shortage.isEmpty()) {
             last.remove(name);
         } else if (!now.isBefore(last.computeIfAbsent(name, any -> now).plus(PAUSE))) {
             last.put(name, now);
-            Usage used = usage.get();
+            ResourceUsage used = usage.get();
             shortage.get()
                     .victim(running(name), used)
                     .ifPresent(victim -> end(victim, shortage.get().end(victim, used)));
@@ -59,17 +63,17 @@ final class Evictions {
      * @return whether enough resources will be freed
      */
     boolean makeRoom(Pod refused, Map<String, Long> missing) {
-        if (!Critical.is(refused) || missing.isEmpty()) {
+        if (!CriticalPods.is(refused) || missing.isEmpty()) {
             return false;
         }
-        List<Pod> victims =
-                Preemption.victims(refused, missing, running(refused.getSpec().getNodeName()));
-        victims.forEach(victim -> end(victim, Preemption.end()));
+        List<Pod> victims = CriticalPodPreemption.victims(
+                refused, missing, running(refused.getSpec().getNodeName()));
+        victims.forEach(victim -> end(victim, CriticalPodPreemption.end()));
         return !victims.isEmpty();
     }
 
-    private void end(Pod pod, End why) {
-        agent.end(pod, addresses.of(pod), why);
+    private void end(Pod pod, TerminationReason why) {
+        podSynchronizer.end(pod, addresses.of(pod), why);
     }
 
     /** Returns the node's active pods that can be evicted. */
@@ -79,7 +83,7 @@ final class Evictions {
                         && pod.getMetadata().getDeletionTimestamp() == null
                         && pod.getStatus() != null
                         && pod.getStatus().getStartTime() != null
-                        && !PodLife.isFinal(pod.getStatus().getPhase()))
+                        && !PodLifecycle.isFinal(pod.getStatus().getPhase()))
                 .toList();
     }
 }

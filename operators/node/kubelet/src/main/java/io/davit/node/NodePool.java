@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
- * A pool of nodes that differ only in name. A minimum number always exist; the others {@linkplain Nodes#join join} on
+ * A pool of nodes that differ only in name. A minimum number always exist; the others {@linkplain KubeletController#join join} on
  * demand.
  *
  * @param least the minimum size

@@ -53,7 +53,7 @@ final class PodConditions {
                 .filter(each -> !OWN.contains(each.getType()))
                 .forEach(all::add);
         Optional<Lack> containers = containersLack(pod, status);
-        boolean hasSandbox = !PodLife.isFinal(status.getPhase()) && status.getPodIP() != null;
+        boolean hasSandbox = !PodLifecycle.isFinal(status.getPhase()) && status.getPodIP() != null;
         all.add(conditions.of(SANDBOX, hasSandbox ? Optional.empty() : Optional.of(new Lack("", null))));
         all.add(conditions.of(INITIALIZED, initialized ? Optional.empty() : Optional.of(uninitialized(pod, status))));
         all.add(conditions.of(READY, containers.or(() -> gatesLack(pod, status))));
@@ -71,7 +71,7 @@ final class PodConditions {
                 .withStatus("True")
                 .withReason("TerminationByKubelet")
                 .withMessage(message)
-                .withLastTransitionTime(ContainerLife.text(now))
+                .withLastTransitionTime(ContainerLifecycle.text(now))
                 .withObservedGeneration(pod.getMetadata().getGeneration())
                 .build());
         return all;
@@ -84,7 +84,7 @@ final class PodConditions {
                 .map(PodCondition::getLastTransitionTime)
                 .filter(Objects::nonNull)
                 .findFirst()
-                .orElseGet(() -> ContainerLife.text(now));
+                .orElseGet(() -> ContainerLifecycle.text(now));
         return new PodConditionBuilder()
                 .withType(type)
                 .withStatus(status)
@@ -105,7 +105,7 @@ final class PodConditions {
             return Optional.of(new Lack("PodFailed", null));
         }
         Set<String> sidecars = pod.getSpec().getInitContainers().stream()
-                .filter(PodLife::isSidecar)
+                .filter(PodLifecycle::isSidecar)
                 .map(Container::getName)
                 .collect(Collectors.toSet());
         List<String> unready = Stream.concat(
@@ -143,7 +143,7 @@ final class PodConditions {
         List<String> incomplete = new ArrayList<>();
         List<Container> containers = pod.getSpec().getInitContainers();
         for (int i = 0; i < containers.size(); i++) {
-            if (!PodLife.isDone(
+            if (!PodLifecycle.isDone(
                     containers.get(i), status.getInitContainerStatuses().get(i))) {
                 incomplete.add(containers.get(i).getName());
             }

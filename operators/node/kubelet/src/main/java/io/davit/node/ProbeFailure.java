@@ -24,11 +24,11 @@ record ProbeFailure(Pod pod, Container container, Unhealthy unhealthy) {
     }
 
     /** @param restarts {@code Always}, {@code OnFailure} or {@code Never} */
-    void tell(Diary diary, String restarts) {
+    void recordEvents(PodSyncResult podSyncResult, String restarts) {
         for (int i = 0; i < unhealthy.failures(); i++) {
-            diary.tell(news(unhealthy.name(), unhealthy.complaint()));
+            podSyncResult.addEvent(event(unhealthy.name(), unhealthy.complaint()));
         }
-        diary.tell(News.normal(
+        podSyncResult.addEvent(PodEvent.normal(
                 "Killing",
                 "Container %s failed %s probe%s"
                         .formatted(
@@ -38,7 +38,7 @@ record ProbeFailure(Pod pod, Container container, Unhealthy unhealthy) {
     }
 
     /** Returns the Event for one probe failure. */
-    static News news(String probe, String complaint) {
-        return News.warning("Unhealthy", probe + " probe failed: " + complaint);
+    static PodEvent event(String probe, String complaint) {
+        return PodEvent.warning("Unhealthy", probe + " probe failed: " + complaint);
     }
 }

@@ -34,8 +34,8 @@ class NodeFileTest {
             """;
 
     private static List<Node> registered(String text) {
-        return Machine.of(Nodes.read(text)).stream()
-                .map(machine -> machine.register("v1.36.3", new SimulatedRuntime(), Instant.EPOCH))
+        return NodeDefinition.of(KubeletController.read(text)).stream()
+                .map(nodeDefinition -> nodeDefinition.register("v1.36.3", new SimulatedRuntime(), Instant.EPOCH))
                 .toList();
     }
 
@@ -66,18 +66,19 @@ class NodeFileTest {
 
     @Test
     void makesAPoolOfARange() {
-        Nodes nodes = Nodes.impersonated(Nodes.read(ZONES.replace("\"3\"", "1-3")), new SimulatedRuntime());
+        KubeletController controller = KubeletController.impersonated(
+                KubeletController.read(ZONES.replace("\"3\"", "1-3")), new SimulatedRuntime());
 
-        assertThat(nodes.pools()).singleElement().satisfies(pool -> {
+        assertThat(controller.pools()).singleElement().satisfies(pool -> {
             assertThat(pool.name()).isEqualTo("a");
             assertThat(pool.least()).isEqualTo(1);
             assertThat(pool.nodes().stream().map(node -> node.getMetadata().getName()))
                     .containsExactly("a1", "a2", "a3");
         });
-        assertThat(nodes.isWaiting("a1")).isFalse();
-        assertThat(nodes.isWaiting("a2")).isTrue();
-        nodes.join("a2");
-        assertThat(nodes.isWaiting("a2")).isFalse();
+        assertThat(controller.isWaiting("a1")).isFalse();
+        assertThat(controller.isWaiting("a2")).isTrue();
+        controller.join("a2");
+        assertThat(controller.isWaiting("a2")).isFalse();
     }
 
     @Test
@@ -128,14 +129,15 @@ class NodeFileTest {
     void saysWhatIsWrong(String text, String message) {
         String whole = text.startsWith("{metadata") ? text.replaceFirst("\\{", "{apiVersion: v1, kind: Node, ") : text;
 
-        assertThatThrownBy(() -> Nodes.read(whole))
+        assertThatThrownBy(() -> KubeletController.read(whole))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining(message);
     }
 
     @Test
     void namesEachNodeOnce() {
-        assertThatThrownBy(() -> Nodes.read(ZONES + "---\napiVersion: v1\nkind: Node\nmetadata: {name: a2}\n"))
+        assertThatThrownBy(
+                        () -> KubeletController.read(ZONES + "---\napiVersion: v1\nkind: Node\nmetadata: {name: a2}\n"))
                 .hasMessage("document 3.metadata.name: Duplicate value: \"a2\"");
     }
 }

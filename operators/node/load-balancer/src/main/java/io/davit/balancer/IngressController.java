@@ -1,14 +1,14 @@
 package io.davit.balancer;
 
-import io.davit.balancer.http.WebServer;
-import io.davit.network.ingress.Ingresses;
-import io.davit.network.state.LiveNetwork;
+import io.davit.balancer.http.ReverseProxy;
+import io.davit.network.ingress.IngressMatcher;
+import io.davit.network.state.NetworkInformers;
 import io.davit.operator.runtime.api.Kind;
 import io.davit.operator.runtime.controller.Cluster;
 import io.davit.operator.runtime.controller.Controller;
 import io.davit.operator.runtime.event.EventRecorder;
+import io.davit.operator.runtime.informer.InformerCache;
 import io.davit.operator.runtime.watch.Key;
-import io.davit.operator.runtime.watch.Watched;
 import io.fabric8.kubernetes.api.model.networking.v1.Ingress;
 import io.fabric8.kubernetes.api.model.networking.v1.IngressBuilder;
 import io.fabric8.kubernetes.api.model.networking.v1.IngressClass;
@@ -55,8 +55,8 @@ public final class IngressController implements Controller {
     @Override
     public Reconcile start(Cluster cluster) {
         // first, so that it sees a new IngressClass before the class's Ingresses are reconciled
-        LiveNetwork live = LiveNetwork.of(cluster);
-        Watched<Ingress> ingresses = cluster.watch(Ingress.class, Key::of);
+        NetworkInformers live = NetworkInformers.of(cluster);
+        InformerCache<Ingress> ingresses = cluster.watch(Ingress.class, Key::of);
         cluster.watchAll(
                 IngressClass.class, any -> ingresses.all().stream().map(Key::of).toList());
         Work work = new Work(cluster, ingresses, live);
@@ -67,11 +67,11 @@ public final class IngressController implements Controller {
     private final class Work {
 
         private final Cluster cluster;
-        private final Watched<Ingress> ingresses;
-        private final LiveNetwork live;
-        private @Nullable WebServer server;
+        private final InformerCache<Ingress> ingresses;
+        private final NetworkInformers live;
+        private @Nullable ReverseProxy server;
 
-        Work(Cluster cluster, Watched<Ingress> ingresses, LiveNetwork live) {
+        Work(Cluster cluster, InformerCache<Ingress> ingresses, NetworkInformers live) {
             this.cluster = cluster;
             this.ingresses = ingresses;
             this.live = live;
@@ -84,7 +84,7 @@ public final class IngressController implements Controller {
         }
 
         private Next attend(Ingress ingress) {
-            boolean served = new Ingresses(live.state()).serves(ingress);
+            boolean served = new IngressMatcher(live.state()).serves(ingress);
             try {
                 if (served) {
                     open();
@@ -97,18 +97,18 @@ public final class IngressController implements Controller {
                     }
                 }
                 return Next.change();
-            } catch (UnavailablePort e) {
+            } catch (PortUnavailableException e) {
                 tell(ingress, EventRecorder.Type.Warning, "SyncLoadBalancerFailed", String.valueOf(e.getMessage()));
                 return Next.after(PAUSE);
             }
         }
 
-        private synchronized void open() throws UnavailablePort {
+        private synchronized void open() throws PortUnavailableException {
             if (server != null) {
                 return;
             }
-            WebServer opened = new WebServer(new IngressRoutes(
-                    cluster, live, direct ? IngressRoutes.direct(live) : new Pods(cluster.client())::door));
+            ReverseProxy opened = new ReverseProxy(new IngressRoutes(
+                    cluster, live, direct ? IngressRoutes.direct(live) : new PodConnector(cluster.client())::tunnel));
             int port = HTTP;
             try {
                 opened.listen(address, HTTP);
@@ -117,7 +117,7 @@ public final class IngressController implements Controller {
                 server = opened;
             } catch (RuntimeException e) {
                 opened.close();
-                throw UnavailablePort.of(address, port, e);
+                throw PortUnavailableException.of(address, port, e);
             }
         }
 

@@ -1,17 +1,17 @@
 package io.davit.balancer;
 
-import io.davit.balancer.http.Routes;
+import io.davit.balancer.http.HttpRouter;
 import io.davit.model.name.Simulation;
 import io.davit.network.Connections;
-import io.davit.network.Sessions;
+import io.davit.network.EndpointSelector;
 import io.davit.network.Step;
 import io.davit.network.Way;
-import io.davit.network.ingress.Ingresses;
+import io.davit.network.ingress.IngressCertificate;
+import io.davit.network.ingress.IngressMatcher;
+import io.davit.network.ingress.IngressRoute;
 import io.davit.network.ingress.Request;
-import io.davit.network.ingress.Route;
-import io.davit.network.ingress.Tls;
-import io.davit.network.state.Addresses;
-import io.davit.network.state.LiveNetwork;
+import io.davit.network.state.IpAddresses;
+import io.davit.network.state.NetworkInformers;
 import io.davit.network.state.NetworkState;
 import io.davit.operator.runtime.controller.Cluster;
 import io.davit.operator.runtime.watch.Key;
@@ -30,32 +30,32 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Routes requests according to the cluster's Ingresses. */
-final class IngressRoutes implements Routes {
+final class IngressRoutes implements HttpRouter {
 
     private static final Logger LOG = LoggerFactory.getLogger(IngressRoutes.class);
 
     private final Cluster cluster;
-    private final LiveNetwork live;
-    private final Doors pods;
-    private final Sessions sessions = new Sessions();
+    private final NetworkInformers live;
+    private final Tunnels pods;
+    private final EndpointSelector endpointSelector = new EndpointSelector();
 
-    IngressRoutes(Cluster cluster, LiveNetwork live, Doors pods) {
+    IngressRoutes(Cluster cluster, NetworkInformers live, Tunnels pods) {
         this.cluster = cluster;
         this.live = live;
         this.pods = pods;
     }
 
     /** Resolves a pod's port to the address to connect to. */
-    interface Doors {
+    interface Tunnels {
         InetSocketAddress door(Way.Place place) throws IOException;
     }
 
     /** Returns a resolver that connects directly to the pod IP. Simulated pods may be left from an earlier start. */
-    static Doors direct(LiveNetwork live) {
+    static Tunnels direct(NetworkInformers live) {
         return place -> live.state().pod(place.pod()).stream()
                 .filter(pod -> pod.getStatus().getContainerStatuses().stream()
                         .noneMatch(container -> Simulation.isSimulated(container.getContainerID())))
-                .flatMap(pod -> Addresses.of(pod).stream())
+                .flatMap(pod -> IpAddresses.of(pod).stream())
                 .findFirst()
                 .map(address -> new InetSocketAddress(InetAddress.ofLiteral(address), place.port()))
                 .orElseThrow(() -> new IOException("pod " + place.pod() + " is simulated or has no address"));
@@ -64,19 +64,19 @@ final class IngressRoutes implements Routes {
     @Override
     public Destination of(String client, Request request) throws IOException {
         NetworkState network = live.state();
-        Route route = new Ingresses(network).route(request);
-        if (!(route instanceof Route.ToService service)) {
-            return new Refusal(route instanceof Route.Nowhere ? 404 : 503, route.toString());
+        IngressRoute route = new IngressMatcher(network).route(request);
+        if (!(route instanceof IngressRoute.ToService service)) {
+            return new Rejection(route instanceof IngressRoute.NoMatch ? 404 : 503, route.toString());
         }
         Way way = new Connections(network).way(client, request);
-        Optional<Way.Branch> taken = sessions.next(way, cluster.now());
+        Optional<Way.Branch> taken = endpointSelector.next(way, cluster.now());
         Optional<Way.Place> place = taken.flatMap(Way.Branch::reached);
         if (place.isPresent()) {
             return new Backend(pods.door(place.get()), service.path());
         }
         Optional<Step> end = taken.flatMap(Way.Branch::end).or(way::decisive);
         boolean silent = end.filter(step -> step.result() == Step.Result.DROPS).isPresent();
-        return new Refusal(
+        return new Rejection(
                 silent ? 504 : 503,
                 end.map(Step::because).orElse("the endpoint of " + service.service() + " is not a pod"));
     }
@@ -85,10 +85,10 @@ final class IngressRoutes implements Routes {
     public Optional<Credential> certificate(String host) {
         Map<Key, Optional<Secret>> read = new HashMap<>();
         Function<Key, Optional<Secret>> secrets = key -> read.computeIfAbsent(key, this::secret);
-        Tls tls = Tls.of(host, live.state(), secrets);
-        Key secret = tls.secret();
-        if (secret == null || !tls.problem().isEmpty()) {
-            LOG.info("no certificate for host={} because={}", host, tls.problem());
+        IngressCertificate certificate = IngressCertificate.of(host, live.state(), secrets);
+        Key secret = certificate.secret();
+        if (secret == null || !certificate.problem().isEmpty()) {
+            LOG.info("no certificate for host={} because={}", host, certificate.problem());
             return Optional.empty();
         }
         return secrets.apply(secret).map(Secret::getData).flatMap(data -> credential(secret, data));

@@ -61,12 +61,12 @@ public final class Connections {
         if (!PROTOCOLS.contains(known)) {
             throw new ConnectionException("the protocol must be TCP, UDP or SCTP, not " + protocol);
         }
-        return way(Client.find(from, namespace, network), to, known);
+        return way(ConnectionSource.find(from, namespace, network), to, known);
     }
 
     /** Traces a TCP connection from a pod. */
     public Way way(Pod from, String to) {
-        return way(Client.of(from), to, "TCP");
+        return way(ConnectionSource.of(from), to, "TCP");
     }
 
     /**
@@ -75,13 +75,14 @@ public final class Connections {
      * @param client the client's IP address
      */
     public Way way(String client, Request request) {
-        Target target = new Target(
+        ConnectionTarget target = new ConnectionTarget(
                 request.secure() ? "https" : "http", request.host(), request.secure() ? "443" : "80", request.path());
-        return new WayFinder(network, secrets, Client.find(client, "", network), target, "TCP").findRequest();
+        return new ConnectionTracer(network, secrets, ConnectionSource.find(client, "", network), target, "TCP")
+                .findRequest();
     }
 
-    private Way way(Client client, String to, String protocol) {
-        return new WayFinder(network, secrets, client, Target.parse(to), protocol).find(to);
+    private Way way(ConnectionSource client, String to, String protocol) {
+        return new ConnectionTracer(network, secrets, client, ConnectionTarget.parse(to), protocol).find(to);
     }
 
     /** Returns the kube-proxy rules for the connection's Service on its first node, for comparison with a real node. */

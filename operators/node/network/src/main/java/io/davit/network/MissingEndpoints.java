@@ -3,7 +3,7 @@ package io.davit.network;
 import static java.util.stream.Collectors.joining;
 
 import io.davit.network.service.Frontend;
-import io.davit.network.state.Addresses;
+import io.davit.network.state.IpAddresses;
 import io.davit.network.state.NetworkState;
 import io.davit.operator.runtime.watch.Key;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -34,7 +34,7 @@ final class MissingEndpoints {
         List<Pod> all = network.podsIn(key.namespace() == null ? "" : key.namespace());
         List<Pod> selected = all.stream()
                 .filter(pod -> labels(pod).entrySet().containsAll(selector.entrySet()))
-                .filter(pod -> !Addresses.hasEnded(pod))
+                .filter(pod -> !IpAddresses.hasEnded(pod))
                 .toList();
         if (selected.isEmpty()) {
             return "the selector of Service %s, %s, matches no pod%s"
@@ -79,7 +79,7 @@ final class MissingEndpoints {
     }
 
     private static String state(Pod pod) {
-        String trouble = Arrival.trouble(pod);
+        String trouble = EndpointCheck.trouble(pod);
         return Key.of(pod) + " (" + (trouble == null ? "not ready" : trouble) + ")";
     }
 

@@ -5,7 +5,7 @@ import static java.util.stream.Collectors.joining;
 import io.davit.network.Step.Result;
 import io.davit.network.service.Frontend;
 import io.davit.network.service.Viewpoint;
-import io.davit.operator.runtime.explain.Columns;
+import io.davit.operator.runtime.explain.TextTable;
 import io.davit.operator.runtime.watch.Key;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -137,7 +137,7 @@ public record Way(String from, String to, List<Step> steps, List<Branch> branche
     }
 
     private static String table(List<Step> steps) {
-        Columns table = new Columns();
+        TextTable table = new TextTable();
         table.add(List.of("STEP", "RESULT", "BECAUSE"));
         steps.forEach(step -> table.add(List.of(step.name(), step.result().toString(), step.because())));
         return table.toString();

@@ -39,21 +39,21 @@ class ConnectionsTest {
         }
     }
 
-    private static Scene scene(Scene base, String part) {
-        Scene scene = base.copy();
+    private static NetworkFixture scene(NetworkFixture base, String part) {
+        NetworkFixture networkFixture = base.copy();
         for (MatchResult block : BLOCK.matcher(part).results().toList()) {
             if (block.group(1).equals("yaml")) {
-                scene.yaml(block.group(2));
+                networkFixture.yaml(block.group(2));
             } else {
-                scene.lines(block.group(2));
+                networkFixture.lines(block.group(2));
             }
         }
-        return scene;
+        return networkFixture;
     }
 
     static Stream<Case> cases() throws IOException {
         List<String> parts = Arrays.asList(page().split("(?m)^## "));
-        Scene base = scene(new Scene(), parts.get(1));
+        NetworkFixture base = scene(new NetworkFixture(), parts.get(1));
         List<Case> cases = new ArrayList<>();
         for (String part : parts.subList(2, parts.size())) {
             NetworkState network = scene(base, part).network();
@@ -91,8 +91,8 @@ class ConnectionsTest {
 
     @Test
     void whatDoesNotExistIsNamed() throws IOException {
-        Connections connections =
-                new Connections(scene(new Scene(), page().split("(?m)^## ")[1]).network());
+        Connections connections = new Connections(
+                scene(new NetworkFixture(), page().split("(?m)^## ")[1]).network());
 
         assertThatThrownBy(() -> connections.way("nobody", "db:5432", "shop", "TCP"))
                 .hasMessageContaining("there is no pod \"nobody\" in the namespace shop");
@@ -108,14 +108,15 @@ class ConnectionsTest {
 
     @Test
     void theWayIsToldStepByStep() throws IOException {
-        Scene scene = scene(new Scene(), page().split("(?m)^## ")[1]).yaml("""
+        NetworkFixture networkFixture =
+                scene(new NetworkFixture(), page().split("(?m)^## ")[1]).yaml("""
                 apiVersion: networking.k8s.io/v1
                 kind: NetworkPolicy
                 metadata: {namespace: shop, name: closed}
                 spec: {podSelector: {matchLabels: {app: db}}, policyTypes: [Ingress]}
                 """);
 
-        assertThat(new Connections(scene.network())
+        assertThat(new Connections(networkFixture.network())
                         .way("web", "db:5432", "shop", "TCP")
                         .toString())
                 .isEqualTo("""

@@ -90,11 +90,11 @@ public final class Checker {
             boolean patches,
             boolean binds) {
         CelValidationResult parsed = (binds ? BindingParser.INSTANCE : Parser.INSTANCE).parse(text);
-        Faults faults = new Faults(text);
+        CompileErrors compileErrors = new CompileErrors(text);
         CelAbstractSyntaxTree tree;
         if (parsed.hasError()) {
-            faults.addParsed(parsed.getErrors());
-            return new Checked.Faulty(faults.render());
+            compileErrors.addParsed(parsed.getErrors());
+            return new Checked.Faulty(compileErrors.render());
         }
         try {
             tree = parsed.getAst();
@@ -104,8 +104,8 @@ public final class Checker {
         CelValidationResult checked =
                 checker(tree.getExpr(), variables, library, patches).build().check(tree);
         if (checked.hasError()) {
-            faults.addChecked(checked.getErrors(), tree.getExpr(), tree.getSource());
-            return new Checked.Faulty(faults.render());
+            compileErrors.addChecked(checked.getErrors(), tree.getExpr(), tree.getSource());
+            return new Checked.Faulty(compileErrors.render());
         }
         CelAbstractSyntaxTree ast;
         try {
@@ -113,8 +113,8 @@ public final class Checker {
         } catch (CelValidationException e) {
             return new Checked.Faulty(String.valueOf(e.getMessage()));
         }
-        Literals.check(ast, library, faults);
-        return faults.isEmpty() ? new Checked.Well(ast) : new Checked.Faulty(faults.render());
+        LiteralValidator.check(ast, library, compileErrors);
+        return compileErrors.isEmpty() ? new Checked.Well(ast) : new Checked.Faulty(compileErrors.render());
     }
 
     private static CelCheckerBuilder checker(

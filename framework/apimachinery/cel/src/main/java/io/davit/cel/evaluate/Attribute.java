@@ -148,7 +148,7 @@ final class Attribute extends Step {
         Object resolve(Evaluation evaluation) {
             Object value = evaluation.locals[slot];
             if (value == null) {
-                value = Fold.collector(initial.eval(evaluation));
+                value = Comprehension.collector(initial.eval(evaluation));
                 evaluation.locals[slot] = value;
             }
             return value;

@@ -111,12 +111,12 @@ final class Planner {
             arguments[i] = step(all.get(i));
         }
         return switch (call.function()) {
-            case "_&&_" -> new Logic(arguments[0], arguments[1], false);
-            case "_||_" -> new Logic(arguments[0], arguments[1], true);
+            case "_&&_" -> new LogicalOperator(arguments[0], arguments[1], false);
+            case "_||_" -> new LogicalOperator(arguments[0], arguments[1], true);
             case "_?_:_" -> new Attribute(new Attribute.Choice(arguments[0], arguments[1], arguments[2]));
             case "_[_]" -> Attribute.of(arguments[0]).with(index(arguments[1], false));
             case "_[?_]", "_?._" -> Attribute.of(arguments[0]).with(index(arguments[1], true));
-            case "@not_strictly_false", "__not_strictly_false__" -> new NotFalse(arguments[0]);
+            case "@not_strictly_false", "__not_strictly_false__" -> new NotStrictlyFalse(arguments[0]);
             case "or" -> new OptionalElse(arguments[0], arguments[1], false);
             case "orValue" -> new OptionalElse(arguments[0], arguments[1], true);
             default -> function(expr, call.function(), arguments);
@@ -174,7 +174,7 @@ final class Planner {
             optional[i] = list.optionalIndices().contains(i);
             known &= elements[i] instanceof Constant;
         }
-        return folded(new Creation.OfList(elements, optional), known);
+        return folded(new AggregateLiteral.OfList(elements, optional), known);
     }
 
     private Step map(CelExpr.CelMap map) {
@@ -190,7 +190,7 @@ final class Planner {
             optional[i] = entry.optionalEntry();
             known &= keys[i] instanceof Constant && values[i] instanceof Constant;
         }
-        return folded(new Creation.OfMap(keys, values, optional), known);
+        return folded(new AggregateLiteral.OfMap(keys, values, optional), known);
     }
 
     private static Step folded(Step step, boolean known) {
@@ -208,7 +208,7 @@ final class Planner {
             values[i] = step(entry.value());
             optional[i] = entry.optionalEntry();
         }
-        return new Creation.OfObject(objects.apply(struct.messageName()), names, values, optional);
+        return new AggregateLiteral.OfObject(objects.apply(struct.messageName()), names, values, optional);
     }
 
     private Step fold(CelExpr.CelComprehension fold) {
@@ -228,7 +228,7 @@ final class Planner {
         restore(fold.iterVar(), outerVariable);
         Step result = step(fold.result());
         restore(fold.accuVar(), outerAccumulator);
-        return new Fold(range, accumulator, variable, second, condition, step, result);
+        return new Comprehension(range, accumulator, variable, second, condition, step, result);
     }
 
     private void restore(String name, Attribute.@Nullable Base base) {

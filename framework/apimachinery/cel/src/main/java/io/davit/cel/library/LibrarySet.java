@@ -51,7 +51,7 @@ public final class LibrarySet {
                 OptionalLibrary.functions(),
                 ComprehensionLibrary.functions(),
                 ListLibrary.functions(),
-                TextLibrary.functions(),
+                StringLibrary.functions(),
                 RegexLibrary.functions(),
                 UrlLibrary.functions(),
                 AddressLibrary.functions(),

@@ -20,7 +20,7 @@ import tools.jackson.databind.node.ObjectNode;
  * @param path the field path for errors, relative to the value; empty for the value itself
  */
 record CompiledRule(
-        Rule rule,
+        ValidationRule rule,
         @Nullable Program program,
         String problem,
         CostEstimate cost,
@@ -38,7 +38,7 @@ record CompiledRule(
     /**
      * @param self the CEL type of {@code schema}, which is the original JSON schema that declares the rule
      */
-    static CompiledRule compile(Rule rule, Type self, ObjectNode schema) {
+    static CompiledRule compile(ValidationRule rule, Type self, ObjectNode schema) {
         if (rule.isBlank()) {
             return new CompiledRule(rule, null, "", FREE, null, "", FREE, false, "");
         }
@@ -52,12 +52,12 @@ record CompiledRule(
         };
     }
 
-    private static CompiledRule failed(Rule rule, String problem) {
+    private static CompiledRule failed(ValidationRule rule, String problem) {
         return new CompiledRule(rule, null, problem, FREE, null, "", FREE, false, "");
     }
 
     private static CompiledRule withMessage(
-            Rule rule, Program program, CostEstimate cost, Declarations declarations, String path) {
+            ValidationRule rule, Program program, CostEstimate cost, Declarations declarations, String path) {
         boolean old = program.variables().contains(OLD_SELF);
         if (rule.messageExpression().isEmpty()) {
             return new CompiledRule(rule, program, "", cost, null, "", FREE, old, path);
@@ -81,7 +81,7 @@ record CompiledRule(
         };
     }
 
-    private static String path(Rule rule, ObjectNode schema) {
+    private static String path(ValidationRule rule, ObjectNode schema) {
         return !rule.fieldPath().isEmpty()
                         && SchemaPath.find(rule.fieldPath(), schema, true)
                                 instanceof SchemaPath.Found(String path, var _)

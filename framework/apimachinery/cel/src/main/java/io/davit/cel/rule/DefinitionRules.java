@@ -183,7 +183,7 @@ public final class DefinitionRules implements RuleChecker {
                                 + " unable to convert structural schema to CEL declarations");
                 return;
             }
-            List<Rule> rules = Rule.of(written);
+            List<ValidationRule> rules = ValidationRule.of(written);
             for (int i = 0; i < rules.size(); i++) {
                 if (!mayCompile(rules.get(i).messageExpression().isEmpty() ? 1 : 2)) {
                     tooMany(path, errors);
@@ -224,7 +224,7 @@ public final class DefinitionRules implements RuleChecker {
             }
         }
 
-        private void invalid(FieldPath path, Rule rule, String problem) {
+        private void invalid(FieldPath path, ValidationRule rule, String problem) {
             errors.add(
                     new Cause("FieldValueInvalid", "Invalid value: " + rule.shown() + ": " + problem, path.toString()));
         }

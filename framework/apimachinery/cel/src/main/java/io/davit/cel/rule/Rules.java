@@ -48,7 +48,7 @@ public final class Rules {
         this.type = schema.type();
         this.schema = schema;
         this.properties = properties;
-        List<Rule> written = Rule.of(schema.rules());
+        List<ValidationRule> written = ValidationRule.of(schema.rules());
         this.unreachable = !written.isEmpty() && self == null;
         this.own = self == null
                 ? List.of()
@@ -251,7 +251,7 @@ public final class Rules {
                 @Nullable JsonNode old,
                 @Nullable Correlation nearest) {
             String type = rules.type;
-            Rule rule = compiled.rule();
+            ValidationRule rule = compiled.rule();
             if (!compiled.problem().isEmpty()) {
                 errors.invalid(at, type, "rule compile error: " + compiled.problem());
                 return;
@@ -261,7 +261,7 @@ public final class Rules {
             if (program == null || (compiled.usesOldSelf() && old == null && !optional)) {
                 return;
             }
-            Variables variables = new Variables(value, old, optional, rules.transition);
+            RuleVariables variables = new RuleVariables(value, old, optional, rules.transition);
             switch (program.evaluate(variables::get, budget)) {
                 case Outcome.OverBudget(Outcome.Limit limit) ->
                     stop(
@@ -296,14 +296,14 @@ public final class Rules {
                 String type,
                 FieldPath at,
                 JsonNode value,
-                Variables variables,
+                RuleVariables variables,
                 @Nullable Correlation nearest) {
             FieldPath path = compiled.path().isEmpty() ? at : at.child(compiled.path());
             boolean forgiven = !compiled.usesOldSelf() && nearest != null && nearest.isUnchanged();
             FieldErrors found = new FieldErrors();
-            switch (Message.of(compiled, variables, budget)) {
-                case Message.Told(String text) -> tell(compiled.rule(), type, path, value, text, found);
-                case Message.Stopped(String why) -> {
+            switch (RuleMessage.of(compiled, variables, budget)) {
+                case RuleMessage.Told(String text) -> tell(compiled.rule(), type, path, value, text, found);
+                case RuleMessage.Stopped(String why) -> {
                     found.invalid(path, type, why);
                     stopped = true;
                 }
@@ -319,8 +319,8 @@ public final class Rules {
 
         /** Reports a failed rule. The error omits the value if it is an object or a list. */
         private static void tell(
-                Rule rule, String type, FieldPath path, JsonNode value, String text, FieldErrors found) {
-            String shown = type.equals("object") || type.equals("array") ? "" : ": " + Shown.of(value);
+                ValidationRule rule, String type, FieldPath path, JsonNode value, String text, FieldErrors found) {
+            String shown = type.equals("object") || type.equals("array") ? "" : ": " + ValueFormat.of(value);
             switch (rule.reason() == null ? "" : rule.reason()) {
                 case "FieldValueForbidden" -> found.forbidden(path, text);
                 case "FieldValueRequired" -> found.required(path, text);

@@ -18,9 +18,9 @@ public final class Labels {
             "must consist of alphanumeric characters, '-', '_' or '.', and must start and end with an alphanumeric character";
     private static final String[] NAME_EXAMPLES = {"MyName", "my.name", "123-abc"};
 
-    private static final Pattern NAME_PART = Pattern.of(NAME_TEXT, NAME, NAME_EXAMPLES);
-    private static final Pattern KEY = Pattern.of("a valid label key " + NAME_TEXT, NAME, NAME_EXAMPLES);
-    private static final Pattern VALUE = Pattern.of(
+    private static final NamePattern NAME_PART = NamePattern.of(NAME_TEXT, NAME, NAME_EXAMPLES);
+    private static final NamePattern KEY = NamePattern.of("a valid label key " + NAME_TEXT, NAME, NAME_EXAMPLES);
+    private static final NamePattern VALUE = NamePattern.of(
             "a valid label must be an empty string or consist of alphanumeric characters, '-', '_' or '.', and must start and end"
                     + " with an alphanumeric character",
             "(" + NAME + ")?",
@@ -66,7 +66,7 @@ public final class Labels {
         return check(name, NAME_PART, "name part ");
     }
 
-    private static List<String> check(String value, Pattern pattern, String before) {
+    private static List<String> check(String value, NamePattern pattern, String before) {
         List<String> wrong = new ArrayList<>();
         if (value.getBytes(StandardCharsets.UTF_8).length > Names.LABEL_MAX) {
             wrong.add(before + atMost(Names.LABEL_MAX));

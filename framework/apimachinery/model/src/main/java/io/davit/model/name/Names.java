@@ -19,51 +19,51 @@ public final class Names {
             "a lowercase RFC 1123 label must consist of lower case alphanumeric characters or '-', and must start and end with an"
                     + " alphanumeric character";
 
-    private static final Pattern DNS_1123_LABEL = Pattern.of(LABEL_TEXT, LABEL, "my-name", "123-abc");
-    private static final Pattern DNS_1123_SUBDOMAIN = Pattern.ofDotted(
+    private static final NamePattern DNS_1123_LABEL = NamePattern.of(LABEL_TEXT, LABEL, "my-name", "123-abc");
+    private static final NamePattern DNS_1123_SUBDOMAIN = NamePattern.ofDotted(
             "a lowercase RFC 1123 subdomain must consist of lower case alphanumeric characters, '-' or '.', and must start and end"
                     + " with an alphanumeric character",
             LABEL,
             "example.com");
-    private static final Pattern DNS_1123_SUBDOMAIN_WITH_UNDERSCORE = Pattern.ofDotted(
+    private static final NamePattern DNS_1123_SUBDOMAIN_WITH_UNDERSCORE = NamePattern.ofDotted(
             "a lowercase RFC 1123 subdomain must consist of lower case alphanumeric characters, '_', '-' or '.', and must start"
                     + " and end with an alphanumeric character",
             "_?[a-z0-9]([-_a-z0-9]*[a-z0-9])?",
             "example.com");
-    private static final Pattern WILDCARD_SUBDOMAIN = Pattern.of(
+    private static final NamePattern WILDCARD_SUBDOMAIN = NamePattern.of(
             "a wildcard DNS-1123 subdomain must start with '*.', followed by a valid DNS subdomain, which must consist of lower"
                     + " case alphanumeric characters, '-' or '.' and end with an alphanumeric character",
             "\\*\\." + LABEL + "(\\." + LABEL + ")*",
             "*.example.com");
-    private static final Pattern DNS_1035_LABEL = Pattern.of(
+    private static final NamePattern DNS_1035_LABEL = NamePattern.of(
             "a DNS-1035 label must consist of lower case alphanumeric characters or '-', start with an alphabetic character, and"
                     + " end with an alphanumeric character",
             "[a-z]([-a-z0-9]*[a-z0-9])?",
             "my-name",
             "abc-123");
-    private static final Pattern C_IDENTIFIER = Pattern.of(
+    private static final NamePattern C_IDENTIFIER = NamePattern.of(
             "a valid C identifier must start with alphabetic character or '_', followed by a string of alphanumeric characters or"
                     + " '_'",
             "[A-Za-z_][A-Za-z0-9_]*",
             "my_name",
             "MY_NAME",
             "MyName");
-    private static final Pattern ENV_VAR_NAME = Pattern.of(
+    private static final NamePattern ENV_VAR_NAME = NamePattern.of(
             "a valid environment variable name must consist of alphabetic characters, digits, '_', '-', or '.', and must not start"
                     + " with a digit",
             "[-._a-zA-Z][-._a-zA-Z0-9]*",
             "my.env-name",
             "MY_ENV.NAME",
             "MyEnvName1");
-    private static final Pattern CONFIG_KEY = Pattern.of(
+    private static final NamePattern CONFIG_KEY = NamePattern.of(
             "a valid config key must consist of alphanumeric characters, '-', '_' or '.'",
             "[-._a-zA-Z0-9]+",
             "key.name",
             "KEY_NAME",
             "key-name");
-    private static final Pattern HTTP_HEADER_NAME = Pattern.of(
+    private static final NamePattern HTTP_HEADER_NAME = NamePattern.of(
             "a valid HTTP header must consist of alphanumeric characters or '-'", "[-A-Za-z0-9]+", "X-Header-Name");
-    private static final Pattern PERCENT = Pattern.of(
+    private static final NamePattern PERCENT = NamePattern.of(
             "a valid percent string must be a numeric string followed by an ending '%'", "[0-9]+%", "1%", "93%");
 
     private static final java.util.regex.Pattern PORT_NAME = java.util.regex.Pattern.compile("[-a-z0-9]+");
@@ -206,7 +206,7 @@ public final class Names {
     }
 
     /** Checks the length in bytes, although the message says characters. The message in {@link Labels} says bytes. */
-    private static List<String> check(String value, int max, Pattern pattern) {
+    private static List<String> check(String value, int max, NamePattern pattern) {
         List<String> wrong = tooLong(value, max);
         if (!pattern.matches(value)) {
             wrong.add(pattern.message());

@@ -72,7 +72,7 @@ public final class Quantity implements Comparable<Quantity> {
         if (trimmed.length() > LONGEST_TEXT) {
             throw new QuantityFormatException(QuantityFormatException.NUMBER);
         }
-        QuantityText parts = QuantityText.split(trimmed);
+        QuantityParts parts = QuantityParts.split(trimmed);
         Suffix suffix = Suffix.of(parts.suffix());
         if (suffix == null) {
             throw new QuantityFormatException(QuantityFormatException.SUFFIX);
@@ -89,7 +89,7 @@ public final class Quantity implements Comparable<Quantity> {
         return new Quantity(BigDecimal.valueOf(bytes), Format.BINARY, null);
     }
 
-    private static Quantity read(QuantityText parts, Suffix suffix, @Nullable String text) {
+    private static Quantity read(QuantityParts parts, Suffix suffix, @Nullable String text) {
         if (Math.abs((long) suffix.exponent()) > LARGEST_SCALE) {
             throw new QuantityFormatException(QuantityFormatException.NUMBER);
         }
@@ -113,17 +113,17 @@ public final class Quantity implements Comparable<Quantity> {
         return new Quantity(parts.negative() ? size.negate() : size, format, small, text);
     }
 
-    private static boolean isSmall(QuantityText parts, Suffix suffix) {
+    private static boolean isSmall(QuantityParts parts, Suffix suffix) {
         return suffix.format() == Format.BINARY
                 ? parts.fraction().isEmpty() && binaryPrecision(parts, suffix) >= 0
                 : parts.whole().length() + parts.fraction().length() <= MOST_DIGITS;
     }
 
-    private static int binaryPrecision(QuantityText parts, Suffix suffix) {
+    private static int binaryPrecision(QuantityParts parts, Suffix suffix) {
         return 14 - parts.whole().length() - (int) (suffix.exponent() * 0.3f);
     }
 
-    private static boolean looksCanonical(QuantityText parts, Suffix suffix) {
+    private static boolean looksCanonical(QuantityParts parts, Suffix suffix) {
         String digits = parts.whole() + parts.fraction();
         if (suffix.format() == Format.BINARY) {
             return isSmall(parts, suffix) && (Long.parseLong(digits) & 7) != 0;

@@ -69,23 +69,23 @@ public final class ManagedFields {
      */
     public static void update(ObjectNode before, ObjectNode after, Versions versions, Manager writer, String now) {
         boolean isNew = before.path("metadata").path("uid").asString("").isEmpty();
-        Managers present = writer.subresource().isEmpty() ? sent(before, after) : read(before);
+        FieldManagers present = writer.subresource().isEmpty() ? sent(before, after) : read(before);
         metadata(after).remove(FIELD);
         if (present.isEmpty() && !isNew) {
             return;
         }
         try {
-            write(after, OldestUpdaters.capped(updated(before, after, versions, writer, now, present)));
+            write(after, UpdateEntryLimit.capped(updated(before, after, versions, writer, now, present)));
         } catch (ApiException e) {
             // entries in an unreadable version would block every write, so an update resets them
             metadata(after).remove(FIELD);
         }
     }
 
-    private static Managers updated(
-            ObjectNode before, ObjectNode after, Versions versions, Manager writer, String now, Managers present) {
+    private static FieldManagers updated(
+            ObjectNode before, ObjectNode after, Versions versions, Manager writer, String now, FieldManagers present) {
         Type type = type(versions, writer.apiVersion());
-        Ownership.Updated updated = new Ownership(versions)
+        OwnershipUpdater.Updated updated = new OwnershipUpdater(versions)
                 .update(
                         new Typed(before, type, writer.apiVersion()),
                         new Typed(after, type, writer.apiVersion()),
@@ -117,7 +117,7 @@ public final class ManagedFields {
             boolean force,
             String now) {
         Type type = type(versions, applier.apiVersion());
-        Managers present = Managers.parse(live.path("metadata").path(FIELD));
+        FieldManagers present = FieldManagers.parse(live.path("metadata").path(FIELD));
         if (present == null) {
             throw ApiException.badRequest("failed to decode managed fields");
         }
@@ -127,11 +127,11 @@ public final class ManagedFields {
         }
         checkApplied(applied, type, applier.apiVersion());
         Typed from = new Typed(live, type, applier.apiVersion());
-        Ownership.Applied outcome =
+        OwnershipUpdater.Applied outcome =
                 outcome(from, new Typed(applied, type, applier.apiVersion()), versions, present, applier, force);
         Typed merged = outcome.object();
         ObjectNode result = (merged == null ? live : merged.object()).deepCopy();
-        Managers managers = outcome.managers().mapOne(applier.id(), fields -> fields.difference(NOBODYS));
+        FieldManagers managers = outcome.managers().mapOne(applier.id(), fields -> fields.difference(NOBODYS));
         Manager own = managers.get(applier.id());
         if (merged != null && own != null) {
             managers = managers.with(own.at(now));
@@ -167,20 +167,20 @@ public final class ManagedFields {
                 + object.path("kind").asString("");
     }
 
-    private static Ownership.Applied outcome(
-            Typed live, Typed applied, Versions versions, Managers present, Manager applier, boolean force) {
-        Ownership ownership = new Ownership(versions);
+    private static OwnershipUpdater.Applied outcome(
+            Typed live, Typed applied, Versions versions, FieldManagers present, Manager applier, boolean force) {
+        OwnershipUpdater ownership = new OwnershipUpdater(versions);
         try {
             return ownership.apply(live, applied, present, applier, force);
-        } catch (Conflicts conflicts) {
-            Conflicts left = conflicts.without(LastApplied.mayBeTaken(live, applier));
+        } catch (ApplyConflictException conflicts) {
+            ApplyConflictException left = conflicts.without(LastApplied.mayBeTaken(live, applier));
             if (left != null) {
                 throw left.refusal();
             }
         }
         try {
             return ownership.apply(live, applied, present, applier, true);
-        } catch (Conflicts impossible) {
+        } catch (ApplyConflictException impossible) {
             throw new IllegalStateException("a forced apply cannot have conflicts", impossible);
         }
     }
@@ -213,22 +213,23 @@ public final class ManagedFields {
     }
 
     /** Returns the managers that the client sent, if they are valid. */
-    private static Managers sent(ObjectNode before, ObjectNode after) {
+    private static FieldManagers sent(ObjectNode before, ObjectNode after) {
         JsonNode sent = after.path("metadata").path(FIELD);
         if (sent.isArray()
                 && (sent.isEmpty() || (sent.size() == 1 && sent.get(0).isEmpty()))) {
-            return Managers.NONE;
+            return FieldManagers.NONE;
         }
-        Managers managers = Managers.parse(sent);
+        FieldManagers managers = FieldManagers.parse(sent);
         return managers == null || managers.isEmpty() ? read(before) : managers;
     }
 
-    private static Managers read(ObjectNode object) {
-        @Nullable Managers managers = Managers.parse(object.path("metadata").path(FIELD));
-        return managers == null ? Managers.NONE : managers;
+    private static FieldManagers read(ObjectNode object) {
+        @Nullable
+        FieldManagers managers = FieldManagers.parse(object.path("metadata").path(FIELD));
+        return managers == null ? FieldManagers.NONE : managers;
     }
 
-    private static void write(ObjectNode object, Managers managers) {
+    private static void write(ObjectNode object, FieldManagers managers) {
         if (managers.isEmpty()) {
             metadata(object).remove(FIELD);
         } else {

@@ -20,10 +20,10 @@ public final class ScaleOwnership {
 
     private static final FieldSet REPLICAS = FieldSet.ofFields("spec.replicas");
 
-    private final Managers owners;
+    private final FieldManagers owners;
     private final Map<String, FieldSet> paths;
 
-    private ScaleOwnership(Managers owners, Map<String, FieldSet> paths) {
+    private ScaleOwnership(FieldManagers owners, Map<String, FieldSet> paths) {
         this.owners = owners;
         this.paths = paths;
     }
@@ -33,12 +33,13 @@ public final class ScaleOwnership {
      * @param paths the path of the replicas field in each version; an empty set for a version that cannot be scaled
      */
     public static ScaleOwnership of(JsonNode managedFields, Map<String, FieldSet> paths) {
-        return new ScaleOwnership(Objects.requireNonNullElse(Managers.parse(managedFields), Managers.NONE), paths);
+        return new ScaleOwnership(
+                Objects.requireNonNullElse(FieldManagers.parse(managedFields), FieldManagers.NONE), paths);
     }
 
     /** Returns the {@code managedFields} of the Scale. */
     public ArrayNode ofScale() {
-        Managers scalers = Managers.NONE;
+        FieldManagers scalers = FieldManagers.NONE;
         for (Manager owner : owners.all()) {
             if (ownsReplicas(owner)) {
                 scalers = scalers.with(new Manager(
@@ -55,8 +56,8 @@ public final class ScaleOwnership {
      * @param apiVersion the version of the object through which the Scale was written
      */
     public ArrayNode ofObject(JsonNode ofScale, String apiVersion) {
-        Managers scalers = Objects.requireNonNullElse(Managers.parse(ofScale), Managers.NONE);
-        Managers result = owners.map(owner -> {
+        FieldManagers scalers = Objects.requireNonNullElse(FieldManagers.parse(ofScale), FieldManagers.NONE);
+        FieldManagers result = owners.map(owner -> {
             FieldSet path = paths.get(owner.apiVersion());
             if (path == null) {
                 return null;
@@ -84,7 +85,7 @@ public final class ScaleOwnership {
     }
 
     /** Finds the entry of the same manager, in any API version. */
-    private static @Nullable Manager same(Managers among, Manager writer) {
+    private static @Nullable Manager same(FieldManagers among, Manager writer) {
         for (Manager manager : among.all()) {
             if (manager.name().equals(writer.name())
                     && manager.operation().equals(writer.operation())

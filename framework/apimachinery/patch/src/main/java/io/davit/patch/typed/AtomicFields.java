@@ -23,7 +23,7 @@ final class AtomicFields {
     private void look(String path, JsonNode value, Type type) {
         switch (value) {
             case ObjectNode map
-            when type.form(map) == Form.MAP -> {
+            when type.form(map) == MergeMode.MAP -> {
                 if (type.isAtomicMap()) {
                     found.add(path);
                 }
@@ -35,7 +35,7 @@ final class AtomicFields {
                 }
             }
             case ArrayNode list
-            when type.form(list) == Form.LIST -> {
+            when type.form(list) == MergeMode.LIST -> {
                 if (type.isAtomicList()) {
                     found.add(path);
                 }

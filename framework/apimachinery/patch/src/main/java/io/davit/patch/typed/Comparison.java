@@ -75,8 +75,8 @@ public record Comparison(FieldSet added, FieldSet modified, FieldSet removed) {
         if (Objects.equals(before, after)) {
             return;
         }
-        Form old = type.form(before);
-        Form now = type.form(after);
+        MergeMode old = type.form(before);
+        MergeMode now = type.form(after);
         boolean leaf;
         if (after == null) {
             leaf = compare(element, before, null, type, old);
@@ -94,8 +94,8 @@ public record Comparison(FieldSet added, FieldSet modified, FieldSet removed) {
 
     /** Compares two values of the same form, and returns whether they were compared atomically. */
     private boolean compare(
-            PathElement element, @Nullable JsonNode before, @Nullable JsonNode after, Type type, Form form) {
-        boolean leaf = switch (form) {
+            PathElement element, @Nullable JsonNode before, @Nullable JsonNode after, Type type, MergeMode mergeMode) {
+        boolean leaf = switch (mergeMode) {
             case SCALAR -> true;
             case MAP -> type.isAtomicMap() || (isEmpty(asMap(before)) && isEmpty(asMap(after)));
             case LIST -> type.isAtomicList() || (isEmpty(asList(before)) && isEmpty(asList(after)));
@@ -108,7 +108,7 @@ public record Comparison(FieldSet added, FieldSet modified, FieldSet removed) {
             return true;
         }
         Comparison below = new Comparison(added.fill(element), modified.fill(element), removed.fill(element));
-        if (form == Form.MAP) {
+        if (mergeMode == MergeMode.MAP) {
             below.fields(asMap(before), asMap(after), type);
         } else {
             below.elements(asList(before), asList(after), type);

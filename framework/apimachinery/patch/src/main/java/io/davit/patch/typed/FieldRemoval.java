@@ -26,10 +26,10 @@ final class FieldRemoval {
         }
         return switch (value) {
             case ObjectNode map
-            when type.form(value) == Form.MAP ->
+            when type.form(value) == MergeMode.MAP ->
                 type.isAtomicMap() ? NullNode.getInstance() : orNull(map(map, fields, type));
             case ArrayNode list
-            when type.form(value) == Form.LIST ->
+            when type.form(value) == MergeMode.LIST ->
                 type.isAtomicList() ? NullNode.getInstance() : orNull(list(list, fields, type));
             default -> value;
         };

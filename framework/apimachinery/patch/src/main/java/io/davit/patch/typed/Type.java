@@ -49,20 +49,20 @@ public final class Type {
     }
 
     /** Returns how a value of this type is merged. Null and mistyped values use the type's primary form. */
-    Form form(@Nullable JsonNode value) {
+    MergeMode form(@Nullable JsonNode value) {
         boolean any = schema.type().isEmpty();
         boolean map = any || schema.type().equals("object");
         boolean list = any || schema.type().equals("array");
         if (value != null && value.isObject() && map) {
-            return Form.MAP;
+            return MergeMode.MAP;
         }
         if (value != null && value.isArray() && list) {
-            return Form.LIST;
+            return MergeMode.LIST;
         }
         if (any && value != null && !value.isNull()) {
-            return Form.SCALAR;
+            return MergeMode.SCALAR;
         }
-        return map ? Form.MAP : list ? Form.LIST : Form.SCALAR;
+        return map ? MergeMode.MAP : list ? MergeMode.LIST : MergeMode.SCALAR;
     }
 
     /** Returns whether this is an atomic map, which has a single owner. */

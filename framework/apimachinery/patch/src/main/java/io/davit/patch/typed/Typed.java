@@ -12,7 +12,7 @@ public record Typed(ObjectNode object, Type type, String apiVersion) {
 
     /** Returns all fields and list elements that the object sets. */
     public FieldSet fields() {
-        return MentionedFields.in(object, type);
+        return AppliedFields.in(object, type);
     }
 
     /** Returns the fields that another state of the object adds, removes or modifies. */

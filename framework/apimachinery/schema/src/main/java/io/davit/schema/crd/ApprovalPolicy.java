@@ -46,7 +46,7 @@ public final class ApprovalPolicy {
             return Optional.empty();
         }
         State state = state(crd);
-        return Optional.of(new Condition(Conditions.APPROVAL, state.status, state.reason, message(crd, state)));
+        return Optional.of(new Condition(CrdConditions.APPROVAL, state.status, state.reason, message(crd, state)));
     }
 
     static void validate(ObjectNode crd, @Nullable ObjectNode old, FieldErrors errors) {

@@ -98,7 +98,7 @@ public final class CrdRules {
         FieldErrors errors = new FieldErrors();
         CrdSpec spec = CrdSpec.of(crd);
         CrdSpec before = CrdSpec.of(old);
-        boolean established = Conditions.isTrue(old, Conditions.ESTABLISHED);
+        boolean established = CrdConditions.isTrue(old, CrdConditions.ESTABLISHED);
         boolean badCaBundleAllowed = !established || ConversionRules.hasBadCaBundle(before.conversion());
         spec(spec, new Context(badCaBundleAllowed, rules, unchanged(spec, before)), errors);
         if (established) {
@@ -258,7 +258,7 @@ public final class CrdRules {
             for (String field : List.of("schema", "subresources", "additionalPrinterColumns", "selectableFields")) {
                 one.set(
                         field.substring(0, 1).toUpperCase(Locale.ROOT) + field.substring(1),
-                        PrintedDefinition.ofVersion(field, spec.own(version, field)));
+                        CrdPrinter.ofVersion(field, spec.own(version, field)));
             }
         }
         return all;

@@ -76,28 +76,29 @@ public record NamesDecision(ObjectNode acceptedNames, Condition namesAccepted, C
                 }
             }
             Condition names = conflict == null
-                    ? new Condition(Conditions.NAMES_ACCEPTED, "True", "NoConflicts", "no conflicts found")
+                    ? new Condition(CrdConditions.NAMES_ACCEPTED, "True", "NoConflicts", "no conflicts found")
                     : conflict;
             return new NamesDecision(accepted, names, established(names));
         }
 
         private Condition established(Condition names) {
-            if (Conditions.isTrue(crd, Conditions.ESTABLISHED) || names.status().equals("True")) {
-                boolean badBundle = !Conditions.isTrue(crd, Conditions.ESTABLISHED)
+            if (CrdConditions.isTrue(crd, CrdConditions.ESTABLISHED)
+                    || names.status().equals("True")) {
+                boolean badBundle = !CrdConditions.isTrue(crd, CrdConditions.ESTABLISHED)
                         && ConversionRules.hasBadCaBundle(crd.path("spec").path("conversion"));
                 return badBundle
                         ? new Condition(
-                                Conditions.ESTABLISHED,
+                                CrdConditions.ESTABLISHED,
                                 "False",
                                 "InvalidCABundle",
                                 "The conversion webhook CABundle is invalid")
                         : new Condition(
-                                Conditions.ESTABLISHED,
+                                CrdConditions.ESTABLISHED,
                                 "True",
                                 "InitialNamesAccepted",
                                 "the initial names have been accepted");
             }
-            return new Condition(Conditions.ESTABLISHED, "False", "NotAccepted", "not all names are accepted");
+            return new Condition(CrdConditions.ESTABLISHED, "False", "NotAccepted", "not all names are accepted");
         }
 
         private void accept(String field, Set<String> taken, String reason) {
@@ -131,7 +132,7 @@ public record NamesDecision(ObjectNode acceptedNames, Condition namesAccepted, C
         private void refuse(String reason, Set<String> why) {
             String message = String.join(", ", why);
             conflict = new Condition(
-                    Conditions.NAMES_ACCEPTED, "False", reason, why.size() == 1 ? message : "[" + message + "]");
+                    CrdConditions.NAMES_ACCEPTED, "False", reason, why.size() == 1 ? message : "[" + message + "]");
         }
     }
 

@@ -28,7 +28,7 @@ public record OperatorPlan(
     /**
      * Reads and validates the class.
      *
-     * @throws OperatorMistakes listing all errors
+     * @throws InvalidOperatorException listing all errors
      */
     public static OperatorPlan of(Class<?> type) {
         return new PlanReader(type).read();

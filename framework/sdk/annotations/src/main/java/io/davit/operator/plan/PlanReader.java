@@ -37,7 +37,7 @@ final class PlanReader {
 
     OperatorPlan read() {
         if (methods.isEmpty()) {
-            throw new OperatorMistakes(List.of(type.getSimpleName()
+            throw new InvalidOperatorException(List.of(type.getSimpleName()
                     + ": no method declares a desired state; annotate one with @Desired, @External or @Reported"));
         }
         methods.forEach(this::readable);
@@ -47,7 +47,7 @@ final class PlanReader {
         stopIfMistaken();
         methods.stream().filter(method -> role(method).gives()).forEach(each -> sources.put(each.getName(), each));
         List<Step> steps = methods.stream().map(this::step).toList();
-        new StepRules(type, resource, steps, mistakes).check();
+        new StepValidator(type, resource, steps, mistakes).check();
         String name = name(resource);
         stopIfMistaken();
         List<Step> ordered = StepOrder.of(type, steps, mistakes);
@@ -206,7 +206,7 @@ final class PlanReader {
                         .isAssignableFrom(
                                 Shape.of(source.getGenericReturnType()).type()))
                 .map(Method::getName)
-                .min(Comparator.comparingInt(other -> Spelling.distance(name, other)))
+                .min(Comparator.comparingInt(other -> EditDistance.distance(name, other)))
                 .map("; did you mean '%s'?"::formatted)
                 .orElse("");
     }
@@ -245,7 +245,7 @@ final class PlanReader {
 
     private void stopIfMistaken() {
         if (!mistakes.isEmpty()) {
-            throw new OperatorMistakes(mistakes);
+            throw new InvalidOperatorException(mistakes);
         }
     }
 

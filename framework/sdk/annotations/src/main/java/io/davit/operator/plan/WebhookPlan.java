@@ -13,7 +13,7 @@ public record WebhookPlan(Class<?> type, Webhook settings, List<Step> steps) {
     /**
      * Reads and validates the class.
      *
-     * @throws OperatorMistakes listing all errors
+     * @throws InvalidOperatorException listing all errors
      */
     public static WebhookPlan of(Class<?> type) {
         return new WebhookReader(type).read();

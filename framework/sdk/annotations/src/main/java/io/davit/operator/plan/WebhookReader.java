@@ -45,7 +45,7 @@ final class WebhookReader {
         }
         List<Step> steps = methods.stream().map(this::step).toList();
         if (!mistakes.isEmpty()) {
-            throw new OperatorMistakes(mistakes);
+            throw new InvalidOperatorException(mistakes);
         }
         return new WebhookPlan(type, settings, steps);
     }
@@ -88,7 +88,8 @@ final class WebhookReader {
 
     private void returnsTheObject(Method method) {
         Class<?> kind = method.getParameterTypes()[0];
-        Type spec = CustomResource.class.isAssignableFrom(kind) ? StepRules.argument(kind, StepRules.SPEC) : null;
+        Type spec =
+                CustomResource.class.isAssignableFrom(kind) ? StepValidator.argument(kind, StepValidator.SPEC) : null;
         Type given = method.getGenericReturnType();
         if (given != kind && !given.equals(spec)) {
             mistakes.add("%s returns %s; return the %s with its defaults"

@@ -156,7 +156,7 @@ class MessagesTest {
     @ParameterizedTest
     @MethodSource("mistakes")
     void nameTheRemedy(Class<?> operator, String message) {
-        assertThat(catchThrowableOfType(OperatorMistakes.class, () -> OperatorPlan.of(operator)))
+        assertThat(catchThrowableOfType(InvalidOperatorException.class, () -> OperatorPlan.of(operator)))
                 .hasMessage(message);
     }
 
@@ -174,7 +174,7 @@ class MessagesTest {
         try (URLClassLoader loader =
                 new URLClassLoader(new URL[] {directory.toUri().toURL()})) {
             Class<?> operator = loader.loadClass("WebPages");
-            assertThat(catchThrowableOfType(OperatorMistakes.class, () -> OperatorPlan.of(operator)))
+            assertThat(catchThrowableOfType(InvalidOperatorException.class, () -> OperatorPlan.of(operator)))
                     .hasMessageContaining("WebPages: no parameter names; compile with -parameters");
         }
     }

@@ -225,7 +225,7 @@ class OperatorPlanTest {
     }
 
     private static List<String> mistakesOf(Class<?> type) {
-        return catchThrowableOfType(OperatorMistakes.class, () -> OperatorPlan.of(type))
+        return catchThrowableOfType(InvalidOperatorException.class, () -> OperatorPlan.of(type))
                 .mistakes();
     }
 

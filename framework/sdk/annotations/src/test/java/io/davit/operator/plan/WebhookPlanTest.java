@@ -79,7 +79,7 @@ class WebhookPlanTest {
     @Test
     void tellsAllMistakesAtOnce() {
         assertThatThrownBy(() -> WebhookPlan.of(BadRules.class))
-                .isInstanceOf(OperatorMistakes.class)
+                .isInstanceOf(InvalidOperatorException.class)
                 .message()
                 .isEqualToNormalizingNewlines("""
                         BadRules: 'Bad Rules' is not a valid webhook name; use at most 120 lower case letters, digits, '-' and '.'

@@ -23,11 +23,11 @@ final class ChartFolder {
     static void write(Path folder, Map<String, String> chart, @Nullable Path additions) {
         refuseOthers(folder);
         if (additions != null) {
-            chart.putAll(new Folder(additions).read());
+            chart.putAll(new TextFileDirectory(additions).read());
             ChartValues.mergeExtra(chart);
         }
         chart.merge(MAIN, MADE, (text, made) -> made + text);
-        new Folder(folder).write(chart, (file, text) -> true);
+        new TextFileDirectory(folder).write(chart, (file, text) -> true);
     }
 
     private static void refuseOthers(Path folder) {

@@ -4,14 +4,14 @@ import io.davit.generator.change.BreakingChange;
 import io.davit.generator.change.BreakingChanges;
 import io.davit.generator.chart.Chart;
 import io.davit.generator.chart.ChartWebhooks;
-import io.davit.generator.crd.Definitions;
-import io.davit.generator.rbac.FoundRights;
-import io.davit.generator.rbac.Right;
-import io.davit.generator.rbac.Rights;
-import io.davit.generator.rbac.RightsFile;
+import io.davit.generator.crd.CrdGenerator;
+import io.davit.generator.rbac.Permission;
+import io.davit.generator.rbac.PermissionsFile;
+import io.davit.generator.rbac.RbacGenerator;
+import io.davit.generator.rbac.RecordedPermissions;
 import io.davit.operator.Operator;
 import io.davit.operator.Webhook;
-import io.davit.operator.plan.OperatorMistakes;
+import io.davit.operator.plan.InvalidOperatorException;
 import io.davit.operator.plan.OperatorPlan;
 import io.davit.operator.plan.WebhookPlan;
 import io.fabric8.kubernetes.api.model.apiextensions.v1.CustomResourceDefinition;
@@ -49,31 +49,32 @@ public final class Generation {
      */
     public static List<String> run(Map<String, String> settings, Consumer<String> warnings) {
         ClassLoader loader = Generation.class.getClassLoader();
-        Settings given = Settings.of(settings, loader);
+        GeneratorSettings given = GeneratorSettings.of(settings, loader);
         List<Class<?>> classes = classes(given, loader);
         refuseMistakes(classes, loader);
-        List<CustomResourceDefinition> definitions = Definitions.of(OwnKinds.of(classes), warnings);
+        List<CustomResourceDefinition> definitions = CrdGenerator.of(OwnKinds.of(classes), warnings);
         if (given.definitions() != null) {
-            new Folder(given.definitions()).write(DefinitionFiles.of(definitions), DefinitionFiles::isMade);
+            new TextFileDirectory(given.definitions()).write(CrdFiles.of(definitions), CrdFiles::isMade);
         }
         chart(given, definitions, rights(given, classes, warnings), WebhookClasses.in(classes, loader));
         return changes(given, definitions);
     }
 
-    private static List<Right> rights(Settings given, List<Class<?>> classes, Consumer<String> warnings) {
-        FoundRights found = given.rights() == null ? FoundRights.NONE : RightsFile.read(given.rights());
+    private static List<Permission> rights(GeneratorSettings given, List<Class<?>> classes, Consumer<String> warnings) {
+        RecordedPermissions found =
+                given.rights() == null ? RecordedPermissions.NONE : PermissionsFile.read(given.rights());
         found.withheld()
-                .forEach(right -> warnings.accept(
+                .forEach(permission -> warnings.accept(
                         "the chart does not grant %s on %s, which %s declares, because it is withheld in %s"
                                 .formatted(
-                                        String.join(", ", right.verbs()),
-                                        right.resource(),
-                                        String.join("; ", right.reasons()),
+                                        String.join(", ", permission.verbs()),
+                                        permission.resource(),
+                                        String.join("; ", permission.reasons()),
                                         given.rights())));
-        return Rights.merged(found.applyTo(Rights.each(classes, warnings)));
+        return RbacGenerator.merged(found.applyTo(RbacGenerator.each(classes, warnings)));
     }
 
-    private static List<Class<?>> classes(Settings given, ClassLoader loader) {
+    private static List<Class<?>> classes(GeneratorSettings given, ClassLoader loader) {
         List<Class<?>> classes = new ArrayList<>(ClassFinder.in(given.classes(), loader));
         ClassFinder.inLibraries(given.libraries(), loader).stream()
                 .filter(type -> !CustomResource.class.isAssignableFrom(type))
@@ -91,7 +92,7 @@ public final class Generation {
                 if (type.isAnnotationPresent(Webhook.class)) {
                     WebhookPlan.of(type);
                 }
-            } catch (OperatorMistakes e) {
+            } catch (InvalidOperatorException e) {
                 mistakes.addAll(e.mistakes());
             }
         });
@@ -107,7 +108,10 @@ public final class Generation {
      * Writes the chart. A project that needs no permissions and has no webhooks is a library of types and gets none.
      */
     private static void chart(
-            Settings given, List<CustomResourceDefinition> definitions, List<Right> rights, WebhookClasses webhooks) {
+            GeneratorSettings given,
+            List<CustomResourceDefinition> definitions,
+            List<Permission> rights,
+            WebhookClasses webhooks) {
         if (given.chart() != null && (!rights.isEmpty() || webhooks.any())) {
             ChartFolder.write(
                     given.chart(),
@@ -118,14 +122,14 @@ public final class Generation {
         }
     }
 
-    private static List<String> changes(Settings given, List<CustomResourceDefinition> definitions) {
+    private static List<String> changes(GeneratorSettings given, List<CustomResourceDefinition> definitions) {
         if (given.baseline() == null) {
             return List.of();
         }
-        Folder baseline = new Folder(given.baseline());
-        List<CustomResourceDefinition> before = DefinitionFiles.read(baseline.read());
+        TextFileDirectory baseline = new TextFileDirectory(given.baseline());
+        List<CustomResourceDefinition> before = CrdFiles.read(baseline.read());
         if (given.update()) {
-            baseline.write(DefinitionFiles.of(definitions), DefinitionFiles::isMade);
+            baseline.write(CrdFiles.of(definitions), CrdFiles::isMade);
         }
         return BreakingChanges.between(before, definitions).stream()
                 .map(BreakingChange::toString)

@@ -1,7 +1,7 @@
 package io.davit.generator.chart;
 
-import io.davit.generator.rbac.Right;
-import io.davit.generator.rbac.Scope;
+import io.davit.generator.rbac.Permission;
+import io.davit.generator.rbac.PermissionScope;
 import io.davit.generator.yaml.Yaml;
 import io.fabric8.kubernetes.api.model.apiextensions.v1.CustomResourceDefinition;
 import io.fabric8.kubernetes.api.model.apiextensions.v1.CustomResourceDefinitionBuilder;
@@ -44,7 +44,7 @@ public final class Chart {
 
     /** Returns the file contents by path within the chart. */
     public static SortedMap<String, String> of(
-            Application application, Collection<CustomResourceDefinition> definitions, Collection<Right> rights) {
+            Application application, Collection<CustomResourceDefinition> definitions, Collection<Permission> rights) {
         SortedMap<String, String> files = new TreeMap<>();
         TEMPLATES.forEach(path -> files.put(path, resource(path)));
         files.put("Chart.yaml", Yaml.of(chart(application.requiring(KubeVersion.of(definitions)))));
@@ -55,8 +55,8 @@ public final class Chart {
                         .replace("${probes}", String.valueOf(application.answersProbes()))
                         .replace("${metrics}", String.valueOf(application.servesMetrics())));
         files.put("files/rbac/aggregated.yaml", aggregated(definitions));
-        files.put("files/rbac/cluster.yaml", RoleRules.of(rights, Scope.CLUSTER));
-        files.put("files/rbac/watched.yaml", RoleRules.of(rights, Scope.WATCHED));
+        files.put("files/rbac/cluster.yaml", RoleRules.of(rights, PermissionScope.CLUSTER));
+        files.put("files/rbac/watched.yaml", RoleRules.of(rights, PermissionScope.WATCHED));
         definitions.forEach(definition ->
                 files.put("files/crds/" + definition.getMetadata().getName() + ".yaml", Yaml.of(kept(definition))));
         return files;

@@ -1,6 +1,6 @@
 package io.davit.generator.chart;
 
-import io.davit.generator.rbac.Right;
+import io.davit.generator.rbac.Permission;
 import io.davit.generator.yaml.Yaml;
 import io.fabric8.kubernetes.api.model.apiextensions.v1.CustomResourceDefinition;
 import io.fabric8.kubernetes.api.model.apiextensions.v1.CustomResourceDefinitionBuilder;
@@ -22,7 +22,7 @@ public final class ChartWebhooks {
     public static SortedMap<String, String> of(
             Application application,
             Collection<CustomResourceDefinition> definitions,
-            Collection<Right> rights,
+            Collection<Permission> rights,
             Set<String> converted) {
         List<CustomResourceDefinition> asking = definitions.stream()
                 .map(each -> converted.contains(each.getMetadata().getName()) ? asking(each) : each)

@@ -1,7 +1,7 @@
 package io.davit.generator.chart;
 
-import io.davit.generator.rbac.Right;
-import io.davit.generator.rbac.Scope;
+import io.davit.generator.rbac.Permission;
+import io.davit.generator.rbac.PermissionScope;
 import io.davit.generator.yaml.Yaml;
 import java.util.Collection;
 import java.util.List;
@@ -12,18 +12,18 @@ final class RoleRules {
 
     private RoleRules() {}
 
-    static String of(Collection<Right> rights, Scope scope) {
+    static String of(Collection<Permission> rights, PermissionScope scope) {
         return rights.stream()
-                .filter(right -> right.scope() == scope)
+                .filter(permission -> permission.scope() == scope)
                 .map(RoleRules::rule)
                 .collect(Collectors.joining());
     }
 
-    private static String rule(Right right) {
-        return "# " + String.join("; ", right.reasons()) + "\n- apiGroups: " + list(List.of(right.group()))
-                + "  resources: " + list(List.of(right.resource()))
-                + (right.names().isEmpty() ? "" : "  resourceNames: " + list(right.names()))
-                + "  verbs: " + list(right.verbs());
+    private static String rule(Permission permission) {
+        return "# " + String.join("; ", permission.reasons()) + "\n- apiGroups: " + list(List.of(permission.group()))
+                + "  resources: " + list(List.of(permission.resource()))
+                + (permission.names().isEmpty() ? "" : "  resourceNames: " + list(permission.names()))
+                + "  verbs: " + list(permission.verbs());
     }
 
     private static String list(List<String> texts) {

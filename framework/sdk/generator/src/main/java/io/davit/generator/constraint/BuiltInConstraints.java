@@ -28,7 +28,7 @@ final class BuiltInConstraints {
 
     private BuiltInConstraints() {}
 
-    static Stream<Limit> limits(String name, Attributes given) {
+    static Stream<Limit> limits(String name, AnnotationAttributes given) {
         return switch (name) {
             case "Required", "NotNull" -> Stream.of(new Limit.Present());
             case "NotEmpty" -> Stream.of(new Limit.Present(), new Limit.Size(1, ENDLESS));
@@ -58,17 +58,17 @@ final class BuiltInConstraints {
         return Stream.of(new Limit.AtLeast(beyond.negate(), false), new Limit.AtMost(beyond, false));
     }
 
-    private static Limit pattern(Attributes given) {
+    private static Limit pattern(AnnotationAttributes given) {
         return given.values().containsKey("regexp")
-                ? ServerPattern.whole(given.text("regexp"), flags(given))
+                ? Re2Pattern.whole(given.text("regexp"), flags(given))
                 : new Limit.Matches(given.text("value"));
     }
 
-    private static Stream<Limit> furtherPattern(Attributes given) {
+    private static Stream<Limit> furtherPattern(AnnotationAttributes given) {
         return given.text("regexp").equals(".*") ? Stream.empty() : Stream.of(pattern(given));
     }
 
-    private static Set<String> flags(Attributes given) {
+    private static Set<String> flags(AnnotationAttributes given) {
         return given.values().get("flags") instanceof Object[] flags
                 ? Arrays.stream(flags).map(Object::toString).collect(Collectors.toSet())
                 : Set.of();

@@ -35,14 +35,14 @@ final class ConstraintReader {
         return StreamSupport.stream(annotations.spliterator(), false)
                 .filter(each -> RELEVANT.get(each.annotationType()))
                 .sorted(Comparator.comparing(each -> each.annotationType().getName()))
-                .flatMap(each -> read(Attributes.of(each)))
+                .flatMap(each -> read(AnnotationAttributes.of(each)))
                 .distinct()
                 .toList();
     }
 
-    private static Stream<Constraint> read(Attributes constraint) {
+    private static Stream<Constraint> read(AnnotationAttributes constraint) {
         if (constraint.values().get("value") instanceof Annotation[] several) {
-            return Arrays.stream(several).map(Attributes::of).flatMap(ConstraintReader::read);
+            return Arrays.stream(several).map(AnnotationAttributes::of).flatMap(ConstraintReader::read);
         }
         String name = constraint.type().getName();
         if (name.startsWith(FABRIC8)) {
@@ -56,7 +56,7 @@ final class ConstraintReader {
                 .map(library -> library + "constraints.")
                 .filter(name::startsWith)
                 .flatMap(start -> BuiltInConstraints.limits(name.substring(start.length()), constraint))
-                .map(limit -> new Constraint(limit, Message.of(constraint)));
+                .map(limit -> new Constraint(limit, ConstraintMessage.of(constraint)));
         return Stream.concat(own, parts(constraint));
     }
 
@@ -69,22 +69,22 @@ final class ConstraintReader {
     }
 
     /** Returns whether the constraint is in the default validation group. Other groups are not always validated. */
-    private static boolean isForEverybody(Attributes constraint) {
+    private static boolean isForEverybody(AnnotationAttributes constraint) {
         return !(constraint.values().get("groups") instanceof Class<?>[] groups)
                 || groups.length == 0
                 || Arrays.stream(groups).anyMatch(group -> isOf(group, "groups.Default"));
     }
 
     /** Returns the composing constraints of a constraint, with its attribute overrides applied. */
-    private static Stream<Constraint> parts(Attributes whole) {
+    private static Stream<Constraint> parts(AnnotationAttributes whole) {
         return Arrays.stream(whole.type().getAnnotations())
-                .map(Attributes::of)
+                .map(AnnotationAttributes::of)
                 .map(part -> overridden(part, whole))
                 .flatMap(ConstraintReader::read);
     }
 
-    private static Attributes overridden(Attributes part, Attributes whole) {
-        Attributes result = part;
+    private static AnnotationAttributes overridden(AnnotationAttributes part, AnnotationAttributes whole) {
+        AnnotationAttributes result = part;
         for (Method attribute : whole.type().getDeclaredMethods()) {
             String name = overrides(attribute, part.type());
             Object value = whole.values().get(attribute.getName());
@@ -99,7 +99,7 @@ final class ConstraintReader {
     private static @Nullable String overrides(Method attribute, Class<?> part) {
         return Arrays.stream(attribute.getAnnotations())
                 .filter(each -> isOf(each.annotationType(), "OverridesAttribute"))
-                .map(Attributes::of)
+                .map(AnnotationAttributes::of)
                 .filter(each -> part.equals(each.values().get("constraint")))
                 .map(each -> each.text("name").isEmpty() ? attribute.getName() : each.text("name"))
                 .findFirst()

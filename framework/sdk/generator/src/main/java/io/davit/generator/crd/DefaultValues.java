@@ -14,20 +14,20 @@ import org.jspecify.annotations.Nullable;
 /** Parses declared default values: strings literally, everything else as YAML. */
 final class DefaultValues {
 
-    private final Complaints complaints;
+    private final Diagnostics diagnostics;
     private @Nullable KubernetesSerialization yaml;
 
-    DefaultValues(Complaints complaints) {
-        this.complaints = complaints;
+    DefaultValues(Diagnostics diagnostics) {
+        this.diagnostics = diagnostics;
     }
 
-    void set(JSONSchemaProps schema, String written, Place place) {
+    void set(JSONSchemaProps schema, String written, SchemaPath schemaPath) {
         String type = Objects.requireNonNullElse(schema.getType(), "");
         JsonNode value = type.equals("string") ? TextNode.valueOf(written) : parse(written);
         if (!form(type).test(value)) {
-            complaints.mistake("%s: the default '%s' is not of type %s", place, written, type);
+            diagnostics.mistake("%s: the default '%s' is not of type %s", schemaPath, written, type);
         } else if (!schema.getEnum().isEmpty() && !schema.getEnum().contains(value)) {
-            complaints.mistake("%s: the default '%s' is not one of %s", place, written, values(schema));
+            diagnostics.mistake("%s: the default '%s' is not one of %s", schemaPath, written, values(schema));
         }
         schema.setDefault(value);
     }

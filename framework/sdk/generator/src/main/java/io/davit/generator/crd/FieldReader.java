@@ -30,19 +30,19 @@ final class FieldReader {
     private static final Set<String> OF_ALL = Set.of("apiVersion", "kind", "metadata");
 
     private final SchemaReader schemas;
-    private final Deserialization deserialization;
-    private final Complaints complaints;
+    private final DeserializationCheck deserialization;
+    private final Diagnostics diagnostics;
     private final DefaultValues defaults;
 
-    FieldReader(SchemaReader schemas, Deserialization deserialization, Complaints complaints) {
+    FieldReader(SchemaReader schemas, DeserializationCheck deserialization, Diagnostics diagnostics) {
         this.deserialization = deserialization;
         this.schemas = schemas;
-        this.complaints = complaints;
-        this.defaults = new DefaultValues(complaints);
+        this.diagnostics = diagnostics;
+        this.defaults = new DefaultValues(diagnostics);
     }
 
     /** Returns a visitor that adds each visited field to the object's schema. */
-    JsonObjectFormatVisitor into(JSONSchemaProps object, JavaType owner, Place place) {
+    JsonObjectFormatVisitor into(JSONSchemaProps object, JavaType owner, SchemaPath schemaPath) {
         Map<String, JSONSchemaProps> properties = new TreeMap<>();
         Set<String> required = new TreeSet<>();
         object.setProperties(properties);
@@ -56,11 +56,11 @@ final class FieldReader {
 
             @Override
             public void optionalProperty(BeanProperty field) {
-                if (field instanceof AnyGetterWriter || (place.isRoot() && OF_ALL.contains(field.getName()))) {
+                if (field instanceof AnyGetterWriter || (schemaPath.isRoot() && OF_ALL.contains(field.getName()))) {
                     return;
                 }
-                read(field, owner.getRawClass(), place).ifPresent(schema -> {
-                    deserialization.checkField(field, owner, schema, place.field(field.getName()));
+                read(field, owner.getRawClass(), schemaPath).ifPresent(schema -> {
+                    deserialization.checkField(field, owner, schema, schemaPath.field(field.getName()));
                     properties.put(field.getName(), schema);
                     if (isRequired(field, schema)) {
                         required.add(field.getName());
@@ -76,35 +76,35 @@ final class FieldReader {
             object.setXKubernetesPreserveUnknownFields(true);
         }
         for (Class<?> at = type; at != null && at != Object.class; at = at.getSuperclass()) {
-            Rules.add(object, Stream.of(at.getAnnotationsByType(ValidationRule.class)));
+            CelRules.add(object, Stream.of(at.getAnnotationsByType(ValidationRule.class)));
         }
     }
 
-    private Optional<JSONSchemaProps> read(BeanProperty field, Class<?> owner, Place around) {
+    private Optional<JSONSchemaProps> read(BeanProperty field, Class<?> owner, SchemaPath around) {
         String name = field.getName();
-        Place place = around.field(name);
-        Written written = Written.of(field);
-        Optional<Swaps.Swap> swap = around.swaps().at(owner, name);
+        SchemaPath schemaPath = around.field(name);
+        DeclaredType declaredType = DeclaredType.of(field);
+        Optional<SchemaSwaps.Swap> swap = around.swaps().at(owner, name);
         Class<?> other = Optional.ofNullable(field.getAnnotation(SchemaFrom.class))
                 .<Class<?>>map(SchemaFrom::type)
                 .orElse(null);
         if (swap.isPresent()) {
-            place = place.past(owner, name);
+            schemaPath = schemaPath.past(owner, name);
             other = swap.get().depth() > 0 ? null : swap.get().target();
         }
         if (other == void.class) {
             return Optional.empty();
         }
         if (other != null) {
-            written = new Written(TypeFactory.defaultInstance().constructType(other), null);
+            declaredType = new DeclaredType(TypeFactory.defaultInstance().constructType(other), null);
         }
-        JSONSchemaProps schema = schemas.read(written, place);
-        describe(field, schema, place);
-        around.marks().add(place.path(), field, schema);
+        JSONSchemaProps schema = schemas.read(declaredType, schemaPath);
+        describe(field, schema, schemaPath);
+        around.marks().add(schemaPath.path(), field, schema);
         return Optional.of(schema);
     }
 
-    private void describe(BeanProperty field, JSONSchemaProps schema, Place place) {
+    private void describe(BeanProperty field, JSONSchemaProps schema, SchemaPath schemaPath) {
         PropertyMetadata metadata = field.getMetadata();
         if (metadata.getDescription() != null) {
             schema.setDescription(metadata.getDescription());
@@ -115,12 +115,12 @@ final class FieldReader {
         if (field.getAnnotation(PreserveUnknownFields.class) != null) {
             schema.setXKubernetesPreserveUnknownFields(true);
         }
-        constrain(schema, annotations(field), place);
-        Rules.add(schema, rules(field));
+        constrain(schema, annotations(field), schemaPath);
+        CelRules.add(schema, rules(field));
         Default named = field.getAnnotation(Default.class);
         String value = named == null ? metadata.getDefaultValue() : named.value();
         if (value != null) {
-            defaults.set(schema, value, place);
+            defaults.set(schema, value, schemaPath);
         }
     }
 
@@ -136,11 +136,11 @@ final class FieldReader {
     }
 
     /** Adds the constraint annotations to the schema of a field or of container elements. */
-    void constrain(JSONSchemaProps schema, Iterable<Annotation> annotations, Place place) {
+    void constrain(JSONSchemaProps schema, Iterable<Annotation> annotations, SchemaPath schemaPath) {
         Constraints.of(annotations)
-                .applyTo(schema, !place.isRepeated())
-                .forEach(why ->
-                        complaints.warning("%s: the API server cannot enforce a constraint, because %s", place, why));
+                .applyTo(schema, !schemaPath.isRepeated())
+                .forEach(why -> diagnostics.warning(
+                        "%s: the API server cannot enforce a constraint, because %s", schemaPath, why));
     }
 
     private static boolean isRequired(BeanProperty field, JSONSchemaProps schema) {

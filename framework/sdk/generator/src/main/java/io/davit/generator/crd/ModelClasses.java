@@ -34,25 +34,25 @@ final class ModelClasses {
                 && !type.isAnnotationPresent(JsonSerialize.class);
     }
 
-    JSONSchemaProps schema(Class<?> type, Place place) {
+    JSONSchemaProps schema(Class<?> type, SchemaPath schemaPath) {
         JSONSchemaProps schema = Schemas.object();
         Map<String, JSONSchemaProps> known = read.get(type);
         if (known == null) {
-            known = fields(type, place.inside(type));
+            known = fields(type, schemaPath.inside(type));
             read.put(type, known);
         }
         schema.setProperties(known);
         return schema;
     }
 
-    private Map<String, JSONSchemaProps> fields(Class<?> type, Place place) {
+    private Map<String, JSONSchemaProps> fields(Class<?> type, SchemaPath schemaPath) {
         Map<String, JSONSchemaProps> fields = new TreeMap<>();
         for (Field field : type.getDeclaredFields()) {
             JsonProperty named = field.getAnnotation(JsonProperty.class);
             if (named != null) {
-                Written written = new Written(
+                DeclaredType declaredType = new DeclaredType(
                         TypeFactory.defaultInstance().constructType(field.getGenericType()), field.getAnnotatedType());
-                fields.put(named.value(), schemas.read(written, place.field(named.value())));
+                fields.put(named.value(), schemas.read(declaredType, schemaPath.field(named.value())));
             }
         }
         if (type == ObjectMeta.class) {

@@ -29,76 +29,76 @@ final class SchemaReader {
 
     private final ObjectMapper json = new ObjectMapper();
     private final SerializerProvider serializers = json.getSerializerProviderInstance();
-    private final Deserialization deserialization;
+    private final DeserializationCheck deserialization;
     private final Subtypes subtypes;
-    private final Complaints complaints;
+    private final Diagnostics diagnostics;
     private final FieldReader fields;
     private final ModelClasses models = new ModelClasses(this);
 
-    SchemaReader(Complaints complaints) {
-        this.complaints = complaints;
-        this.deserialization = new Deserialization(json, complaints);
-        this.subtypes = new Subtypes(this, json.getDeserializationConfig(), complaints);
-        this.fields = new FieldReader(this, deserialization, complaints);
+    SchemaReader(Diagnostics diagnostics) {
+        this.diagnostics = diagnostics;
+        this.deserialization = new DeserializationCheck(json, diagnostics);
+        this.subtypes = new Subtypes(this, json.getDeserializationConfig(), diagnostics);
+        this.fields = new FieldReader(this, deserialization, diagnostics);
     }
 
     /** Returns the schema of a type, including the constraints on the elements of its lists and maps. */
-    JSONSchemaProps read(Written written, Place place) {
-        JavaType type = written.type();
-        Optional<JSONSchemaProps> known = KnownTypes.schema(written.raw());
+    JSONSchemaProps read(DeclaredType declaredType, SchemaPath schemaPath) {
+        JavaType type = declaredType.type();
+        Optional<JSONSchemaProps> known = KnownTypes.schema(declaredType.raw());
         if (known.isPresent()) {
             return known.get();
         }
-        if (written.raw() == Optional.class || type.isReferenceType()) {
-            return element(written.content(), place);
+        if (declaredType.raw() == Optional.class || type.isReferenceType()) {
+            return element(declaredType.content(), schemaPath);
         }
         if (type.isCollectionLikeType() || type.isArrayType()) {
-            return list(written, place);
+            return list(declaredType, schemaPath);
         }
         if (type.isMapLikeType()) {
-            return map(written, place);
+            return map(declaredType, schemaPath);
         }
-        return visit(type, place);
+        return visit(type, schemaPath);
     }
 
-    private JSONSchemaProps element(Written written, Place place) {
-        JSONSchemaProps schema = read(written, place);
-        fields.constrain(schema, written.annotations(), place);
+    private JSONSchemaProps element(DeclaredType declaredType, SchemaPath schemaPath) {
+        JSONSchemaProps schema = read(declaredType, schemaPath);
+        fields.constrain(schema, declaredType.annotations(), schemaPath);
         return schema;
     }
 
-    private JSONSchemaProps list(Written written, Place place) {
-        JSONSchemaProps items = element(written.content(), place.elements());
+    private JSONSchemaProps list(DeclaredType declaredType, SchemaPath schemaPath) {
+        JSONSchemaProps items = element(declaredType.content(), schemaPath.elements());
         JSONSchemaProps schema = Schemas.array(items);
-        if (Set.class.isAssignableFrom(written.raw()) && isScalar(items)) {
+        if (Set.class.isAssignableFrom(declaredType.raw()) && isScalar(items)) {
             schema.setXKubernetesListType("set");
         }
         return schema;
     }
 
     /** A schema can restrict map keys only by listing them or with a CEL rule. */
-    private JSONSchemaProps map(Written written, Place place) {
-        JSONSchemaProps values = element(written.content(), place.elements());
+    private JSONSchemaProps map(DeclaredType declaredType, SchemaPath schemaPath) {
+        JSONSchemaProps values = element(declaredType.content(), schemaPath.elements());
         JSONSchemaProps schema = Schemas.map(values);
-        JavaType key = written.type().getKeyType();
-        if (!place.isInput() || key.isTypeOrSuperTypeOf(String.class)) {
+        JavaType key = declaredType.type().getKeyType();
+        if (!schemaPath.isInput() || key.isTypeOrSuperTypeOf(String.class)) {
             return schema;
         }
         if (key.isEnumType()) {
             Map<String, JSONSchemaProps> constants = new TreeMap<>();
-            visit(key, place).getEnum().forEach(constant -> constants.put(constant.asText(), values));
+            visit(key, schemaPath).getEnum().forEach(constant -> constants.put(constant.asText(), values));
             schema.setAdditionalProperties(null);
             schema.setProperties(constants);
-        } else if ((key.hasRawClass(Integer.class) || key.hasRawClass(Long.class)) && !place.isRepeated()) {
+        } else if ((key.hasRawClass(Integer.class) || key.hasRawClass(Long.class)) && !schemaPath.isRepeated()) {
             int digits = key.hasRawClass(Integer.class) ? 9 : 18;
             schema.setXKubernetesValidations(List.of(new ValidationRuleBuilder()
                     .withRule("self.all(key, key.matches('^(0|-?[1-9][0-9]{0,%d})$'))".formatted(digits - 1))
                     .withMessage("keys must be integers of at most %d digits".formatted(digits))
                     .build()));
         } else {
-            complaints.mistake(
+            diagnostics.mistake(
                     "%s: the API server cannot check that keys are of type %s here; use String or an enum",
-                    place, key.getRawClass().getSimpleName());
+                    schemaPath, key.getRawClass().getSimpleName());
         }
         return schema;
     }
@@ -109,33 +109,33 @@ final class SchemaReader {
                 && !schema.getType().equals("array");
     }
 
-    JSONSchemaProps visit(JavaType type, Place place) {
-        if (place.around().contains(type.getRawClass())) {
-            complaints.mistake(
+    JSONSchemaProps visit(JavaType type, SchemaPath schemaPath) {
+        if (schemaPath.around().contains(type.getRawClass())) {
+            diagnostics.mistake(
                     "%s: a %s is recursive, which a CRD schema cannot express; limit it with "
                             + "@SchemaSwap(originalType = %s.class, fieldName = \"%s\", depth = 3) on %s",
-                    place,
+                    schemaPath,
                     type.getRawClass().getSimpleName(),
-                    place.around().getLast().getSimpleName(),
-                    place.name(),
-                    place.kind().getSimpleName());
+                    schemaPath.around().getLast().getSimpleName(),
+                    schemaPath.name(),
+                    schemaPath.kind().getSimpleName());
             return Schemas.any();
         }
         if (ModelClasses.contain(type.getRawClass())) {
-            return models.schema(type.getRawClass(), place);
+            return models.schema(type.getRawClass(), schemaPath);
         }
-        return subtypes.schema(type, place).orElseGet(() -> bean(type, place));
+        return subtypes.schema(type, schemaPath).orElseGet(() -> bean(type, schemaPath));
     }
 
     /** Returns the schema of the class itself, ignoring its subtypes. */
-    JSONSchemaProps bean(JavaType type, Place place) {
-        deserialization.checkCreation(type, place);
-        Form form = new Form(place);
+    JSONSchemaProps bean(JavaType type, SchemaPath schemaPath) {
+        deserialization.checkCreation(type, schemaPath);
+        Form form = new Form(schemaPath);
         form.setProvider(serializers);
         try {
             serializers.findValueSerializer(type).acceptJsonFormatVisitor(form, type);
         } catch (JsonMappingException e) {
-            complaints.mistake("%s: %s", place, e.getOriginalMessage());
+            diagnostics.mistake("%s: %s", schemaPath, e.getOriginalMessage());
         }
         return form.schema();
     }
@@ -143,21 +143,21 @@ final class SchemaReader {
     /** The visitor to which Jackson's serializers describe their output. */
     private final class Form extends JsonFormatVisitorWrapper.Base {
 
-        private final Place place;
+        private final SchemaPath schemaPath;
         private JSONSchemaProps made = Schemas.any();
         private @Nullable JSONSchemaProps otherFields;
 
-        Form(Place place) {
-            this.place = place;
+        Form(SchemaPath schemaPath) {
+            this.schemaPath = schemaPath;
         }
 
         @Override
         public JsonObjectFormatVisitor expectObjectFormat(JavaType type) {
             made = Schemas.object();
-            Place inside = place.inside(type.getRawClass());
+            SchemaPath inside = schemaPath.inside(type.getRawClass());
             deserialization
                     .anySetter(type)
-                    .ifPresent(values -> otherFields = read(new Written(values, null), inside.elements()));
+                    .ifPresent(values -> otherFields = read(new DeclaredType(values, null), inside.elements()));
             JsonObjectFormatVisitor visitor = fields.into(made, type, inside);
             visitor.setProvider(getProvider());
             return visitor;
@@ -165,17 +165,17 @@ final class SchemaReader {
 
         /** Returns the visited schema, including the fields that a {@code @JsonAnySetter} accepts. */
         JSONSchemaProps schema() {
-            if (otherFields == null || place.isRoot()) {
+            if (otherFields == null || schemaPath.isRoot()) {
                 return made;
             }
             if (otherFields.equals(Schemas.any())) {
                 made.setXKubernetesPreserveUnknownFields(true);
             } else if (made.getProperties().isEmpty()) {
                 made.setAdditionalProperties(Schemas.map(otherFields).getAdditionalProperties());
-            } else if (place.isInput()) {
-                complaints.mistake(
+            } else if (schemaPath.isInput()) {
+                diagnostics.mistake(
                         "%s: a CRD cannot have both named fields and others of a given type; let @JsonAnySetter take Object, or use a Map field",
-                        place);
+                        schemaPath);
             }
             return made;
         }

@@ -11,11 +11,12 @@ final class SelectableFields {
 
     private SelectableFields() {}
 
-    static List<io.fabric8.kubernetes.api.model.apiextensions.v1.SelectableField> of(Class<?> kind, Marks marks) {
+    static List<io.fabric8.kubernetes.api.model.apiextensions.v1.SelectableField> of(
+            Class<?> kind, FieldIndex fieldIndex) {
         return Stream.concat(
                         Arrays.stream(kind.getAnnotationsByType(AdditionalSelectableField.class))
                                 .map(AdditionalSelectableField::jsonPath),
-                        marks.all(SelectableField.class).keySet().stream())
+                        fieldIndex.all(SelectableField.class).keySet().stream())
                 .distinct()
                 .sorted()
                 .map(io.fabric8.kubernetes.api.model.apiextensions.v1.SelectableField::new)

@@ -21,57 +21,57 @@ final class Subtypes {
 
     private final SchemaReader schemas;
     private final DeserializationConfig config;
-    private final Complaints complaints;
+    private final Diagnostics diagnostics;
 
-    Subtypes(SchemaReader schemas, DeserializationConfig config, Complaints complaints) {
+    Subtypes(SchemaReader schemas, DeserializationConfig config, Diagnostics diagnostics) {
         this.schemas = schemas;
         this.config = config;
-        this.complaints = complaints;
+        this.diagnostics = diagnostics;
     }
 
     /** Returns the schema, or empty if the type is not polymorphic. */
-    Optional<JSONSchemaProps> schema(JavaType type, Place place) {
+    Optional<JSONSchemaProps> schema(JavaType type, SchemaPath schemaPath) {
         AnnotatedClass base = config.introspectClassAnnotations(type).getClassInfo();
         JsonTypeInfo info = base.getAnnotation(JsonTypeInfo.class);
         return info == null || info.use() == JsonTypeInfo.Id.NONE
                 ? Optional.empty()
-                : Optional.of(schema(type, base, info, place));
+                : Optional.of(schema(type, base, info, schemaPath));
     }
 
-    private JSONSchemaProps schema(JavaType type, AnnotatedClass base, JsonTypeInfo info, Place place) {
+    private JSONSchemaProps schema(JavaType type, AnnotatedClass base, JsonTypeInfo info, SchemaPath schemaPath) {
         String name = type.getRawClass().getSimpleName();
         boolean deduced = info.use() == JsonTypeInfo.Id.DEDUCTION;
         boolean named = info.use() == JsonTypeInfo.Id.NAME || info.use() == JsonTypeInfo.Id.SIMPLE_NAME;
         if (!(deduced || named)
                 || info.include() == JsonTypeInfo.As.WRAPPER_ARRAY
                 || info.include() == JsonTypeInfo.As.EXTERNAL_PROPERTY) {
-            complaints.mistake(
+            diagnostics.mistake(
                     "%s: a CRD cannot describe the @JsonTypeInfo of %s; use NAME with a property or a wrapper object, or DEDUCTION",
-                    place, name);
+                    schemaPath, name);
             return Schemas.any();
         }
         List<Union.Variant> variants = names(base, info).entrySet().stream()
                 .map(each -> new Union.Variant(
                         each.getKey(),
                         each.getValue(),
-                        variant(type, each.getKey(), place),
+                        variant(type, each.getKey(), schemaPath),
                         each.getKey() == info.defaultImpl()))
                 .toList();
         if (variants.isEmpty()) {
-            complaints.mistake("%s: %s names no subtypes; list them with @JsonSubTypes", place, name);
+            diagnostics.mistake("%s: %s names no subtypes; list them with @JsonSubTypes", schemaPath, name);
             return Schemas.any();
         }
         if (named && info.include() == JsonTypeInfo.As.WRAPPER_OBJECT) {
             return wrapper(variants);
         }
         String property = info.property().isEmpty() ? info.use().getDefaultPropertyName() : info.property();
-        return new Union(variants, deduced ? null : property, place, complaints).schema();
+        return new Union(variants, deduced ? null : property, schemaPath, diagnostics).schema();
     }
 
-    private JSONSchemaProps variant(JavaType base, Class<?> subtype, Place place) {
+    private JSONSchemaProps variant(JavaType base, Class<?> subtype, SchemaPath schemaPath) {
         return subtype == base.getRawClass()
-                ? schemas.bean(base, place)
-                : schemas.bean(config.constructSpecializedType(base, subtype), place.inside(base.getRawClass()));
+                ? schemas.bean(base, schemaPath)
+                : schemas.bean(config.constructSpecializedType(base, subtype), schemaPath.inside(base.getRawClass()));
     }
 
     /** Returns the concrete subtypes, each with the names that select it. */

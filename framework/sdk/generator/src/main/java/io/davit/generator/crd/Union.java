@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param discriminator the field that names the subtype; null if the subtype is deduced from the fields that are present
  * @see <a href="https://kubernetes.io/docs/tasks/extend-kubernetes/custom-resources/custom-resource-definitions/#specifying-a-structural-schema">Structural schemas</a>
  */
-record Union(List<Variant> variants, @Nullable String discriminator, Place place, Complaints complaints) {
+record Union(List<Variant> variants, @Nullable String discriminator, SchemaPath place, Diagnostics complaints) {
 
     /** @param isDefault whether it is chosen when the discriminator is absent */
     record Variant(Class<?> type, Set<String> names, JSONSchemaProps schema, boolean isDefault) {

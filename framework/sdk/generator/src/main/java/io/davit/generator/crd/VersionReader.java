@@ -22,14 +22,14 @@ final class VersionReader {
 
     private final SchemaReader schemas;
 
-    VersionReader(Complaints complaints) {
-        schemas = new SchemaReader(complaints);
+    VersionReader(Diagnostics diagnostics) {
+        schemas = new SchemaReader(diagnostics);
     }
 
     CustomResourceDefinitionVersion read(Class<?> kind) {
-        Marks marks = new Marks();
+        FieldIndex fieldIndex = new FieldIndex();
         JavaType type = TypeFactory.defaultInstance().constructType(kind);
-        JSONSchemaProps schema = schemas.read(new Written(type, null), Place.root(kind, marks));
+        JSONSchemaProps schema = schemas.read(new DeclaredType(type, null), SchemaPath.root(kind, fieldIndex));
         requireSpec(schema);
         describe(kind, schema);
         StatusSchema.complete(schema);
@@ -42,9 +42,9 @@ final class VersionReader {
                 .withNewSchema()
                 .withOpenAPIV3Schema(schema)
                 .endSchema()
-                .withSubresources(subresources(marks))
-                .withAdditionalPrinterColumns(Columns.of(kind, marks))
-                .withSelectableFields(SelectableFields.of(kind, marks))
+                .withSubresources(subresources(fieldIndex))
+                .withAdditionalPrinterColumns(PrinterColumns.of(kind, fieldIndex))
+                .withSelectableFields(SelectableFields.of(kind, fieldIndex))
                 .build();
     }
 
@@ -64,13 +64,14 @@ final class VersionReader {
         }
     }
 
-    private static CustomResourceSubresources subresources(Marks marks) {
+    private static CustomResourceSubresources subresources(FieldIndex fieldIndex) {
         CustomResourceSubresourcesBuilder made =
                 new CustomResourceSubresourcesBuilder().withNewStatus().endStatus();
-        Optional<String> spec = marks.path(SpecReplicas.class);
-        Optional<String> status = marks.path(StatusReplicas.class);
+        Optional<String> spec = fieldIndex.path(SpecReplicas.class);
+        Optional<String> status = fieldIndex.path(StatusReplicas.class);
         if (spec.isPresent() || status.isPresent()) {
-            made.withNewScale(marks.path(LabelSelector.class).orElse(null), spec.orElse(null), status.orElse(null));
+            made.withNewScale(
+                    fieldIndex.path(LabelSelector.class).orElse(null), spec.orElse(null), status.orElse(null));
         }
         return made.build();
     }

@@ -2,7 +2,7 @@ package io.davit.generator.change;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.davit.generator.crd.Definitions;
+import io.davit.generator.crd.CrdGenerator;
 import io.davit.generator.samples.cronjob.CronJob;
 import io.davit.generator.samples.versions.CronJobV2;
 import io.davit.generator.samples.webpage.WebPage;
@@ -92,8 +92,8 @@ class BreakingChangesTest {
 
     @Test
     void tellsOfVersionsAndKindsThatGo() {
-        List<CustomResourceDefinition> before = Definitions.of(List.of(CronJob.class, CronJobV2.class, WebPage.class));
-        List<CustomResourceDefinition> after = Definitions.of(List.of(CronJob.class));
+        List<CustomResourceDefinition> before = CrdGenerator.of(List.of(CronJob.class, CronJobV2.class, WebPage.class));
+        List<CustomResourceDefinition> after = CrdGenerator.of(List.of(CronJob.class));
 
         assertThat(BreakingChanges.between(before, after))
                 .map(BreakingChange::toString)
@@ -106,7 +106,7 @@ class BreakingChangesTest {
 
     @Test
     void findsNothingWhereNothingChanged() {
-        List<CustomResourceDefinition> same = Definitions.of(List.of(CronJob.class, CronJobV2.class));
+        List<CustomResourceDefinition> same = CrdGenerator.of(List.of(CronJob.class, CronJobV2.class));
 
         assertThat(BreakingChanges.between(same, same)).isEmpty();
     }

@@ -2,8 +2,8 @@ package io.davit.generator.chart;
 
 import io.davit.generator.Golden;
 import io.davit.generator.Samples;
-import io.davit.generator.crd.Definitions;
-import io.davit.generator.rbac.Rights;
+import io.davit.generator.crd.CrdGenerator;
+import io.davit.generator.rbac.RbacGenerator;
 import java.util.Locale;
 import java.util.SortedMap;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -15,8 +15,8 @@ class ChartTest {
         String name = sample.name().toLowerCase(Locale.ROOT);
         return Chart.of(
                 new Application(name, "1.0", "Sample: {{ .Values }}", "registry.example.com/" + name, true),
-                Definitions.of(sample.classes()),
-                Rights.of(sample.classes(), warning -> {}));
+                CrdGenerator.of(sample.classes()),
+                RbacGenerator.of(sample.classes(), warning -> {}));
     }
 
     @ParameterizedTest

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.davit.generator.Samples;
 import io.davit.generator.TestServer;
-import io.davit.generator.crd.Definitions;
-import io.davit.generator.rbac.Rights;
+import io.davit.generator.crd.CrdGenerator;
+import io.davit.generator.rbac.RbacGenerator;
 import io.fabric8.kubernetes.api.model.Namespace;
 import io.fabric8.kubernetes.api.model.NamespaceBuilder;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -49,8 +49,8 @@ class HelmTest {
     private String chartWithWebhooks() throws IOException {
         return write(ChartWebhooks.of(
                 new Application("versions", "1.0", "", "registry.example.com/versions", true),
-                Definitions.of(Samples.VERSIONS.classes()),
-                Rights.of(Samples.VERSIONS.classes(), warning -> {}),
+                CrdGenerator.of(Samples.VERSIONS.classes()),
+                RbacGenerator.of(Samples.VERSIONS.classes(), warning -> {}),
                 Set.of("cronjobs.batch.example.com")));
     }
 

@@ -102,7 +102,7 @@ class JakartaConstraintsTest {
 
     @BeforeAll
     void install() {
-        server.install(Definitions.of(List.of(Thing.class), warnings::add));
+        server.install(CrdGenerator.of(List.of(Thing.class), warnings::add));
     }
 
     @AfterAll

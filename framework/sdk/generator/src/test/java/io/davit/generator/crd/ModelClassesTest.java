@@ -47,7 +47,7 @@ class ModelClassesTest {
     @Test
     void haveTheFieldsThatJacksonWrites() {
         JsonNode ours = new ObjectMapper()
-                .valueToTree(Definitions.of(List.of(All.class)).getFirst())
+                .valueToTree(CrdGenerator.of(List.of(All.class)).getFirst())
                 .at("/spec/versions/0/schema/openAPIV3Schema/properties/spec");
         JsonNode theirs =
                 new ObjectMapper().valueToTree(JsonSchema.from(All.class)).at("/properties/spec");

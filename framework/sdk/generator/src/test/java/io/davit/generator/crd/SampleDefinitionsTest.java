@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 
 class SampleDefinitionsTest {
 
-    private static final List<CustomResourceDefinition> DEFINITIONS = Definitions.of(List.of(
+    private static final List<CustomResourceDefinition> DEFINITIONS = CrdGenerator.of(List.of(
             Certificate.class,
             CronJob.class,
             CronJobV2.class,

@@ -91,7 +91,7 @@ class TypesTest {
     @Test
     void cannotContainThemselves() {
         assertThatThrownBy(() -> spec(Disk.class))
-                .isInstanceOf(DefinitionMistakes.class)
+                .isInstanceOf(CrdGenerationException.class)
                 .hasMessage(
                         "Disk.spec.folders[*]: a Folder is recursive, which a CRD schema cannot express; limit it with "
                                 + "@SchemaSwap(originalType = Folder.class, fieldName = \"folders\", depth = 3) on Disk");
@@ -133,7 +133,7 @@ class TypesTest {
     @Test
     void haveDefaultsOfTheirOwnKind() {
         assertThatThrownBy(() -> spec(Mistaken.class))
-                .isInstanceOf(DefinitionMistakes.class)
+                .isInstanceOf(CrdGenerationException.class)
                 .hasMessage("""
                         Mistaken.spec.number: the default 'ten' is not of type integer
                         Mistaken.spec.size: the default 'HUGE' is not one of SMALL, large
@@ -191,7 +191,7 @@ class TypesTest {
     void failTheBuildIfAnAcceptedValueWouldNotBeRead() {
         assertThatThrownBy(() -> spec(Unread.class))
                 .isInstanceOfSatisfying(
-                        DefinitionMistakes.class,
+                        CrdGenerationException.class,
                         e -> assertThat(String.valueOf(e.getMessage()).lines())
                                 .extracting(line -> line.substring(0, line.indexOf(':')))
                                 .containsExactly(
@@ -208,14 +208,14 @@ class TypesTest {
     void areNamedInAWarningIfOnlyTheJvmCanValidateThem() {
         List<String> warnings = new ArrayList<>();
 
-        Definitions.of(List.of(Thing.class), warnings::add);
+        CrdGenerator.of(List.of(Thing.class), warnings::add);
 
         assertThat(warnings).singleElement().asString().startsWith("Thing.spec.address: the API server cannot tell");
     }
 
     private static JsonNode spec(Class<?> kind) {
         return new com.fasterxml.jackson.databind.ObjectMapper()
-                .valueToTree(Definitions.of(List.of(kind)).getFirst())
+                .valueToTree(CrdGenerator.of(List.of(kind)).getFirst())
                 .at("/spec/versions/0/schema/openAPIV3Schema/properties/spec");
     }
 }

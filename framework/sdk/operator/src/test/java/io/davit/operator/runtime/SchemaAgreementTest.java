@@ -16,7 +16,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.davit.generator.crd.Definitions;
+import io.davit.generator.crd.CrdGenerator;
 import io.davit.model.text.Durations;
 import io.davit.model.text.UnreadableException;
 import io.davit.operator.runtime.api.ApiClient;
@@ -287,7 +287,7 @@ class SchemaAgreementTest {
 
     @TestFactory
     Stream<DynamicTest> acceptedValuesAreReadIntact() {
-        return MAPPER.valueToTree(Definitions.of(List.of(Sample.class)).getFirst())
+        return MAPPER.valueToTree(CrdGenerator.of(List.of(Sample.class)).getFirst())
                 .at("/spec/versions/0/schema/openAPIV3Schema/properties/spec/properties")
                 .propertyStream()
                 .map(field -> dynamicTest(field.getKey(), () -> check(field.getKey(), field.getValue())));

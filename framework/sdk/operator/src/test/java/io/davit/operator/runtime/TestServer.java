@@ -4,7 +4,7 @@ import io.davit.apiserver.DavitServer;
 import io.davit.apiserver.DavitServerOptions;
 import io.davit.apiserver.security.StaticToken;
 import io.davit.await.Await;
-import io.davit.generator.crd.Definitions;
+import io.davit.generator.crd.CrdGenerator;
 import io.davit.operator.runtime.api.KubernetesJson;
 import io.davit.pki.HostNames;
 import io.davit.pki.Keyring;
@@ -64,7 +64,7 @@ public final class TestServer implements AutoCloseable {
     }
 
     void install(Class<?>... kinds) {
-        Definitions.of(List.of(kinds)).forEach(definition -> {
+        CrdGenerator.of(List.of(kinds)).forEach(definition -> {
             client.resource(definition).serverSideApply();
             client.resource(definition)
                     .waitUntilCondition(

@@ -3,7 +3,7 @@ package io.davit.webhook.boot;
 import io.davit.operator.Conversion;
 import io.davit.operator.Operator;
 import io.davit.operator.Webhook;
-import io.davit.operator.plan.OperatorMistakes;
+import io.davit.operator.plan.InvalidOperatorException;
 import io.davit.operator.plan.OperatorPlan;
 import io.davit.operator.plan.WebhookPlan;
 import io.davit.operator.runtime.api.KubernetesJson;
@@ -12,8 +12,8 @@ import io.davit.operator.runtime.boot.OperatorProperties;
 import io.davit.operator.runtime.boot.StartFailure;
 import io.davit.webhook.Webhooks;
 import io.davit.webhook.review.AdmissionWebhook;
-import io.davit.webhook.review.Constraints;
-import io.davit.webhook.review.Conversions;
+import io.davit.webhook.review.ConstraintCheck;
+import io.davit.webhook.review.ConversionReviews;
 import io.davit.webhook.review.JakartaConstraints;
 import io.davit.webhook.review.ReviewEndpoint;
 import io.fabric8.kubernetes.client.CustomResource;
@@ -58,14 +58,14 @@ public final class WebhookAutoConfiguration {
     @Bean
     Webhooks webhooks(
             ListableBeanFactory beans,
-            ObjectProvider<Constraints> constraints,
+            ObjectProvider<ConstraintCheck> constraints,
             ObjectProvider<MeterRegistry> meters,
             ObjectProvider<KubernetesClient> client,
             KubernetesJson json,
             OperatorProperties operators,
             WebhookProperties properties,
             Environment environment) {
-        Conversions conversions = new Conversions(json.mapper());
+        ConversionReviews conversions = new ConversionReviews(json.mapper());
         beans.getBeansOfType(Conversion.class).values().forEach(bean -> add(bean, conversions));
         String application = environment.getProperty("spring.application.name", "operator");
         return new WebhookFactory(
@@ -79,7 +79,7 @@ public final class WebhookAutoConfiguration {
                         admission(beans),
                         List.copyOf(beans.getBeansOfType(ReviewEndpoint.class).values()),
                         conversions,
-                        constraints.getIfAvailable(Constraints::none),
+                        constraints.getIfAvailable(ConstraintCheck::none),
                         meters.getIfAvailable(CompositeMeterRegistry::new));
     }
 
@@ -115,7 +115,7 @@ public final class WebhookAutoConfiguration {
         beans.values().forEach(bean -> {
             try {
                 plans.put(reader.apply(AopUtils.getTargetClass(bean)), bean);
-            } catch (OperatorMistakes e) {
+            } catch (InvalidOperatorException e) {
                 mistakes.addAll(e.mistakes());
             }
         });
@@ -123,7 +123,7 @@ public final class WebhookAutoConfiguration {
     }
 
     @SuppressWarnings({"unchecked", "rawtypes"}) // The interface's type parameters guarantee the types.
-    private static void add(Conversion bean, Conversions conversions) {
+    private static void add(Conversion bean, ConversionReviews conversions) {
         Class<?>[] versions = Objects.requireNonNull(
                 GenericTypeResolver.resolveTypeArguments(AopUtils.getTargetClass(bean), Conversion.class),
                 () -> bean.getClass().getName() + " does not declare the type arguments of Conversion");
@@ -141,7 +141,7 @@ public final class WebhookAutoConfiguration {
         @Bean
         @ConditionalOnMissingBean
         @ConditionalOnBean(Validator.class)
-        Constraints webhookConstraints(Validator validator) {
+        ConstraintCheck webhookConstraints(Validator validator) {
             return new JakartaConstraints(validator);
         }
     }

@@ -4,21 +4,21 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.davit.operator.runtime.boot.OperatorProperties;
 import io.davit.pki.HostNames;
 import io.davit.pki.ServerIdentity;
-import io.davit.webhook.Answers;
+import io.davit.webhook.WebhookDispatcher;
 import io.davit.webhook.Webhooks;
 import io.davit.webhook.certificate.Certificates;
+import io.davit.webhook.certificate.InMemoryCertificates;
 import io.davit.webhook.certificate.MountedCertificates;
-import io.davit.webhook.certificate.OwnCertificates;
 import io.davit.webhook.certificate.SharedCertificates;
-import io.davit.webhook.registration.Address;
-import io.davit.webhook.registration.Entries;
-import io.davit.webhook.registration.Entry;
+import io.davit.webhook.registration.NamespaceScope;
 import io.davit.webhook.registration.Registration;
-import io.davit.webhook.registration.Scope;
+import io.davit.webhook.registration.WebhookEntries;
+import io.davit.webhook.registration.WebhookEntry;
+import io.davit.webhook.registration.WebhookLocation;
 import io.davit.webhook.review.AdmissionReviews;
 import io.davit.webhook.review.AdmissionWebhook;
-import io.davit.webhook.review.Constraints;
-import io.davit.webhook.review.Conversions;
+import io.davit.webhook.review.ConstraintCheck;
+import io.davit.webhook.review.ConversionReviews;
 import io.davit.webhook.review.ReviewEndpoint;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -55,8 +55,8 @@ record WebhookFactory(
     Webhooks make(
             List<AdmissionWebhook> webhooks,
             List<ReviewEndpoint> endpoints,
-            Conversions conversions,
-            Constraints constraints,
+            ConversionReviews conversions,
+            ConstraintCheck constraints,
             MeterRegistry meters) {
         boolean inCluster = properties.service() != null;
         return new Webhooks(
@@ -70,7 +70,8 @@ record WebhookFactory(
                         properties.interval(),
                         inCluster ? SILENCE : Duration.ZERO),
                 this::certificates,
-                new Answers(webhooks, endpoints, new AdmissionReviews(mapper, constraints), conversions, meters),
+                new WebhookDispatcher(
+                        webhooks, endpoints, new AdmissionReviews(mapper, constraints), conversions, meters),
                 port -> new Registration(
                         client.get(),
                         mapper,
@@ -81,17 +82,17 @@ record WebhookFactory(
                         properties.conversions() ? conversions.definitions() : Set.of()));
     }
 
-    private List<Entry> entries(List<AdmissionWebhook> webhooks, List<ReviewEndpoint> endpoints) {
+    private List<WebhookEntry> entries(List<AdmissionWebhook> webhooks, List<ReviewEndpoint> endpoints) {
         Set<String> excluded = new HashSet<>(properties.excludedNamespaces());
         if (properties.service() != null) {
             excluded.add(namespace());
         }
-        Scope scope = Scope.of(operators.namespaces(), excluded);
-        List<Entry> entries = new ArrayList<>();
-        webhooks.forEach(webhook -> entries.addAll(Entries.of(webhook, scope)));
-        endpoints.forEach(endpoint -> entries.addAll(Entries.of(endpoint, scope)));
+        NamespaceScope scope = NamespaceScope.of(operators.namespaces(), excluded);
+        List<WebhookEntry> entries = new ArrayList<>();
+        webhooks.forEach(webhook -> entries.addAll(WebhookEntries.of(webhook, scope)));
+        endpoints.forEach(endpoint -> entries.addAll(WebhookEntries.of(endpoint, scope)));
         if (properties.watchdog()) {
-            entries.add(Entries.probe(name(), namespace()));
+            entries.add(WebhookEntries.probe(name(), namespace()));
         }
         return entries;
     }
@@ -113,10 +114,10 @@ record WebhookFactory(
         return Objects.requireNonNullElse(client.get().getNamespace(), "default");
     }
 
-    private Address address(int port) {
+    private WebhookLocation address(int port) {
         return properties.service() == null
-                ? new Address.Beside(properties.host(), port)
-                : new Address.InCluster(namespace(), properties.service(), properties.servicePort(), pod);
+                ? new WebhookLocation.Beside(properties.host(), port)
+                : new WebhookLocation.InCluster(namespace(), properties.service(), properties.servicePort(), pod);
     }
 
     /** Certificates use the system clock, even if a test has advanced the operators' clock. */
@@ -126,7 +127,7 @@ record WebhookFactory(
         }
         HostNames hosts = HostNames.of(address(0).hosts());
         if (properties.service() == null) {
-            return new OwnCertificates(
+            return new InMemoryCertificates(
                     ServerIdentity.create(name(), hosts, Clock.systemUTC()), hosts, OVERLAP, Clock.systemUTC());
         }
         Certificates shared = new SharedCertificates(

@@ -61,11 +61,11 @@ record Probe(String webhook, String namespace, String label) {
         return new Probe(webhook, namespace, UUID.randomUUID().toString());
     }
 
-    Entry entry() {
-        return new Entry(
+    WebhookEntry entry() {
+        return new WebhookEntry(
                 false,
-                Paths.TRIAL,
-                Entries.usual(new ValidatingWebhookBuilder())
+                WebhookPaths.TRIAL,
+                WebhookEntries.usual(new ValidatingWebhookBuilder())
                         .withName(webhook)
                         .addNewRule()
                         .withApiGroups("coordination.k8s.io")
@@ -76,7 +76,7 @@ record Probe(String webhook, String namespace, String label) {
                         .endRule()
                         .withMatchPolicy("Equivalent")
                         .withFailurePolicy("Fail")
-                        .withNamespaceSelector(Scope.of(namespace))
+                        .withNamespaceSelector(NamespaceScope.of(namespace))
                         .withObjectSelector(new LabelSelectorBuilder()
                                 .withMatchLabels(Map.of(LABEL, label))
                                 .build())

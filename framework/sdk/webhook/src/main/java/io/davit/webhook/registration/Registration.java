@@ -24,11 +24,11 @@ public final class Registration {
     public static final String TRIAL_ANSWER = Probe.ANSWER;
 
     private final KubernetesClient client;
-    private final Address address;
-    private final List<Entry> entries;
-    private final Trial trial;
-    private final Configurations configurations;
-    private final ConvertedKinds converted;
+    private final WebhookLocation webhookLocation;
+    private final List<WebhookEntry> entries;
+    private final ConnectivityCheck check;
+    private final WebhookConfigurations configurations;
+    private final ConversionRegistration converted;
     private boolean tried;
 
     /**
@@ -41,15 +41,16 @@ public final class Registration {
             ObjectMapper mapper,
             String name,
             String namespace,
-            Address address,
-            List<Entry> entries,
+            WebhookLocation webhookLocation,
+            List<WebhookEntry> entries,
             Set<String> definitions) {
         this.client = once(client);
-        this.address = address;
+        this.webhookLocation = webhookLocation;
         this.entries = entries;
-        this.configurations = new Configurations(this.client, name);
-        this.trial = new Trial(this.client, configurations, Probe.ofTrial(name, namespace), address);
-        this.converted = new ConvertedKinds(this.client, mapper, definitions, address);
+        this.configurations = new WebhookConfigurations(this.client, name);
+        this.check =
+                new ConnectivityCheck(this.client, configurations, Probe.ofTrial(name, namespace), webhookLocation);
+        this.converted = new ConversionRegistration(this.client, mapper, definitions, webhookLocation);
     }
 
     /**
@@ -74,23 +75,23 @@ public final class Registration {
     public void keep(List<X509Certificate> authorities) throws InterruptedException {
         String bundle =
                 Base64.getEncoder().encodeToString(Pem.certificates(authorities).getBytes(StandardCharsets.US_ASCII));
-        Configurations.Present present = configurations.read();
+        WebhookConfigurations.Present present = configurations.read();
         if (!present.complete()) {
-            configurations.createMissing(address);
+            configurations.createMissing(webhookLocation);
         }
         if (!tried || (present.isWithdrawn() && !entries.isEmpty())) {
-            trial.run(bundle);
-            configurations.write(entries, address, bundle);
+            check.run(bundle);
+            configurations.write(entries, webhookLocation, bundle);
             converted.write(bundle);
-            if (address instanceof Address.Beside) {
+            if (webhookLocation instanceof WebhookLocation.Beside) {
                 // The caller that started this process may send its first request immediately.
-                trial.awaitPropagation(bundle);
+                check.awaitPropagation(bundle);
             }
             tried = true;
             return;
         }
         if (!present.trusts(bundle) || (!present.has(entries) && !isAnotherReplica(present.writer()))) {
-            configurations.write(entries, address, bundle);
+            configurations.write(entries, webhookLocation, bundle);
         }
         if (!converted.trust(bundle)) {
             converted.write(bundle);
@@ -99,7 +100,7 @@ public final class Registration {
 
     /** During an upgrade the newest replica has written the entries, and an older one must not revert them. */
     private boolean isAnotherReplica(String pod) {
-        return address instanceof Address.InCluster at
+        return webhookLocation instanceof WebhookLocation.InCluster at
                 && Replicas.others(at, client).contains(pod);
     }
 
@@ -109,12 +110,12 @@ public final class Registration {
      * @return whether they are unregistered
      */
     public boolean withdraw() {
-        return switch (address) {
-            case Address.Beside ignored -> {
+        return switch (webhookLocation) {
+            case WebhookLocation.Beside ignored -> {
                 configurations.delete();
                 yield true;
             }
-            case Address.InCluster at -> {
+            case WebhookLocation.InCluster at -> {
                 if (!Replicas.others(at, client).isEmpty()) {
                     yield false;
                 }

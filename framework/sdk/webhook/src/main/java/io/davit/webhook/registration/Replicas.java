@@ -15,7 +15,7 @@ final class Replicas {
      * Returns the names of the other pods that are ready and not terminating. An endpoint that is not a pod has the
      * empty name.
      */
-    static Set<String> others(Address.InCluster at, KubernetesClient client) {
+    static Set<String> others(WebhookLocation.InCluster at, KubernetesClient client) {
         return client
                 .discovery()
                 .v1()

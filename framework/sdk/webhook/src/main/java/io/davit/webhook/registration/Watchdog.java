@@ -13,7 +13,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Unregisters an application's webhooks when the API server has been unable to reach them for some time. It runs in a
  * separate process, so it also works when all replicas hang or were killed. The webhooks register again once they pass
- * a {@link Trial}.
+ * a {@link ConnectivityCheck}.
  *
  * <p>The application must set {@code davit.webhook.watchdog=true}.
  */
@@ -22,7 +22,7 @@ public final class Watchdog {
     private static final Logger LOG = LoggerFactory.getLogger(Watchdog.class);
 
     private final KubernetesClient client;
-    private final Configurations configurations;
+    private final WebhookConfigurations configurations;
     private final Probe probe;
     private final Duration patience;
     private final Clock clock;
@@ -35,7 +35,7 @@ public final class Watchdog {
      */
     public Watchdog(KubernetesClient client, String name, String namespace, Duration patience, Clock clock) {
         this.client = Registration.once(client);
-        this.configurations = new Configurations(this.client, name);
+        this.configurations = new WebhookConfigurations(this.client, name);
         this.probe = Probe.ofWatchdog(name, namespace);
         this.patience = patience;
         this.clock = clock;

@@ -35,9 +35,9 @@ public final class AdmissionReviews {
             Pattern.compile("(?s)(?<field>(?:spec|metadata|data)[-\\w.\\[\\]]*): (?<message>.+)");
 
     private final ObjectMapper mapper;
-    private final Constraints constraints;
+    private final ConstraintCheck constraints;
 
-    public AdmissionReviews(ObjectMapper mapper, Constraints constraints) {
+    public AdmissionReviews(ObjectMapper mapper, ConstraintCheck constraints) {
         this.mapper = mapper;
         this.constraints = constraints;
     }
@@ -52,7 +52,7 @@ public final class AdmissionReviews {
     /**
      * Handles a mutating review by applying defaults.
      *
-     * @throws BadReview if the body is not a valid review
+     * @throws MalformedReviewException if the body is not a valid review
      * @throws Exception if a method fails unexpectedly
      */
     public Answer defaults(AdmissionWebhook webhook, byte[] body) throws Exception {
@@ -83,7 +83,7 @@ public final class AdmissionReviews {
     /**
      * Handles a validating review, and reports all violations.
      *
-     * @throws BadReview if the body is not a valid review
+     * @throws MalformedReviewException if the body is not a valid review
      * @throws Exception if a method fails unexpectedly
      */
     public Answer check(AdmissionWebhook webhook, byte[] body) throws Exception {
@@ -119,7 +119,7 @@ public final class AdmissionReviews {
     /**
      * Denies the request unconditionally.
      *
-     * @throws BadReview if the body is not a valid review
+     * @throws MalformedReviewException if the body is not a valid review
      */
     public Answer refuse(byte[] body, String message) {
         ObjectNode request = request(body);
@@ -159,9 +159,10 @@ public final class AdmissionReviews {
     }
 
     private ObjectNode request(byte[] body) {
-        ObjectNode request = ReviewText.request(body, VERSION, KIND, mapper);
+        ObjectNode request = ReviewEnvelope.request(body, VERSION, KIND, mapper);
         if (!request.path("object").isObject()) {
-            throw new BadReview("the AdmissionReview has no request.object; only CREATE and UPDATE are supported");
+            throw new MalformedReviewException(
+                    "the AdmissionReview has no request.object; only CREATE and UPDATE are supported");
         }
         return request;
     }
@@ -226,6 +227,6 @@ public final class AdmissionReviews {
 
     private Answer answer(ObjectNode request, ObjectNode response) {
         return new Answer(
-                response.path("allowed").asBoolean(), ReviewText.answer(VERSION, KIND, request, response, mapper));
+                response.path("allowed").asBoolean(), ReviewEnvelope.answer(VERSION, KIND, request, response, mapper));
     }
 }

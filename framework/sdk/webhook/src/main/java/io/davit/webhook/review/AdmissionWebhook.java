@@ -6,7 +6,7 @@ import io.davit.operator.plan.Role;
 import io.davit.operator.plan.Step;
 import io.davit.operator.plan.WebhookPlan;
 import io.davit.operator.runtime.api.Kind;
-import io.davit.operator.runtime.reconcile.Methods;
+import io.davit.operator.runtime.reconcile.MethodInvoker;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -36,13 +36,13 @@ public record AdmissionWebhook(
     public static List<AdmissionWebhook> of(Map<OperatorPlan, Object> operators, Map<WebhookPlan, Object> webhooks) {
         Map<String, AdmissionWebhook> all = new LinkedHashMap<>();
         operators.forEach((plan, bean) -> {
-            Methods methods = new Methods(plan.type(), plan.steps(), bean);
+            MethodInvoker methods = new MethodInvoker(plan.type(), plan.steps(), bean);
             plan.steps()
                     .forEach(step -> add(
                             all, name(plan), plan.resource(), plan.selector(), FailurePolicy.Ignore, methods, step));
         });
         webhooks.forEach((plan, bean) -> {
-            Methods methods = new Methods(plan.type(), plan.steps(), bean);
+            MethodInvoker methods = new MethodInvoker(plan.type(), plan.steps(), bean);
             plan.steps().forEach(step -> {
                 Class<? extends HasMetadata> kind =
                         step.method().getParameterTypes()[0].asSubclass(HasMetadata.class);
@@ -59,7 +59,7 @@ public record AdmissionWebhook(
             Class<? extends HasMetadata> kind,
             String selector,
             FailurePolicy failurePolicy,
-            Methods methods,
+            MethodInvoker methods,
             Step step) {
         if (step.role() != Role.CHECK && step.role() != Role.DEFAULTS) {
             return;

@@ -2,12 +2,12 @@ package io.davit.webhook.review;
 
 import io.davit.operator.Admission;
 import io.davit.operator.plan.Step;
-import io.davit.operator.runtime.reconcile.Methods;
+import io.davit.operator.runtime.reconcile.MethodInvoker;
 import io.davit.operator.runtime.reconcile.Specs;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 
 /** A {@code @Check} or {@code @Defaults} method of a bean. */
-record BeanMethod(Methods methods, Step step) {
+record BeanMethod(MethodInvoker methods, Step step) {
 
     /** Returns normally if the object is valid, and otherwise throws the method's exception. */
     void check(HasMetadata object, Admission<HasMetadata> admission) throws Exception {

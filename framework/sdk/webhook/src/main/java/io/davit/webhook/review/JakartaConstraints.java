@@ -9,7 +9,7 @@ import java.util.List;
  * Validates a custom resource's spec with Jakarta Validation, including constraints that a schema or CEL rule cannot
  * express.
  */
-public record JakartaConstraints(Validator validator) implements Constraints {
+public record JakartaConstraints(Validator validator) implements ConstraintCheck {
 
     @Override
     public List<String> violations(HasMetadata object) {

@@ -25,7 +25,7 @@ public interface ReviewEndpoint {
     List<ValidatingWebhook> entries();
 
     /**
-     * @throws BadReview if the body is not a valid review
+     * @throws MalformedReviewException if the body is not a valid review
      */
     AdmissionReviews.Answer answer(byte[] review);
 }

@@ -37,8 +37,8 @@ public final class ReviewServer implements AutoCloseable {
     private final Vertx vertx;
     private final HttpServer server;
     private final ReviewLimits limits;
-    private final Function<Question, Reply> answers;
-    private final OpenBytes openBytes;
+    private final Function<WebhookRequest, WebhookResponse> answers;
+    private final InFlightBytes inFlightBytes;
     private final AtomicInteger open = new AtomicInteger();
     private volatile boolean leaving;
     private volatile long askedAt = System.nanoTime();
@@ -48,10 +48,10 @@ public final class ReviewServer implements AutoCloseable {
             int port,
             X509ExtendedKeyManager keys,
             ReviewLimits limits,
-            Function<Question, Reply> answers) {
+            Function<WebhookRequest, WebhookResponse> answers) {
         this.limits = limits;
         this.answers = answers;
-        this.openBytes = new OpenBytes(limits.openBytes());
+        this.inFlightBytes = new InFlightBytes(limits.openBytes());
         this.vertx = Vertx.vertx(new VertxOptions()
                 .setEventLoopPoolSize(EVENT_LOOPS)
                 .setWorkerPoolSize(1)
@@ -82,7 +82,7 @@ public final class ReviewServer implements AutoCloseable {
             int port,
             X509ExtendedKeyManager keys,
             ReviewLimits limits,
-            Function<Question, Reply> answers) {
+            Function<WebhookRequest, WebhookResponse> answers) {
         ReviewServer started = new ReviewServer(host, port, keys, limits, answers);
         try {
             started.server.listen().toCompletionStage().toCompletableFuture().join();
@@ -101,7 +101,7 @@ public final class ReviewServer implements AutoCloseable {
 
     private void receive(HttpServerRequest request) {
         if (request.method() != HttpMethod.POST) {
-            send(request.response(), Reply.text(NOT_ALLOWED, "webhooks accept only POST requests"));
+            send(request.response(), WebhookResponse.text(NOT_ALLOWED, "webhooks accept only POST requests"));
             return;
         }
         if (leaving) {
@@ -109,14 +109,16 @@ public final class ReviewServer implements AutoCloseable {
             request.response().putHeader("Connection", "close");
         }
         Buffer body = Buffer.buffer();
-        OpenBytes.Share share = openBytes.new Share();
+        InFlightBytes.Share share = inFlightBytes.new Share();
         request.exceptionHandler(gone -> share.close());
         request.handler(part -> {
             if (body.length() + part.length() > limits.bodyBytes()) {
                 refuse(
                         request,
                         share,
-                        Reply.text(Reply.TOO_LARGE, "the request body exceeds %d bytes".formatted(limits.bodyBytes())));
+                        WebhookResponse.text(
+                                WebhookResponse.TOO_LARGE,
+                                "the request body exceeds %d bytes".formatted(limits.bodyBytes())));
             } else if (share.take(part.length())) {
                 body.appendBuffer(part);
             } else {
@@ -124,29 +126,30 @@ public final class ReviewServer implements AutoCloseable {
                 refuse(
                         request,
                         share,
-                        Reply.text(Reply.BUSY, "in-flight requests exceed the memory limit; retry later"));
+                        WebhookResponse.text(
+                                WebhookResponse.BUSY, "in-flight requests exceed the memory limit; retry later"));
             }
         });
         request.endHandler(end -> {
             if (!request.response().ended()) {
                 request.exceptionHandler(null);
-                answer(request, new Question(request.path(), body.getBytes()), share);
+                answer(request, new WebhookRequest(request.path(), body.getBytes()), share);
             }
         });
     }
 
     /** Rejects the request without reading the rest of its body. */
-    private static void refuse(HttpServerRequest request, OpenBytes.Share share, Reply reply) {
+    private static void refuse(HttpServerRequest request, InFlightBytes.Share share, WebhookResponse webhookResponse) {
         request.handler(null);
         share.close();
         HttpServerResponse response = request.response();
         if (!response.ended()) {
             response.putHeader("Connection", "close");
-            send(response, reply);
+            send(response, webhookResponse);
         }
     }
 
-    private void answer(HttpServerRequest request, Question question, OpenBytes.Share share) {
+    private void answer(HttpServerRequest request, WebhookRequest webhookRequest, InFlightBytes.Share share) {
         Duration time = limits.deadline(Objects.requireNonNullElse(request.getParam("timeout"), ""));
         HttpServerResponse response = request.response();
         AtomicReference<@Nullable Thread> at = new AtomicReference<>();
@@ -161,19 +164,21 @@ public final class ReviewServer implements AutoCloseable {
                 }
                 send(
                         response,
-                        Reply.text(Reply.TIMEOUT, "the webhook did not respond within " + time.toMillis() + " ms"));
+                        WebhookResponse.text(
+                                WebhookResponse.TIMEOUT,
+                                "the webhook did not respond within " + time.toMillis() + " ms"));
             }
         });
         Thread.ofVirtual().name("review").start(() -> {
             at.set(Thread.currentThread());
             try {
-                Reply reply;
+                WebhookResponse webhookResponse;
                 try (share) {
-                    reply = answered.get() ? null : answers.apply(question);
+                    webhookResponse = answered.get() ? null : answers.apply(webhookRequest);
                 }
-                if (reply != null && answered.compareAndSet(false, true)) {
+                if (webhookResponse != null && answered.compareAndSet(false, true)) {
                     vertx.cancelTimer(timer);
-                    send(response, reply);
+                    send(response, webhookResponse);
                 }
             } finally {
                 open.decrementAndGet();
@@ -181,11 +186,11 @@ public final class ReviewServer implements AutoCloseable {
         });
     }
 
-    private static void send(HttpServerResponse response, Reply reply) {
+    private static void send(HttpServerResponse response, WebhookResponse webhookResponse) {
         if (!response.closed()) {
-            response.setStatusCode(reply.status())
-                    .putHeader("Content-Type", reply.type())
-                    .end(Buffer.buffer(reply.body()));
+            response.setStatusCode(webhookResponse.status())
+                    .putHeader("Content-Type", webhookResponse.type())
+                    .end(Buffer.buffer(webhookResponse.body()));
         }
     }
 

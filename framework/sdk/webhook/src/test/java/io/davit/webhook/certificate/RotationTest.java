@@ -6,9 +6,9 @@ import io.davit.pki.ClientTls;
 import io.davit.pki.HostNames;
 import io.davit.pki.ServerIdentity;
 import io.davit.pki.ServingKeyManager;
-import io.davit.webhook.server.Reply;
 import io.davit.webhook.server.ReviewLimits;
 import io.davit.webhook.server.ReviewServer;
+import io.davit.webhook.server.WebhookResponse;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -55,7 +55,7 @@ class RotationTest {
         Instant now = Instant.now();
         ServerIdentity old = ServerIdentity.create("webhooks", HOSTS, at(now.minus(Duration.ofDays(3000))))
                 .renewed(HOSTS, OVERLAP, at(now.minus(Duration.ofDays(310))));
-        return new OwnCertificates(old, HOSTS, OVERLAP, Clock.systemUTC());
+        return new InMemoryCertificates(old, HOSTS, OVERLAP, Clock.systemUTC());
     }
 
     private static Clock at(Instant time) {
@@ -70,7 +70,7 @@ class RotationTest {
                         0,
                         new ServingKeyManager(() -> certificates.serving()),
                         ReviewLimits.USUAL,
-                        question -> Reply.text(200, "yes"));
+                        webhookRequest -> WebhookResponse.text(200, "yes"));
                 ExecutorService senders = Executors.newVirtualThreadPerTaskExecutor()) {
             URI url = URI.create("https://127.0.0.1:" + server.port() + "/check");
             for (int i = 0; i < SENDERS; i++) {

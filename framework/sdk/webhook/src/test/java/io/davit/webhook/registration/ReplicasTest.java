@@ -27,9 +27,10 @@ class ReplicasTest {
 
     private static final ApiServer SERVER = new ApiServer();
     private static final KubernetesClient CLIENT = SERVER.client();
-    private static final Address SERVICE = new Address.InCluster("default", "pages-webhook", 443, "pages-1");
-    private static final Scope SCOPE = Scope.of(Set.of(), List.of("default"));
-    private static final List<Entry> ENTRIES = Entries.of(
+    private static final WebhookLocation SERVICE =
+            new WebhookLocation.InCluster("default", "pages-webhook", 443, "pages-1");
+    private static final NamespaceScope SCOPE = NamespaceScope.of(Set.of(), List.of("default"));
+    private static final List<WebhookEntry> ENTRIES = WebhookEntries.of(
             new AdmissionWebhook("pages.pods.core", Kind.of(Pod.class), "", FailurePolicy.Fail, List.of(), List.of()),
             SCOPE);
 
@@ -38,7 +39,7 @@ class ReplicasTest {
 
     @BeforeEach
     void register() {
-        Configurations configurations = new Configurations(CLIENT, "pages");
+        WebhookConfigurations configurations = new WebhookConfigurations(CLIENT, "pages");
         configurations.createMissing(SERVICE);
         configurations.write(ENTRIES, SERVICE, "bm9uZQ==");
     }

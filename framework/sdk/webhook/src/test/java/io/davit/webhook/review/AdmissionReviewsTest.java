@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 class AdmissionReviewsTest {
 
     private final ObjectMapper mapper = new KubernetesJson().mapper();
-    private final AdmissionReviews reviews = new AdmissionReviews(mapper, Constraints.none());
+    private final AdmissionReviews reviews = new AdmissionReviews(mapper, ConstraintCheck.none());
     private final AdmissionWebhook boats = AdmissionWebhook.of(
                     Map.of(OperatorPlan.of(Boats.class), new Boats()), Map.of())
             .getFirst();
@@ -105,7 +105,7 @@ class AdmissionReviewsTest {
 
     private void assertBad(String body, String message) {
         assertThatThrownBy(() -> reviews.check(boats, body.replace('\'', '"').getBytes(StandardCharsets.UTF_8)))
-                .isInstanceOf(BadReview.class)
+                .isInstanceOf(MalformedReviewException.class)
                 .hasMessageContaining(message);
     }
 }

@@ -17,7 +17,7 @@ class JakartaConstraintsTest {
                 .configure()
                 .messageInterpolator(new ParameterMessageInterpolator())
                 .buildValidatorFactory()) {
-            Constraints constraints = new JakartaConstraints(validators.getValidator());
+            ConstraintCheck constraints = new JakartaConstraints(validators.getValidator());
             assertThat(constraints.violations(boat)).isEmpty();
             boat.setSpec(new Boat.Spec("", null, null, null));
             assertThat(constraints.violations(boat)).containsExactly("spec.name: must not be blank");

@@ -30,7 +30,7 @@ class ReviewServerTest {
 
     private volatile ServerIdentity identity = ServerIdentity.create("webhooks", HOSTS, Clock.systemUTC());
 
-    private ReviewServer start(ReviewLimits limits, Function<Question, Reply> answers) {
+    private ReviewServer start(ReviewLimits limits, Function<WebhookRequest, WebhookResponse> answers) {
         return ReviewServer.start("127.0.0.1", 0, new ServingKeyManager(() -> identity.serving()), limits, answers);
     }
 
@@ -47,8 +47,8 @@ class ReviewServerTest {
                 .build();
     }
 
-    private static Reply length(Question question) {
-        return Reply.text(200, question.path() + " " + question.body().length);
+    private static WebhookResponse length(WebhookRequest webhookRequest) {
+        return WebhookResponse.text(200, webhookRequest.path() + " " + webhookRequest.body().length);
     }
 
     @Test
@@ -82,16 +82,16 @@ class ReviewServerTest {
     void hasLargeQuestionsAskedAgainWhileOthersFillTheMemory() throws Exception {
         CountDownLatch asked = new CountDownLatch(1);
         CountDownLatch goOn = new CountDownLatch(1);
-        Function<Question, Reply> slow = question -> {
-            if (question.path().equals("/slow")) {
+        Function<WebhookRequest, WebhookResponse> slow = webhookRequest -> {
+            if (webhookRequest.path().equals("/slow")) {
                 asked.countDown();
                 try {
                     goOn.await();
                 } catch (InterruptedException e) {
-                    return Reply.text(500, "interrupted");
+                    return WebhookResponse.text(500, "interrupted");
                 }
             }
-            return length(question);
+            return length(webhookRequest);
         };
         try (ReviewServer server = start(new ReviewLimits(1000, 1500, Duration.ofSeconds(60)), slow);
                 HttpClient client = client()) {
@@ -115,13 +115,13 @@ class ReviewServerTest {
     @Test
     void answersBeforeTheApiServerGivesUpAndStopsTheWork() throws Exception {
         CompletableFuture<String> end = new CompletableFuture<>();
-        Function<Question, Reply> endless = question -> {
+        Function<WebhookRequest, WebhookResponse> endless = webhookRequest -> {
             try {
                 new CountDownLatch(1).await();
             } catch (InterruptedException e) {
                 end.complete("interrupted");
             }
-            return Reply.text(200, "too late");
+            return WebhookResponse.text(200, "too late");
         };
         try (ReviewServer server = start(ReviewLimits.USUAL, endless);
                 HttpClient client = client()) {

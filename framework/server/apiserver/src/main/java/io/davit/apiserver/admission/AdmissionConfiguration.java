@@ -1,7 +1,7 @@
 package io.davit.apiserver.admission;
 
 import io.davit.apiserver.configuration.ConfigurationException;
-import io.davit.apiserver.configuration.ConfigurationText;
+import io.davit.apiserver.configuration.ConfigurationParser;
 import io.davit.apiserver.images.ImageReviews;
 import io.davit.apiserver.webhook.WebhookUsers;
 import io.davit.model.configuration.Section;
@@ -52,7 +52,7 @@ public final class AdmissionConfiguration {
     }
 
     private AdmissionSettings read(String text) {
-        Section root = ConfigurationText.read(text, "AdmissionConfiguration", errors);
+        Section root = ConfigurationParser.read(text, "AdmissionConfiguration", errors);
         root.sections("plugins").forEach(this::find);
         root.end();
         PluginSettings none = PluginSettings.NONE;
@@ -63,11 +63,11 @@ public final class AdmissionConfiguration {
         Section quotas = plugins.get(QUOTAS);
         AdmissionSettings settings = new AdmissionSettings(
                 new PluginSettings(
-                        security == null ? none.podSecurity() : PodSections.security(security),
-                        selectors == null ? none.nodeSelectors() : PodSections.selectors(selectors),
-                        tolerations == null ? none.tolerations() : PodSections.tolerations(tolerations),
-                        events == null ? none.events() : LimitSections.events(events),
-                        quotas == null ? none.limited() : LimitSections.quotas(quotas)),
+                        security == null ? none.podSecurity() : PodPluginConfigReader.security(security),
+                        selectors == null ? none.nodeSelectors() : PodPluginConfigReader.selectors(selectors),
+                        tolerations == null ? none.tolerations() : PodPluginConfigReader.tolerations(tolerations),
+                        events == null ? none.events() : LimitPluginConfigReader.events(events),
+                        quotas == null ? none.limited() : LimitPluginConfigReader.quotas(quotas)),
                 images(plugins.get(IMAGES)),
                 webhookUsers());
         if (!errors.isEmpty()) {
@@ -96,14 +96,15 @@ public final class AdmissionConfiguration {
 
     private void file(Section plugin, String name, String path) {
         try {
-            plugins.put(name, new Section(ConfigurationText.tree(files.text(path), name), FieldPath.of(path), errors));
+            plugins.put(
+                    name, new Section(ConfigurationParser.tree(files.text(path), name), FieldPath.of(path), errors));
         } catch (RuntimeException e) {
             errors.invalid(plugin.at("path"), path, String.valueOf(e.getMessage()));
         }
     }
 
     private ImageReviews.@Nullable Settings images(@Nullable Section configuration) {
-        return configuration == null ? null : ImagePolicySection.read(configuration, files);
+        return configuration == null ? null : ImagePolicyConfigReader.read(configuration, files);
     }
 
     private Map<String, WebhookUsers> webhookUsers() {

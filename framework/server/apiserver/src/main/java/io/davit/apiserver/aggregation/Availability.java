@@ -1,10 +1,10 @@
 package io.davit.apiserver.aggregation;
 
-import io.davit.apiserver.webhook.ServiceAddresses;
+import io.davit.apiserver.webhook.ServiceResolver;
 import io.davit.model.GroupVersionResource;
 import io.davit.model.json.Json;
-import io.davit.registry.cache.CachedObject;
 import io.davit.registry.resource.Catalog;
+import io.davit.registry.watchcache.CachedObject;
 import io.davit.registry.webhook.WebhookEndpoint;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -40,7 +40,7 @@ record Availability(boolean available, String reason, String message) {
         if (port == null) {
             return missing("ServicePortError", name + " is not listening on port " + wanted.port());
         }
-        List<ObjectNode> slices = ServiceAddresses.slices(catalog, wanted.namespace(), wanted.name());
+        List<ObjectNode> slices = ServiceResolver.slices(catalog, wanted.namespace(), wanted.name());
         if (slices.isEmpty()) {
             return missing("EndpointsNotFound", "cannot find endpointslices for " + name);
         }

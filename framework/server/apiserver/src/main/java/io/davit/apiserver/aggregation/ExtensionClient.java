@@ -2,7 +2,7 @@ package io.davit.apiserver.aggregation;
 
 import io.davit.apiserver.webhook.ConnectionFailures;
 import io.davit.apiserver.webhook.HttpClients;
-import io.davit.apiserver.webhook.ServiceAddresses;
+import io.davit.apiserver.webhook.ServiceResolver;
 import io.davit.apiserver.webhook.ServiceTls;
 import io.davit.apiserver.webhook.Tunnel;
 import io.davit.model.error.ApiException;
@@ -12,7 +12,7 @@ import io.davit.pki.FrontProxy;
 import io.davit.pki.Pem;
 import io.davit.registry.request.Caller;
 import io.davit.registry.resource.Catalog;
-import io.davit.registry.webhook.WebhookFailure;
+import io.davit.registry.webhook.WebhookCallException;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelOption;
@@ -75,7 +75,7 @@ public final class ExtensionClient implements AutoCloseable {
             "transfer-encoding",
             "upgrade");
 
-    private final ServiceAddresses services;
+    private final ServiceResolver services;
     private final FrontProxy proxy;
     private final TrustedProxies names;
     private final ConnectionProvider connections = ConnectionProvider.builder("extension-servers")
@@ -88,20 +88,20 @@ public final class ExtensionClient implements AutoCloseable {
      * @param names the request header names that are published to extension servers
      */
     public ExtensionClient(Catalog catalog, FrontProxy proxy, TrustedProxies names) {
-        this.services = new ServiceAddresses(catalog);
+        this.services = new ServiceResolver(catalog);
         this.proxy = proxy;
         this.names = names;
     }
 
     /** Returns whether a header is hop-by-hop and must not be proxied. */
-    public static boolean isBetweenNeighbours(String header) {
+    public static boolean isHopByHop(String header) {
         return HOP_BY_HOP.contains(header.toLowerCase(Locale.ROOT));
     }
 
     /** Returns whether a header must not be proxied because it is hop-by-hop or carries the client's identity. */
     public static boolean isForThisServer(String header) {
         String name = header.toLowerCase(Locale.ROOT);
-        return isBetweenNeighbours(name)
+        return isHopByHop(name)
                 || name.equals("authorization")
                 || name.startsWith("impersonate-")
                 || name.startsWith("x-remote-");
@@ -119,7 +119,7 @@ public final class ExtensionClient implements AutoCloseable {
     /**
      * Sends a request and streams the response to the reader, with backpressure.
      *
-     * @throws WebhookFailure if the server's address cannot be resolved or the connection fails
+     * @throws WebhookCallException if the server's address cannot be resolved or the connection fails
      */
     public <T> Flux<T> send(
             ExtensionServer server,
@@ -135,8 +135,8 @@ public final class ExtensionClient implements AutoCloseable {
                 .response(reader)
                 .onErrorMap(
                         failure -> !(failure instanceof ApiException),
-                        failure ->
-                                new WebhookFailure(ConnectionFailures.describe(Exceptions.unwrap(failure), address)));
+                        failure -> new WebhookCallException(
+                                ConnectionFailures.describe(Exceptions.unwrap(failure), address)));
     }
 
     private void fill(HttpHeaders headers, ExtensionServer server, Caller user, Request request) {
@@ -150,7 +150,7 @@ public final class ExtensionClient implements AutoCloseable {
      * Proxies a connection upgrade. Emits the server's response if it rejects the upgrade; otherwise completes empty,
      * and nothing more may be written to the client.
      *
-     * @throws WebhookFailure as for {@link #send}
+     * @throws WebhookCallException as for {@link #send}
      */
     public Mono<Tunnel.Refusal> upgrade(ExtensionServer server, Caller user, Request request, Channel client) {
         InetSocketAddress address = services.of(server.service());
@@ -165,7 +165,7 @@ public final class ExtensionClient implements AutoCloseable {
         String host = server.service().host();
         return Tunnel.open(address, allocator -> ServiceTls.handler(tls, allocator, host), handedOn, client)
                 .onErrorMap(failure ->
-                        new WebhookFailure(ConnectionFailures.describe(Exceptions.unwrap(failure), address)));
+                        new WebhookCallException(ConnectionFailures.describe(Exceptions.unwrap(failure), address)));
     }
 
     /** Removes the headers that are meant for this server, and the identity headers that only this server may set. */

@@ -22,10 +22,10 @@ public final class Audit implements AutoCloseable {
     public static final Audit NONE = new Audit(new AuditPolicy(List.of()), List.of(), Clock.systemUTC());
 
     private final AuditPolicy policy;
-    private final List<EventQueue> backends;
+    private final List<BufferedBackend> backends;
     private final Clock clock;
 
-    private Audit(AuditPolicy policy, List<EventQueue> backends, Clock clock) {
+    private Audit(AuditPolicy policy, List<BufferedBackend> backends, Clock clock) {
         this.policy = policy;
         this.backends = List.copyOf(backends);
         this.clock = clock;
@@ -35,7 +35,7 @@ public final class Audit implements AutoCloseable {
      * @throws AuditException if the log is not writable
      */
     public static Audit start(AuditOptions options, Clock clock) {
-        List<EventQueue> backends = new ArrayList<>();
+        List<BufferedBackend> backends = new ArrayList<>();
         AuditOptions.Log log = options.log();
         if (log != null) {
             backends.add(log.isStandardOutput() ? LogBackend.ofStandardOutput() : LogBackend.of(log, clock));
@@ -48,10 +48,10 @@ public final class Audit implements AutoCloseable {
     }
 
     /** Begins auditing an authenticated request. */
-    public Trail begin(Caller user, RequestInfo request, Supplier<Origin> origin) {
-        Trail trail = trail(user, request, origin);
-        trail.received();
-        return trail;
+    public AuditContext begin(Caller user, RequestInfo request, Supplier<RequestOrigin> origin) {
+        AuditContext auditContext = trail(user, request, origin);
+        auditContext.received();
+        return auditContext;
     }
 
     /**
@@ -59,25 +59,25 @@ public final class Audit implements AutoCloseable {
      *
      * @return the audit ID; empty if the request is not audited
      */
-    public String refuse(RequestInfo request, Supplier<Origin> origin, String message) {
-        Trail trail = trail(null, request, origin);
-        trail.refused(message);
-        return trail.id();
+    public String refuse(RequestInfo request, Supplier<RequestOrigin> origin, String message) {
+        AuditContext auditContext = trail(null, request, origin);
+        auditContext.refused(message);
+        return auditContext.id();
     }
 
-    private Trail trail(@Nullable Caller user, RequestInfo request, Supplier<Origin> origin) {
+    private AuditContext trail(@Nullable Caller user, RequestInfo request, Supplier<RequestOrigin> origin) {
         if (this == NONE) {
-            return Trail.NONE;
+            return AuditContext.NONE;
         }
-        Treatment treatment = Confidential.limit(policy.of(user, request), request);
-        AuditMetrics.LEVELS.with(treatment.level().toString()).increment();
-        if (treatment.level() == Level.NONE) {
-            return Trail.NONE;
+        RequestAuditConfig config = SensitiveRequests.limit(policy.of(user, request), request);
+        AuditMetrics.LEVELS.with(config.level().toString()).increment();
+        if (config.level() == AuditLevel.NONE) {
+            return AuditContext.NONE;
         }
-        Origin from = origin.get();
+        RequestOrigin from = origin.get();
         String id = from.id().isEmpty() ? UUID.randomUUID().toString() : from.id();
-        return new Trail(
-                new AuditEvent.Request(id, treatment, request, from, user, clock.instant()), clock, this::write);
+        return new AuditContext(
+                new AuditEvent.Request(id, config, request, from, user, clock.instant()), clock, this::write);
     }
 
     private void write(AuditEvent event) {
@@ -88,6 +88,6 @@ public final class Audit implements AutoCloseable {
     /** Blocks until all events are written and sent. */
     @Override
     public void close() {
-        backends.forEach(EventQueue::close);
+        backends.forEach(BufferedBackend::close);
     }
 }

@@ -22,32 +22,32 @@ final class AuditEvent {
     private static final int USUAL = 2_000;
 
     private final Request request;
-    private final Stage stage;
+    private final AuditStage stage;
     private final Instant time;
     private final @Nullable Caller impersonated;
     private final @Nullable ObjectNode status;
-    private final @Nullable Content sent;
-    private final @Nullable Content answer;
+    private final @Nullable AuditBody sent;
+    private final @Nullable AuditBody answer;
     private final Map<String, String> annotations;
     private byte @Nullable [] json;
 
     /** The fields that all events of a request share. */
     record Request(
             String id,
-            Treatment treatment,
+            RequestAuditConfig treatment,
             RequestInfo info,
-            Origin origin,
+            RequestOrigin origin,
             @Nullable Caller user,
             Instant received) {}
 
     AuditEvent(
             Request request,
-            Stage stage,
+            AuditStage stage,
             Instant time,
             @Nullable Caller impersonated,
             @Nullable ObjectNode status,
-            @Nullable Content sent,
-            @Nullable Content answer,
+            @Nullable AuditBody sent,
+            @Nullable AuditBody answer,
             Map<String, String> annotations) {
         this.request = request;
         this.stage = stage;
@@ -83,12 +83,12 @@ final class AuditEvent {
         }
     }
 
-    private static @Nullable JsonNode read(@Nullable Content content) {
-        return content == null ? null : content.tree().get();
+    private static @Nullable JsonNode read(@Nullable AuditBody auditBody) {
+        return auditBody == null ? null : auditBody.tree().get();
     }
 
     private ObjectNode tree(@Nullable JsonNode object, @Nullable JsonNode answered) {
-        Level level = request.treatment().level();
+        AuditLevel level = request.treatment().level();
         ObjectNode event = Json.object()
                 .put("kind", "Event")
                 .put("apiVersion", "audit.k8s.io/v1")
@@ -109,10 +109,10 @@ final class AuditEvent {
         if (status != null) {
             event.set("responseStatus", status);
         }
-        if (object != null && level.includes(Level.REQUEST)) {
+        if (object != null && level.includes(AuditLevel.REQUEST)) {
             event.set("requestObject", shown(object));
         }
-        if (answered != null && level.includes(Level.REQUEST_RESPONSE)) {
+        if (answered != null && level.includes(AuditLevel.REQUEST_RESPONSE)) {
             event.set("responseObject", shown(answered));
         }
         event.put("requestReceivedTimestamp", Timestamp.micros(request.received()));

@@ -30,12 +30,12 @@ public final class AuditPolicy {
     /**
      * @param user null for an unauthenticated request
      */
-    Treatment of(@Nullable Caller user, RequestInfo request) {
+    RequestAuditConfig of(@Nullable Caller user, RequestInfo request) {
         for (AuditRule rule : rules) {
             if (rule.matches(user, request)) {
                 return rule.treatment();
             }
         }
-        return Treatment.NOTHING;
+        return RequestAuditConfig.NOTHING;
     }
 }

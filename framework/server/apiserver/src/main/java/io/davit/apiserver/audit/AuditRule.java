@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 
 /** One rule of a policy. Empty lists match everything. */
 record AuditRule(
-        Treatment treatment,
+        RequestAuditConfig treatment,
         List<String> users,
         List<String> groups,
         List<String> verbs,

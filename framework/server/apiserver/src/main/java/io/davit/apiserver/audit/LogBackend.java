@@ -10,7 +10,7 @@ import java.util.Arrays;
 import java.util.List;
 
 /** Writes events as lines. */
-final class LogBackend implements EventQueue.Backend {
+final class LogBackend implements BufferedBackend.Backend {
 
     private static final int MOST = 1_000;
 
@@ -31,11 +31,11 @@ final class LogBackend implements EventQueue.Backend {
         this.lines = lines;
     }
 
-    static EventQueue of(AuditOptions.Log log, Clock clock) {
-        return queue(LogFile.open(log, clock));
+    static BufferedBackend of(AuditOptions.Log log, Clock clock) {
+        return queue(RotatingLogFile.open(log, clock));
     }
 
-    static EventQueue ofStandardOutput() {
+    static BufferedBackend ofStandardOutput() {
         OutputStream out = new FileOutputStream(FileDescriptor.out);
         return queue(new Lines() {
             @Override
@@ -51,8 +51,8 @@ final class LogBackend implements EventQueue.Backend {
         });
     }
 
-    private static EventQueue queue(Lines lines) {
-        return new EventQueue("log", MOST, Duration.ZERO, new LogBackend(lines));
+    private static BufferedBackend queue(Lines lines) {
+        return new BufferedBackend("log", MOST, Duration.ZERO, new LogBackend(lines));
     }
 
     @Override

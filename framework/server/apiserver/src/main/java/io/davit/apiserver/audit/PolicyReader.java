@@ -1,7 +1,7 @@
 package io.davit.apiserver.audit;
 
 import io.davit.apiserver.configuration.ConfigurationException;
-import io.davit.apiserver.configuration.ConfigurationText;
+import io.davit.apiserver.configuration.ConfigurationParser;
 import io.davit.model.configuration.Section;
 import io.davit.model.error.FieldErrors;
 import io.davit.model.error.FieldPath;
@@ -29,7 +29,7 @@ final class PolicyReader {
 
     private static JsonNode tree(String text) {
         try {
-            return ConfigurationText.tree(text, "Policy");
+            return ConfigurationParser.tree(text, "Policy");
         } catch (ConfigurationException e) {
             throw new AuditException(String.valueOf(e.getMessage()), e);
         }
@@ -38,7 +38,7 @@ final class PolicyReader {
     private AuditPolicy policy(Section root) {
         root.requireKind("Policy", "audit.k8s.io/v1");
         root.section("metadata");
-        Set<Stage> omitted = stages(root);
+        Set<AuditStage> omitted = stages(root);
         boolean withoutManagedFields = root.flag("omitManagedFields");
         List<AuditRule> rules = new ArrayList<>();
         for (Section rule : root.sections("rules")) {
@@ -51,15 +51,15 @@ final class PolicyReader {
         return new AuditPolicy(rules);
     }
 
-    private AuditRule rule(Section rule, Set<Stage> omittedByAll, boolean withoutManagedFields) {
-        Level level = rule.requiredChoice("level", Level.values());
-        Set<Stage> omitted = stages(rule);
+    private AuditRule rule(Section rule, Set<AuditStage> omittedByAll, boolean withoutManagedFields) {
+        AuditLevel level = rule.requiredChoice("level", AuditLevel.values());
+        Set<AuditStage> omitted = stages(rule);
         omitted.addAll(omittedByAll);
         List<AuditRule.Resources> resources =
                 rule.sections("resources").stream().map(this::resources).toList();
         AuditRule read = new AuditRule(
-                new Treatment(
-                        level == null ? Level.NONE : level,
+                new RequestAuditConfig(
+                        level == null ? AuditLevel.NONE : level,
                         omitted,
                         rule.flag("omitManagedFields", withoutManagedFields)),
                 rule.texts("users"),
@@ -105,9 +105,9 @@ final class PolicyReader {
         return new AuditRule.Resources(group, resources, names);
     }
 
-    private static Set<Stage> stages(Section section) {
-        Set<Stage> stages = EnumSet.noneOf(Stage.class);
-        stages.addAll(section.choices("omitStages", Stage.values()));
+    private static Set<AuditStage> stages(Section section) {
+        Set<AuditStage> stages = EnumSet.noneOf(AuditStage.class);
+        stages.addAll(section.choices("omitStages", AuditStage.values()));
         return stages;
     }
 }

@@ -16,7 +16,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Sends batches of audit events to a webhook, and retries while it is unavailable. */
-final class WebhookBackend implements EventQueue.Backend {
+final class WebhookBackend implements BufferedBackend.Backend {
 
     private static final Logger LOG = LoggerFactory.getLogger(WebhookBackend.class);
 
@@ -49,8 +49,8 @@ final class WebhookBackend implements EventQueue.Backend {
                 .build();
     }
 
-    static EventQueue of(WebhookTarget target) {
-        return new EventQueue("webhook", MOST, GATHER, new WebhookBackend(target));
+    static BufferedBackend of(WebhookTarget target) {
+        return new BufferedBackend("webhook", MOST, GATHER, new WebhookBackend(target));
     }
 
     @Override

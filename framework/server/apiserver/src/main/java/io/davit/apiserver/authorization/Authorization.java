@@ -1,7 +1,7 @@
 package io.davit.apiserver.authorization;
 
 import io.davit.apiserver.configuration.ConfigurationException;
-import io.davit.apiserver.files.FollowedFile;
+import io.davit.apiserver.files.ReloadingFile;
 import io.davit.apiserver.webhook.WebhookTarget;
 import io.davit.rbac.Authorizer;
 import io.davit.registry.rbac.nodes.NodeAuthorizer;
@@ -25,20 +25,20 @@ public final class Authorization implements AutoCloseable {
     /** The default chain: the Node authorizer and RBAC. */
     public static final Authorization USUAL = new Authorization(null);
 
-    private final @Nullable FollowedFile<Chosen> file;
+    private final @Nullable ReloadingFile<Chosen> file;
 
-    private record Chosen(List<Member> members) {
+    private record Chosen(List<ChainedAuthorizer> members) {
 
         boolean askOthers() {
-            return members.stream().anyMatch(WebhookMember.class::isInstance);
+            return members.stream().anyMatch(WebhookAuthorizer.class::isInstance);
         }
 
         boolean allowEverything() {
-            return members.contains(BuiltInMember.ALWAYS_ALLOW);
+            return members.contains(BuiltInAuthorizer.ALWAYS_ALLOW);
         }
     }
 
-    private Authorization(@Nullable FollowedFile<Chosen> file) {
+    private Authorization(@Nullable ReloadingFile<Chosen> file) {
         this.file = file;
     }
 
@@ -50,30 +50,30 @@ public final class Authorization implements AutoCloseable {
      * @throws ConfigurationException listing all errors, if the configuration is invalid
      */
     public static Authorization follow(Supplier<String> file, Function<Path, WebhookTarget> kubeconfigs, Clock clock) {
-        return new Authorization(FollowedFile.start(
+        return new Authorization(ReloadingFile.start(
                 "authorization configuration",
                 file,
                 text -> chosen(AuthorizationConfiguration.parse(text, kubeconfigs), clock),
-                FollowedFile.USUAL));
+                ReloadingFile.USUAL));
     }
 
-    private static Chosen chosen(List<ChosenAuthorizer> all, Clock clock) {
+    private static Chosen chosen(List<AuthorizerConfig> all, Clock clock) {
         return new Chosen(all.stream().map(each -> member(each, clock)).toList());
     }
 
-    private static Member member(ChosenAuthorizer chosen, Clock clock) {
+    private static ChainedAuthorizer member(AuthorizerConfig chosen, Clock clock) {
         return switch (chosen.type()) {
-            case ALWAYS_ALLOW -> BuiltInMember.ALWAYS_ALLOW;
-            case ALWAYS_DENY -> BuiltInMember.ALWAYS_DENY;
-            case NODE -> BuiltInMember.NODE;
-            case RBAC -> BuiltInMember.RBAC;
-            case WEBHOOK -> new WebhookMember(chosen.name(), Objects.requireNonNull(chosen.webhook()), clock);
+            case ALWAYS_ALLOW -> BuiltInAuthorizer.ALWAYS_ALLOW;
+            case ALWAYS_DENY -> BuiltInAuthorizer.ALWAYS_DENY;
+            case NODE -> BuiltInAuthorizer.NODE;
+            case RBAC -> BuiltInAuthorizer.RBAC;
+            case WEBHOOK -> new WebhookAuthorizer(chosen.name(), Objects.requireNonNull(chosen.webhook()), clock);
         };
     }
 
     /** Returns the authorizer that evaluates the chain. */
     public Authorizer over(NodeAuthorizer usual) {
-        return file == null ? usual : new Chain(() -> file.now().members(), usual);
+        return file == null ? usual : new UnionAuthorizer(() -> file.now().members(), usual);
     }
 
     /** Returns whether a decision may block on a webhook. */
@@ -90,7 +90,7 @@ public final class Authorization implements AutoCloseable {
     public void close() {
         if (file != null) {
             file.close();
-            file.now().members().forEach(Member::close);
+            file.now().members().forEach(ChainedAuthorizer::close);
         }
     }
 }

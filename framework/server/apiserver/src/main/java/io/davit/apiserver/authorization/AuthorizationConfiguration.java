@@ -1,7 +1,7 @@
 package io.davit.apiserver.authorization;
 
 import io.davit.apiserver.configuration.ConfigurationException;
-import io.davit.apiserver.configuration.ConfigurationText;
+import io.davit.apiserver.configuration.ConfigurationParser;
 import io.davit.apiserver.webhook.WebhookTarget;
 import io.davit.model.configuration.Section;
 import io.davit.model.error.FieldErrors;
@@ -47,18 +47,18 @@ final class AuthorizationConfiguration {
      * @param kubeconfigs reads a webhook's kubeconfig, or throws with a descriptive message
      * @throws ConfigurationException listing all errors
      */
-    static List<ChosenAuthorizer> parse(String text, Function<Path, WebhookTarget> kubeconfigs) {
+    static List<AuthorizerConfig> parse(String text, Function<Path, WebhookTarget> kubeconfigs) {
         return new AuthorizationConfiguration(kubeconfigs).read(text);
     }
 
-    private List<ChosenAuthorizer> read(String text) {
-        Section root = ConfigurationText.read(text, "AuthorizationConfiguration", errors);
+    private List<AuthorizerConfig> read(String text) {
+        Section root = ConfigurationParser.read(text, "AuthorizationConfiguration", errors);
         List<Section> entries = root.sections("authorizers");
         root.end();
         if (entries.isEmpty()) {
             errors.required(root.at("authorizers"), "at least one authorization mode must be defined");
         }
-        List<ChosenAuthorizer> all = new ArrayList<>();
+        List<AuthorizerConfig> all = new ArrayList<>();
         Set<AuthorizerType> types = EnumSet.noneOf(AuthorizerType.class);
         Set<String> names = new HashSet<>();
         for (Section entry : entries) {
@@ -67,7 +67,7 @@ final class AuthorizationConfiguration {
             WebhookSettings webhook = webhook(entry, type);
             entry.end();
             if (type != null) {
-                all.add(new ChosenAuthorizer(type, name, webhook));
+                all.add(new AuthorizerConfig(type, name, webhook));
             }
         }
         if (!errors.isEmpty()) {

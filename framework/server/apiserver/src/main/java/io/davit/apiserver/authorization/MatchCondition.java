@@ -6,7 +6,7 @@ import io.davit.cel.Declarations;
 import io.davit.cel.Type;
 import io.davit.model.error.FieldErrors;
 import io.davit.model.error.FieldPath;
-import io.davit.policy.Conditions;
+import io.davit.policy.MatchConditionResult;
 import io.davit.policy.PolicyExpression;
 import java.util.List;
 import java.util.Map;
@@ -46,8 +46,8 @@ final class MatchCondition {
     }
 
     /** Evaluates all conditions. A false result takes precedence over an evaluation error. */
-    static Conditions all(List<MatchCondition> conditions, ObjectNode spec) {
-        return Conditions.of(
+    static MatchConditionResult all(List<MatchCondition> conditions, ObjectNode spec) {
+        return MatchConditionResult.of(
                 conditions.stream()
                         .<PolicyExpression>map(each -> each.expression)
                         .toList(),

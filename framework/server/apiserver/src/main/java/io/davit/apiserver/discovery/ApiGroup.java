@@ -51,7 +51,7 @@ record ApiGroup(String name, boolean custom, Map<String, List<ResourceDefinition
     }
 
     /** Adds the aggregated groups, which are sorted among custom resource groups by priority. */
-    static List<ApiGroup> with(List<ApiGroup> served, Collection<ForeignVersion> foreign) {
+    static List<ApiGroup> with(List<ApiGroup> served, Collection<AggregatedVersion> foreign) {
         if (foreign.isEmpty()) {
             return served;
         }
@@ -62,7 +62,7 @@ record ApiGroup(String name, boolean custom, Map<String, List<ResourceDefinition
             priorities.put(group.name(), group.custom() ? CUSTOM_PRIORITY : Integer.MAX_VALUE);
         });
         foreign.stream()
-                .sorted(Comparator.comparingInt(ForeignVersion::versionPriority)
+                .sorted(Comparator.comparingInt(AggregatedVersion::versionPriority)
                         .reversed()
                         .thenComparing(each -> each.groupVersion().version(), VersionPriority.BEST_FIRST))
                 .forEach(each -> {
@@ -79,7 +79,7 @@ record ApiGroup(String name, boolean custom, Map<String, List<ResourceDefinition
                 .toList();
     }
 
-    private ApiGroup with(ForeignVersion version) {
+    private ApiGroup with(AggregatedVersion version) {
         String name = version.groupVersion().version();
         Map<String, List<ResourceDefinition>> more = new LinkedHashMap<>(versions);
         more.put(name, version.resources());

@@ -30,7 +30,7 @@ public final class Discovery {
 
     private final Map<String, ApiGroup> groups = new LinkedHashMap<>();
 
-    private Discovery(Collection<ResourceDefinition> definitions, Collection<ForeignVersion> foreign) {
+    private Discovery(Collection<ResourceDefinition> definitions, Collection<AggregatedVersion> foreign) {
         ApiGroup.with(ApiGroup.of(definitions), foreign).forEach(group -> groups.put(group.name(), group));
     }
 
@@ -40,7 +40,7 @@ public final class Discovery {
     }
 
     /** Builds the documents, including the versions that extension servers serve. */
-    public static Discovery of(Collection<ResourceDefinition> definitions, Collection<ForeignVersion> foreign) {
+    public static Discovery of(Collection<ResourceDefinition> definitions, Collection<AggregatedVersion> foreign) {
         return new Discovery(definitions, foreign);
     }
 

@@ -58,14 +58,14 @@ public final class Health {
     }
 
     /** Returns whether a path is a health endpoint. Serving it may block on the store or on other components. */
-    public static boolean isAskedBy(String path) {
+    public static boolean isHealthPath(String path) {
         return Stream.of(Endpoint.values())
                 .map(endpoint -> "/" + endpoint.text())
                 .anyMatch(served -> path.equals(served) || path.startsWith(served + "/"));
     }
 
     /** Returns the response for a path, or null if it is not a health endpoint or names an unknown check. */
-    public @Nullable Document answer(String path, Query query) {
+    public @Nullable DocumentResponse answer(String path, Query query) {
         for (Endpoint endpoint : Endpoint.values()) {
             String name = endpoint.text();
             if (path.equals("/" + name)) {
@@ -78,7 +78,7 @@ public final class Health {
         return null;
     }
 
-    private @Nullable Document one(Endpoint endpoint, String name) {
+    private @Nullable DocumentResponse one(Endpoint endpoint, String name) {
         for (HealthCheck check : checks) {
             if (check.name().equals(name) && check.partOf().contains(endpoint)) {
                 String problem = ask(check, endpoint);
@@ -88,7 +88,7 @@ public final class Health {
         return null;
     }
 
-    private Document all(Endpoint endpoint, String name, Query query) {
+    private DocumentResponse all(Endpoint endpoint, String name, Query query) {
         TreeSet<String> excluded = new TreeSet<>(query.all("exclude"));
         StringBuilder lines = new StringBuilder();
         boolean well = true;
@@ -116,7 +116,7 @@ public final class Health {
         return text(200, query.has("verbose") ? lines + name + " check passed\n" : "ok");
     }
 
-    private static Document text(int code, String text) {
-        return Document.of(code, TEXT, text.getBytes(StandardCharsets.UTF_8));
+    private static DocumentResponse text(int code, String text) {
+        return DocumentResponse.of(code, TEXT, text.getBytes(StandardCharsets.UTF_8));
     }
 }

@@ -1,10 +1,10 @@
 package io.davit.apiserver.endpoint;
 
-import io.davit.apiserver.account.AccountTokens;
-import io.davit.apiserver.account.IssuerDocuments;
+import io.davit.apiserver.account.OpenIdMetadata;
+import io.davit.apiserver.account.ServiceAccountTokenIssuer;
+import io.davit.apiserver.aggregation.ApiServiceAvailabilityController;
 import io.davit.apiserver.aggregation.ExtensionClient;
 import io.davit.apiserver.aggregation.ExtensionServer;
-import io.davit.apiserver.aggregation.ExtensionServers;
 import io.davit.apiserver.discovery.Health;
 import io.davit.apiserver.metrics.Exposition;
 import io.davit.apiserver.metrics.RequestMeters;
@@ -15,7 +15,7 @@ import io.davit.apiserver.request.RequestInfo;
 import io.davit.apiserver.request.ResourcePath;
 import io.davit.apiserver.request.Routing;
 import io.davit.apiserver.review.Reviews;
-import io.davit.apiserver.review.Tokens;
+import io.davit.apiserver.review.TokenReviewer;
 import io.davit.apiserver.status.Statuses;
 import io.davit.kinds.ResourceDefinition;
 import io.davit.model.GroupVersion;
@@ -42,7 +42,7 @@ public final class ApiHandler implements WebHandler, ApplicationListener<Context
     private static final Logger LOG = LoggerFactory.getLogger(ApiHandler.class);
 
     private final Registry registry;
-    private final ExtensionServers extensions;
+    private final ApiServiceAvailabilityController extensions;
 
     private final Scheduler blocking =
             Schedulers.fromExecutorService(Executors.newVirtualThreadPerTaskExecutor(), "api");
@@ -51,15 +51,15 @@ public final class ApiHandler implements WebHandler, ApplicationListener<Context
     private final WriteEndpoint writes;
     private final DocumentEndpoint documents;
     private final ComponentStatuses components;
-    private final Connections connections;
+    private final ConnectEndpoint connectEndpoint;
     private final SnapshotEndpoint snapshots;
     private final ExtensionEndpoint forwarding;
 
     public ApiHandler(
             Registry registry,
-            Tokens tokens,
-            AccountTokens accounts,
-            ExtensionServers extensions,
+            TokenReviewer tokens,
+            ServiceAccountTokenIssuer accounts,
+            ApiServiceAvailabilityController extensions,
             ExtensionClient extensionClient,
             Health health,
             Exposition metrics,
@@ -68,15 +68,15 @@ public final class ApiHandler implements WebHandler, ApplicationListener<Context
         this.registry = registry;
         this.extensions = extensions;
         this.forwarding = new ExtensionEndpoint(extensions, extensionClient);
-        Subresources subresources = new Subresources(registry, registry.tokenRequests(accounts), clock);
+        SubresourceEndpoint subresources = new SubresourceEndpoint(registry, registry.tokenRequests(accounts), clock);
         this.reads = new ReadEndpoint(blocking, subresources, clock);
         this.watches = new WatchEndpoint(clock);
         Reviews reviews = new Reviews(tokens, registry.authorizer(), clock);
         this.writes = new WriteEndpoint(registry, blocking, subresources, reviews, clock);
         this.documents =
-                new DocumentEndpoint(registry.catalog(), extensions, new IssuerDocuments(accounts), health, metrics);
+                new DocumentEndpoint(registry.catalog(), extensions, new OpenIdMetadata(accounts), health, metrics);
         this.components = new ComponentStatuses(registry, clock);
-        this.connections = new Connections(registry, nodes);
+        this.connectEndpoint = new ConnectEndpoint(registry, nodes);
         this.snapshots = new SnapshotEndpoint(registry.store(), task -> blocking.schedule(task));
     }
 
@@ -108,7 +108,7 @@ public final class ApiHandler implements WebHandler, ApplicationListener<Context
     public boolean forwards(String path) {
         try {
             RequestInfo info = RequestInfo.parse("GET", path, Query.EMPTY);
-            return extensions.at(info.path()) != null || Connections.NAMES.contains(info.subresource());
+            return extensions.at(info.path()) != null || ConnectEndpoint.NAMES.contains(info.subresource());
         } catch (ApiException e) {
             return false; // this server rejects the request itself
         }
@@ -139,9 +139,9 @@ public final class ApiHandler implements WebHandler, ApplicationListener<Context
         if (!builtIn(request, served.definition())) {
             return documents.handle(request);
         }
-        if (Connections.NAMES.contains(info.subresource())) {
-            request.measurement().begin(Counting.meters(request, served));
-            return Mono.defer(() -> connections.connect(request, served)).subscribeOn(blocking);
+        if (ConnectEndpoint.NAMES.contains(info.subresource())) {
+            request.measurement().begin(RequestMetricLabels.meters(request, served));
+            return Mono.defer(() -> connectEndpoint.connect(request, served)).subscribeOn(blocking);
         }
         return answer(request, served);
     }
@@ -156,7 +156,7 @@ public final class ApiHandler implements WebHandler, ApplicationListener<Context
     }
 
     private Mono<Void> answer(ApiRequest request, ServedVersion served) {
-        request.measurement().begin(Counting.meters(request, served));
+        request.measurement().begin(RequestMetricLabels.meters(request, served));
         warn(request, served);
         boolean stored = !served.groupResource().equals(ComponentStatuses.RESOURCE);
         return switch (request.info().verb()) {
@@ -178,7 +178,7 @@ public final class ApiHandler implements WebHandler, ApplicationListener<Context
         if (request.method().equals("PATCH")) {
             MediaTypes.checkPatch(request.header("Content-Type"));
         }
-        if (path.subresource() == null || !Connections.NAMES.contains(path.subresource())) {
+        if (path.subresource() == null || !ConnectEndpoint.NAMES.contains(path.subresource())) {
             boolean list =
                     path.watch() || (path.name() == null && request.method().equals("GET"));
             request.negotiation().checkPath(list ? MediaTypes.COLLECTION : MediaTypes.OBJECT);
@@ -192,7 +192,7 @@ public final class ApiHandler implements WebHandler, ApplicationListener<Context
     }
 
     private static Mono<Void> refuse(ApiRequest request, Throwable failure) {
-        if (Responses.tooLate(request.exchange().getResponse())) {
+        if (Responses.isCommittedOrClosed(request.exchange().getResponse())) {
             return Mono.error(failure);
         }
         if (!(failure instanceof ApiException)) {
@@ -222,7 +222,8 @@ public final class ApiHandler implements WebHandler, ApplicationListener<Context
                     request.info().path());
         }
         if (tooLarge || (byStore && !request.method().equals("GET"))) {
-            RequestMeters.terminated(Counting.verb(request), request.info(), Integer.toString(refusal.code()));
+            RequestMeters.terminated(
+                    RequestMetricLabels.verb(request), request.info(), Integer.toString(refusal.code()));
         }
     }
 }

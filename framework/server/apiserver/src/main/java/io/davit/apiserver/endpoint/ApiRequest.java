@@ -1,8 +1,8 @@
 package io.davit.apiserver.endpoint;
 
-import io.davit.apiserver.audit.Trail;
+import io.davit.apiserver.audit.AuditContext;
 import io.davit.apiserver.flowcontrol.Seat;
-import io.davit.apiserver.metrics.Measurement;
+import io.davit.apiserver.metrics.RequestObservation;
 import io.davit.apiserver.negotiation.Negotiation;
 import io.davit.apiserver.request.Query;
 import io.davit.apiserver.request.RequestInfo;
@@ -26,8 +26,8 @@ public record ApiRequest(
         Negotiation negotiation,
         Caller caller,
         List<String> warnings,
-        Measurement measurement,
-        Trail trail,
+        RequestObservation measurement,
+        AuditContext trail,
         Seat seat,
         Deadline deadline) {
 
@@ -58,8 +58,8 @@ public record ApiRequest(
                 negotiation,
                 Caller.of("", ""),
                 Collections.synchronizedList(new ArrayList<>()),
-                new Measurement(),
-                Trail.NONE,
+                new RequestObservation(),
+                AuditContext.NONE,
                 Seat.NONE,
                 RequestTimeout.of(info, query, timeout));
     }
@@ -95,7 +95,7 @@ public record ApiRequest(
     }
 
     /** Returns a copy with the given audit context. */
-    public ApiRequest audited(Trail its) {
+    public ApiRequest audited(AuditContext its) {
         return new ApiRequest(
                 exchange, method, info, query, negotiation, caller, warnings, measurement, its, seat, deadline);
     }

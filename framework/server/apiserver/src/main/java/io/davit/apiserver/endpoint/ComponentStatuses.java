@@ -1,10 +1,10 @@
 package io.davit.apiserver.endpoint;
 
-import io.davit.apiserver.negotiation.Negotiated;
+import io.davit.apiserver.negotiation.NegotiatedFormat;
 import io.davit.apiserver.negotiation.Transform;
 import io.davit.apiserver.request.GetOptions;
 import io.davit.apiserver.request.ListOptions;
-import io.davit.apiserver.transform.Viewed;
+import io.davit.apiserver.transform.ObjectVersions;
 import io.davit.model.GroupResource;
 import io.davit.model.error.ApiException;
 import io.davit.model.json.Json;
@@ -28,15 +28,15 @@ final class ComponentStatuses {
     private static final String STORE = "etcd-0";
 
     private final Registry registry;
-    private final Transforms transforms;
+    private final ResponseTransforms transforms;
 
     ComponentStatuses(Registry registry, Clock clock) {
         this.registry = registry;
-        this.transforms = new Transforms(clock);
+        this.transforms = new ResponseTransforms(clock);
     }
 
     Mono<Void> get(ApiRequest request, ServedVersion served) {
-        Negotiated form = request.negotiation().resource();
+        NegotiatedFormat form = request.negotiation().resource();
         GetOptions.parse(request.query());
         if (!request.info().name().equals(STORE)) {
             // Upstream names the kind here, not the resource.
@@ -48,10 +48,10 @@ final class ComponentStatuses {
     }
 
     Mono<Void> list(ApiRequest request, ServedVersion served) {
-        Negotiated form = request.negotiation().resource();
+        NegotiatedFormat form = request.negotiation().resource();
         ListOptions.parse(request.query(), false);
         if (!(form.transform() instanceof Transform.None)) {
-            Viewed only = new Viewed(store(), store());
+            ObjectVersions only = new ObjectVersions(store(), store());
             ObjectNode table =
                     transforms.transformer(request, served, form.transform()).list(Json.object(), List.of(only));
             return Responses.tree(request, 200, table, form);

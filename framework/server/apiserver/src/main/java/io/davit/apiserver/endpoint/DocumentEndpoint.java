@@ -1,12 +1,12 @@
 package io.davit.apiserver.endpoint;
 
-import io.davit.apiserver.account.IssuerDocuments;
-import io.davit.apiserver.aggregation.ExtensionServers;
+import io.davit.apiserver.account.OpenIdMetadata;
+import io.davit.apiserver.aggregation.ApiServiceAvailabilityController;
 import io.davit.apiserver.discovery.Discovery;
-import io.davit.apiserver.discovery.DiscoveryPaths;
-import io.davit.apiserver.discovery.Document;
+import io.davit.apiserver.discovery.DiscoveryHandler;
+import io.davit.apiserver.discovery.DocumentResponse;
 import io.davit.apiserver.discovery.Health;
-import io.davit.apiserver.discovery.OpenApiPaths;
+import io.davit.apiserver.discovery.OpenApiHandler;
 import io.davit.apiserver.metrics.Exposition;
 import io.davit.apiserver.metrics.RequestMeters;
 import io.davit.apiserver.status.Statuses;
@@ -32,12 +32,12 @@ final class DocumentEndpoint {
 
     /** The paths that the root lists in addition to discovery. */
     static final List<String> OTHER_PATHS = List.of(
-            IssuerDocuments.CONFIGURATION,
+            OpenIdMetadata.CONFIGURATION,
             "/healthz",
             "/livez",
             "/metrics",
             "/metrics/slis",
-            IssuerDocuments.KEYS,
+            OpenIdMetadata.KEYS,
             "/readyz",
             "/version",
             "/openapi/v2",
@@ -47,15 +47,19 @@ final class DocumentEndpoint {
     private final Scheduler checks = Schedulers.fromExecutor(Executors.newVirtualThreadPerTaskExecutor());
     private final Catalog catalog;
     private final Health health;
-    private final ExtensionServers extensions;
-    private final IssuerDocuments issuer;
+    private final ApiServiceAvailabilityController extensions;
+    private final OpenIdMetadata issuer;
     private final Exposition metrics;
     private final Clock clock = Clock.systemUTC();
     private volatile @Nullable Derived derived;
     private volatile @Nullable Merged merged;
 
     DocumentEndpoint(
-            Catalog catalog, ExtensionServers extensions, IssuerDocuments issuer, Health health, Exposition metrics) {
+            Catalog catalog,
+            ApiServiceAvailabilityController extensions,
+            OpenIdMetadata issuer,
+            Health health,
+            Exposition metrics) {
         this.catalog = catalog;
         this.extensions = extensions;
         this.issuer = issuer;
@@ -68,7 +72,7 @@ final class DocumentEndpoint {
         if (OTHER_PATHS.contains(path)) {
             request.measurement().begin(RequestMeters.ofPath(path));
         }
-        if (Health.isAskedBy(path)) {
+        if (Health.isHealthPath(path)) {
             return Mono.defer(() -> health(request, path)).subscribeOn(checks);
         }
         if (Exposition.PATHS.contains(path)) {
@@ -81,7 +85,7 @@ final class DocumentEndpoint {
     }
 
     private Mono<Void> health(ApiRequest request, String path) {
-        Document document = health.answer(path, request.query());
+        DocumentResponse document = health.answer(path, request.query());
         return document == null ? describe(request, path) : send(request, document);
     }
 
@@ -95,9 +99,9 @@ final class DocumentEndpoint {
         Derived present = derived();
         String accept = request.header(HttpHeaders.ACCEPT);
         String known = request.header(HttpHeaders.IF_NONE_MATCH);
-        Document document = path.equals(OpenApiPaths.V2)
-                ? OpenApiPaths.v2(definitions(present), accept, known)
-                : OpenApiPaths.answer(
+        DocumentResponse document = path.equals(OpenApiHandler.V2)
+                ? OpenApiHandler.v2(definitions(present), accept, known)
+                : OpenApiHandler.answer(
                         present.openApi, extensions.documents(), path, request.query(), accept, known, clock.instant());
         if (document == null) {
             document = issuer.answer(request.method(), path, request.negotiation(), request.header(HttpHeaders.HOST));
@@ -135,7 +139,7 @@ final class DocumentEndpoint {
         return Responses.text(request, 404, Statuses.PAGE_NOT_FOUND);
     }
 
-    private static Mono<Void> send(ApiRequest request, Document document) {
+    private static Mono<Void> send(ApiRequest request, DocumentResponse document) {
         HttpHeaders headers = request.exchange().getResponse().getHeaders();
         if (document.contentType().isEmpty()) {
             ServerHttpResponse response = request.exchange().getResponse();
@@ -160,16 +164,16 @@ final class DocumentEndpoint {
             known = new Derived(
                     generation,
                     foreign,
-                    new DiscoveryPaths(Discovery.of(served, extensions.versions()), OTHER_PATHS),
+                    new DiscoveryHandler(Discovery.of(served, extensions.versions()), OTHER_PATHS),
                     known == null ? OpenApi.of(served) : known.openApi.with(served));
             derived = known;
         }
         return known;
     }
 
-    private record Derived(long generation, long foreign, DiscoveryPaths paths, OpenApi openApi) {
+    private record Derived(long generation, long foreign, DiscoveryHandler paths, OpenApi openApi) {
 
-        boolean isOf(Catalog catalog, ExtensionServers extensions) {
+        boolean isOf(Catalog catalog, ApiServiceAvailabilityController extensions) {
             return generation == catalog.generation() && foreign == extensions.generation();
         }
     }

@@ -1,12 +1,12 @@
 package io.davit.apiserver.endpoint;
 
+import io.davit.apiserver.aggregation.ApiServiceAvailabilityController;
 import io.davit.apiserver.aggregation.ExtensionClient;
 import io.davit.apiserver.aggregation.ExtensionServer;
-import io.davit.apiserver.aggregation.ExtensionServers;
 import io.davit.apiserver.metrics.RequestMeters;
 import io.davit.model.error.ApiException;
 import io.davit.model.error.Reason;
-import io.davit.registry.webhook.WebhookFailure;
+import io.davit.registry.webhook.WebhookCallException;
 import io.netty.channel.Channel;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpHeaders;
@@ -25,17 +25,17 @@ import reactor.netty.http.server.HttpServerRequest;
 /** Proxies requests to extension API servers and streams their responses back. */
 final class ExtensionEndpoint {
 
-    private final ExtensionServers servers;
+    private final ApiServiceAvailabilityController servers;
     private final ExtensionClient client;
 
-    ExtensionEndpoint(ExtensionServers servers, ExtensionClient client) {
+    ExtensionEndpoint(ApiServiceAvailabilityController servers, ExtensionClient client) {
         this.servers = servers;
         this.client = client;
     }
 
     Mono<Void> forward(ApiRequest request, ExtensionServer server) {
-        request.measurement().begin(RequestMeters.ofUnserved(Counting.verb(request)));
-        String away = servers.away(server);
+        request.measurement().begin(RequestMeters.ofUnserved(RequestMetricLabels.verb(request)));
+        String away = servers.unavailableReason(server);
         if (!away.isEmpty()) {
             throw unavailable(server, away);
         }
@@ -50,11 +50,11 @@ final class ExtensionEndpoint {
                             server,
                             request.caller(),
                             new ExtensionClient.Request(
-                                    request.method(), target(request), headers, HandedOn.body(received)),
+                                    request.method(), target(request), headers, ProxyBodies.body(received)),
                             (response, content) -> answer(request, response, content))
                     .then()
-                    .onErrorMap(WebhookFailure.class, failure -> unavailable(server, failure.message()));
-        } catch (WebhookFailure e) {
+                    .onErrorMap(WebhookCallException.class, failure -> unavailable(server, failure.message()));
+        } catch (WebhookCallException e) {
             throw unavailable(server, e.message());
         }
     }
@@ -68,7 +68,7 @@ final class ExtensionEndpoint {
                         new ExtensionClient.Request(request.method(), target(request), headers, Flux.empty()),
                         channel)
                 .flatMap(refused -> Responses.text(request, refused.code(), refused.text()))
-                .onErrorMap(WebhookFailure.class, failure -> unavailable(server, failure.message()));
+                .onErrorMap(WebhookCallException.class, failure -> unavailable(server, failure.message()));
     }
 
     /** Rebuilds the target from the authorized path, so that the extension server cannot interpret it differently. */
@@ -82,9 +82,9 @@ final class ExtensionEndpoint {
     private static Mono<Void> answer(ApiRequest request, HttpClientResponse from, ByteBufFlux content) {
         int code = from.status().code();
         return code >= 300 && code < 400 && from.responseHeaders().contains(HttpHeaderNames.LOCATION)
-                ? Mono.error(
-                        new WebhookFailure("the backend attempted to redirect this request, which is not permitted"))
-                : HandedOn.answer(request, from, content);
+                ? Mono.error(new WebhookCallException(
+                        "the backend attempted to redirect this request, which is not permitted"))
+                : ProxyBodies.answer(request, from, content);
     }
 
     private static ApiException unavailable(ExtensionServer server, String why) {

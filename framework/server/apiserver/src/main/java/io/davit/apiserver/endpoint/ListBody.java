@@ -2,9 +2,9 @@ package io.davit.apiserver.endpoint;
 
 import io.davit.kinds.ResourceDefinition;
 import io.davit.model.json.Json;
-import io.davit.registry.cache.CachedObject;
-import io.davit.registry.cache.ServedObjects;
 import io.davit.registry.resource.ServedVersion;
+import io.davit.registry.watchcache.CachedObject;
+import io.davit.registry.watchcache.ServedObjects;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.List;

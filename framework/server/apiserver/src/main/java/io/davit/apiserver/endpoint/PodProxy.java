@@ -3,14 +3,14 @@ package io.davit.apiserver.endpoint;
 import io.davit.apiserver.aggregation.ExtensionClient;
 import io.davit.apiserver.node.NodeAddress;
 import io.davit.apiserver.node.NodeClient;
-import io.davit.apiserver.webhook.ServiceAddresses;
+import io.davit.apiserver.webhook.ServiceResolver;
 import io.davit.model.GroupVersionResource;
 import io.davit.model.error.ApiException;
 import io.davit.model.error.Reason;
 import io.davit.model.json.Json;
-import io.davit.registry.cache.CachedObject;
 import io.davit.registry.resource.Catalog;
 import io.davit.registry.resource.ServedVersion;
+import io.davit.registry.watchcache.CachedObject;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.handler.codec.http.HttpMethod;
@@ -107,8 +107,7 @@ final class PodProxy {
                 .findFirst()
                 .orElseThrow(() -> unavailable(
                         "no service port " + name.port() + " found for service " + Json.quote(name.name())));
-        List<ObjectNode> slices =
-                ServiceAddresses.slices(catalog, request.info().namespace(), name.name());
+        List<ObjectNode> slices = ServiceResolver.slices(catalog, request.info().namespace(), name.name());
         if (slices.isEmpty()) {
             throw ApiException.notFound(services.groupResource(), name.name());
         }
@@ -159,7 +158,7 @@ final class PodProxy {
 
     private Mono<Void> send(ApiRequest request, Place place, boolean secure) {
         String sent = request.header(ApiRequest.TARGET);
-        String target = Connections.target(request);
+        String target = ConnectEndpoint.target(request);
         boolean reading = request.method().equals("GET") || request.method().equals("HEAD");
         if (!target.startsWith("/") && reading) {
             return redirect(request, sent, target);
@@ -178,8 +177,8 @@ final class PodProxy {
         return client.headers(headers -> copy(received.requestHeaders(), headers))
                 .request(HttpMethod.valueOf(request.method()))
                 .uri(target.startsWith("/") ? target : "/" + target)
-                .send(HandedOn.body(received))
-                .response((answer, content) -> HandedOn.answer(request, answer, content))
+                .send(ProxyBodies.body(received))
+                .response((answer, content) -> ProxyBodies.answer(request, answer, content))
                 .then()
                 .onErrorMap(
                         failure -> !(failure instanceof ApiException),

@@ -1,7 +1,7 @@
 package io.davit.apiserver.endpoint;
 
-import io.davit.apiserver.audit.Content;
-import io.davit.apiserver.negotiation.Negotiated;
+import io.davit.apiserver.audit.AuditBody;
+import io.davit.apiserver.negotiation.NegotiatedFormat;
 import io.davit.apiserver.request.GetOptions;
 import io.davit.apiserver.request.ListOptions;
 import io.davit.apiserver.status.Statuses;
@@ -11,12 +11,12 @@ import io.davit.model.error.ApiException;
 import io.davit.model.error.Cause;
 import io.davit.model.error.Details;
 import io.davit.model.error.Reason;
-import io.davit.registry.cache.CachedObject;
-import io.davit.registry.cache.ObjectCache;
-import io.davit.registry.cache.ObjectCache.Snapshot;
-import io.davit.registry.request.Target;
+import io.davit.registry.request.ResourceTarget;
 import io.davit.registry.resource.ServedVersion;
 import io.davit.registry.resource.StoredResource;
+import io.davit.registry.watchcache.CachedObject;
+import io.davit.registry.watchcache.WatchCache;
+import io.davit.registry.watchcache.WatchCache.Snapshot;
 import io.davit.storage.CompactedException;
 import io.davit.storage.FutureRevisionException;
 import java.time.Clock;
@@ -52,17 +52,17 @@ final class ReadEndpoint {
     private final Scheduler longWork = Schedulers.fromExecutor(Workers.LONG);
     private final Scheduler shortWork = Schedulers.fromExecutor(Workers.SHORT);
     private final Scheduler blocking;
-    private final Transforms transforms;
-    private final Subresources subresources;
+    private final ResponseTransforms transforms;
+    private final SubresourceEndpoint subresources;
 
-    ReadEndpoint(Scheduler blocking, Subresources subresources, Clock clock) {
+    ReadEndpoint(Scheduler blocking, SubresourceEndpoint subresources, Clock clock) {
         this.subresources = subresources;
         this.blocking = blocking;
-        this.transforms = new Transforms(clock);
+        this.transforms = new ResponseTransforms(clock);
     }
 
     Mono<Void> get(ApiRequest request, ServedVersion served) {
-        Target target = new Target(
+        ResourceTarget target = new ResourceTarget(
                 served,
                 request.info().namespace(),
                 request.info().name(),
@@ -72,11 +72,11 @@ final class ReadEndpoint {
             return get(request, target, found -> subresources.get(request, target, found));
         }
         requireVerb(served, "get");
-        Negotiated form = request.negotiation().resource();
+        NegotiatedFormat form = request.negotiation().resource();
         return get(request, target, found -> object(request, served, form, found));
     }
 
-    private Mono<Void> get(ApiRequest request, Target target, Function<CachedObject, Mono<Void>> answer) {
+    private Mono<Void> get(ApiRequest request, ResourceTarget target, Function<CachedObject, Mono<Void>> answer) {
         GetOptions options = GetOptions.parse(request.query());
         StoredResource storedResource = target.served().stored();
         long wanted = options.revision();
@@ -86,7 +86,7 @@ final class ReadEndpoint {
                 return get(request, target, answer);
             });
         }
-        ObjectCache cache = storedResource.cache();
+        WatchCache cache = storedResource.cache();
         if (options.exact()) {
             return on(request, blocking, () -> {
                 await(request, cache, wanted);
@@ -107,7 +107,7 @@ final class ReadEndpoint {
     }
 
     /** Returns the object at a revision. */
-    private static @Nullable CachedObject at(ObjectCache cache, Target target, long revision) {
+    private static @Nullable CachedObject at(WatchCache cache, ResourceTarget target, long revision) {
         try {
             return cache.getAt(target.key(), revision);
         } catch (CompactedException e) {
@@ -115,7 +115,7 @@ final class ReadEndpoint {
         }
     }
 
-    private static CachedObject found(Target target, @Nullable CachedObject object) {
+    private static CachedObject found(ResourceTarget target, @Nullable CachedObject object) {
         if (object == null) {
             throw ApiException.notFound(target.groupResource(), target.name());
         }
@@ -132,14 +132,15 @@ final class ReadEndpoint {
 
     Mono<Void> list(ApiRequest request, ServedVersion served) {
         requireVerb(served, "list");
-        Negotiated form = request.negotiation().resource();
+        NegotiatedFormat form = request.negotiation().resource();
         ListOptions options = ListOptions.parse(request.query(), false);
-        Selection selection = Selection.of(served, request.info().namespace(), options);
+        SelectionPredicate selection =
+                SelectionPredicate.of(served, request.info().namespace(), options);
         Plan plan = Plan.of(options);
         boolean asKept = form.asStored() && rendersStored(served);
         Scheduler work = longWork;
         if (served.stored().isCached()) {
-            ObjectCache cache = served.stored().cache();
+            WatchCache cache = served.stored().cache();
             int size = cache.size(selection.under());
             if (plan.fromMemory(cache) && !served.waits()) {
                 if (asKept && size <= FEW) {
@@ -149,7 +150,7 @@ final class ReadEndpoint {
             }
         }
         return on(request, work, () -> {
-            ObjectCache cache = served.stored().cache();
+            WatchCache cache = served.stored().cache();
             if (plan.revision <= cache.revision() && !served.waits()) {
                 return send(request, served, form, selection, plan, plan.read(cache, selection));
             }
@@ -165,7 +166,7 @@ final class ReadEndpoint {
         return served.codec().view().rendersStored();
     }
 
-    private Mono<Void> object(ApiRequest request, ServedVersion served, Negotiated form, CachedObject found) {
+    private Mono<Void> object(ApiRequest request, ServedVersion served, NegotiatedFormat form, CachedObject found) {
         byte[] json = served.bytes(found);
         if (form.asStored()) {
             return Responses.json(request, 200, json);
@@ -174,11 +175,16 @@ final class ReadEndpoint {
     }
 
     private Mono<Void> send(
-            ApiRequest request, ServedVersion served, Negotiated form, Selection selection, Plan plan, Snapshot page) {
+            ApiRequest request,
+            ServedVersion served,
+            NegotiatedFormat form,
+            SelectionPredicate selection,
+            Plan plan,
+            Snapshot page) {
         ListMeta meta = plan.meta(page, selection);
         if (request.trail().wantsAnswer()) {
             request.trail()
-                    .answered(new Content(
+                    .answered(new AuditBody(
                             page.objects().size() * OBJECT,
                             () -> transforms.list(request, served, meta, page.objects(), form)));
         }
@@ -204,7 +210,7 @@ final class ReadEndpoint {
     }
 
     /** Waits for the cache to reach a revision, with upstream's timeout. */
-    static void await(ApiRequest request, ObjectCache cache, long revision) {
+    static void await(ApiRequest request, WatchCache cache, long revision) {
         if (!cache.await(revision, request.deadline().left(PATIENCE))) {
             request.deadline().check();
             throw new ApiException(
@@ -256,11 +262,11 @@ final class ReadEndpoint {
             return new Plan(revision, exact, any ? 0 : limit, null, any);
         }
 
-        boolean fromMemory(ObjectCache cache) {
+        boolean fromMemory(WatchCache cache) {
             return !exact && revision <= cache.revision();
         }
 
-        Snapshot read(ObjectCache cache, Selection selection) {
+        Snapshot read(WatchCache cache, SelectionPredicate selection) {
             String after = from == null ? null : selection.under() + from.after();
             if (!exact) {
                 return cache.list(selection.under(), after, limit, selection);
@@ -290,7 +296,7 @@ final class ReadEndpoint {
                     new ContinueToken(-1, from.after()).text());
         }
 
-        ListMeta meta(Snapshot page, Selection selection) {
+        ListMeta meta(Snapshot page, SelectionPredicate selection) {
             String next = "";
             Long remaining = null;
             if (page.more() && !selection.atMostOne()) {

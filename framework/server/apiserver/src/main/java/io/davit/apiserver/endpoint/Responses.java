@@ -1,10 +1,10 @@
 package io.davit.apiserver.endpoint;
 
-import io.davit.apiserver.audit.Content;
+import io.davit.apiserver.audit.AuditBody;
 import io.davit.apiserver.local.LocalResponse;
-import io.davit.apiserver.negotiation.Negotiated;
+import io.davit.apiserver.negotiation.NegotiatedFormat;
 import io.davit.apiserver.negotiation.Negotiation;
-import io.davit.apiserver.negotiation.Writing;
+import io.davit.apiserver.negotiation.ResponseSerializer;
 import io.davit.apiserver.request.Query;
 import io.davit.apiserver.status.Statuses;
 import io.davit.model.error.ApiException;
@@ -33,8 +33,8 @@ public final class Responses {
     private Responses() {}
 
     /** Writes a JSON tree in the negotiated format. */
-    static Mono<Void> tree(ApiRequest request, int code, JsonNode tree, Negotiated form) {
-        byte[] body = Writing.bytes(tree, form);
+    static Mono<Void> tree(ApiRequest request, int code, JsonNode tree, NegotiatedFormat form) {
+        byte[] body = ResponseSerializer.bytes(tree, form);
         request.trail().answered(tree, body.length);
         return bytes(request, code, form.contentType(), body);
     }
@@ -42,9 +42,9 @@ public final class Responses {
     /** Writes compact JSON unchanged, followed by a newline. */
     static Mono<Void> json(ApiRequest request, int code, byte[] json) {
         if (request.trail().wantsAnswer()) {
-            request.trail().answered(new Content(json.length, () -> Json.parse(json)));
+            request.trail().answered(new AuditBody(json.length, () -> Json.parse(json)));
         }
-        return bytes(request, code, "application/json", Writing.line(json));
+        return bytes(request, code, "application/json", ResponseSerializer.line(json));
     }
 
     static Mono<Void> bytes(ApiRequest request, int code, String contentType, byte[] body) {
@@ -63,7 +63,7 @@ public final class Responses {
             ApiRequest request, ServerHttpResponse response, int code, Publisher<byte[]> pieces) {
         return response instanceof LocalResponse local
                 ? local.send(pieces)
-                : PacedBody.send(request, netty(response, code), pieces);
+                : BackpressuredBody.send(request, netty(response, code), pieces);
     }
 
     /* Handed to Reactor Netty as it is: Spring would take it for a stream, and put a dozen operators around it. */
@@ -90,7 +90,7 @@ public final class Responses {
      * Returns whether it is too late to send an error, because the response is committed or the client has
      * disconnected.
      */
-    static boolean tooLate(ServerHttpResponse response) {
+    static boolean isCommittedOrClosed(ServerHttpResponse response) {
         if (response instanceof LocalResponse) {
             return response.isCommitted();
         }
@@ -122,7 +122,7 @@ public final class Responses {
 
     /** Writes an error in the format that the request accepts. */
     public static Mono<Void> refuse(ApiRequest request, ApiException refusal) {
-        Negotiated form = request.negotiation().error();
+        NegotiatedFormat form = request.negotiation().error();
         if (refusal.details().retryAfterSeconds() > 0) {
             request.exchange()
                     .getResponse()
@@ -136,11 +136,12 @@ public final class Responses {
 
     /** Writes an error for a request that could not be parsed. */
     public static Mono<Void> refuse(ServerWebExchange exchange, ApiException refusal) {
-        Negotiated form = new Negotiation("", "", Query.EMPTY).error();
+        NegotiatedFormat form = new Negotiation("", "", Query.EMPTY).error();
         ServerHttpResponse response = exchange.getResponse();
         response.setStatusCode(HttpStatusCode.valueOf(refusal.code()));
         response.getHeaders().set(HttpHeaders.CONTENT_TYPE, form.contentType());
-        return response.writeWith(Mono.just(response.bufferFactory().wrap(Writing.bytes(Statuses.of(refusal), form))));
+        return response.writeWith(
+                Mono.just(response.bufferFactory().wrap(ResponseSerializer.bytes(Statuses.of(refusal), form))));
     }
 
     /** Sets the status code and headers, including warnings. */
@@ -151,7 +152,7 @@ public final class Responses {
         headers.set(HttpHeaders.CONTENT_TYPE, contentType);
         headers.set(HttpHeaders.CACHE_CONTROL, "no-cache, private");
         if (!request.warnings().isEmpty()) {
-            headers.addAll(HttpHeaders.WARNING, Warnings.headers(request.warnings()));
+            headers.addAll(HttpHeaders.WARNING, WarningHeaders.headers(request.warnings()));
         }
         return response;
     }

@@ -1,13 +1,13 @@
 package io.davit.apiserver.endpoint;
 
-import io.davit.apiserver.audit.Trail;
-import io.davit.apiserver.metrics.Measurement;
+import io.davit.apiserver.audit.AuditContext;
+import io.davit.apiserver.metrics.RequestObservation;
 import io.davit.apiserver.negotiation.Encoding;
-import io.davit.apiserver.negotiation.Negotiated;
+import io.davit.apiserver.negotiation.NegotiatedFormat;
 import io.davit.apiserver.negotiation.Transform;
 import io.davit.apiserver.request.ListOptions;
-import io.davit.apiserver.watch.Frames;
-import io.davit.apiserver.watch.TransformedFrames;
+import io.davit.apiserver.watch.TransformingWatchEncoder;
+import io.davit.apiserver.watch.WatchEncoder;
 import io.davit.apiserver.watch.WatchStream;
 import io.davit.model.error.ApiException;
 import io.davit.registry.resource.ServedVersion;
@@ -32,13 +32,13 @@ final class WatchEndpoint {
 
     private final HandshakeWebSocketService webSockets = new HandshakeWebSocketService();
 
-    private final Transforms transforms;
+    private final ResponseTransforms transforms;
 
     /** Emits when all watches are to end. */
     private final Sinks.Empty<Void> ending = Sinks.empty();
 
     WatchEndpoint(Clock clock) {
-        this.transforms = new Transforms(clock);
+        this.transforms = new ResponseTransforms(clock);
     }
 
     /** Ends open watches as if they had timed out, so that clients see a complete body. New watches end immediately. */
@@ -50,9 +50,10 @@ final class WatchEndpoint {
         if (!served.definition().allows("watch")) {
             throw ApiException.methodNotSupported(served.groupResource(), "watch");
         }
-        Negotiated form = request.negotiation().watch();
+        NegotiatedFormat form = request.negotiation().watch();
         ListOptions options = ListOptions.parse(request.query(), true);
-        Selection selection = Selection.of(served, request.info().namespace(), options);
+        SelectionPredicate selection =
+                SelectionPredicate.of(served, request.info().namespace(), options);
         String named =
                 request.info().parts().size() > 1 ? request.info().parts().get(1) : "";
         if (!named.isEmpty()) {
@@ -76,7 +77,7 @@ final class WatchEndpoint {
         return stream.prepare().then(Mono.defer(() -> answer(request, form, stream)));
     }
 
-    private Mono<Void> answer(ApiRequest request, Negotiated form, WatchStream stream) {
+    private Mono<Void> answer(ApiRequest request, NegotiatedFormat form, WatchStream stream) {
         if (request.header("Upgrade").equalsIgnoreCase("websocket")) {
             return socket(request, form, stream);
         }
@@ -87,10 +88,10 @@ final class WatchEndpoint {
                 stream.batches(Responses.eventLoop(request)).takeUntilOther(ending.asMono()));
     }
 
-    private Frames frames(ApiRequest request, ServedVersion served, Negotiated form) {
+    private WatchEncoder frames(ApiRequest request, ServedVersion served, NegotiatedFormat form) {
         return form.encoding() == Encoding.JSON && form.transform() instanceof Transform.None
-                ? Frames.json(served)
-                : new TransformedFrames(
+                ? WatchEncoder.json(served)
+                : new TransformingWatchEncoder(
                         served, form.encoding(), transforms.transformer(request, served, form.transform()));
     }
 
@@ -121,12 +122,12 @@ final class WatchEndpoint {
     }
 
     /** Sends one event per WebSocket message, without a newline or length prefix. */
-    private Mono<Void> socket(ApiRequest request, Negotiated form, WatchStream stream) {
+    private Mono<Void> socket(ApiRequest request, NegotiatedFormat form, WatchStream stream) {
         boolean binary = form.encoding() == Encoding.PROTOBUF;
-        Measurement measurement = request.measurement().takeOver();
+        RequestObservation observation = request.measurement().takeOver();
         int code = HttpStatus.SWITCHING_PROTOCOLS.value();
         request.trail().started(code);
-        Trail trail = request.trail().takeOver();
+        AuditContext auditContext = request.trail().takeOver();
         WebSocketHandler handler = session -> {
             Flux<WebSocketMessage> sent = stream.frames()
                     .takeUntilOther(ending.asMono())
@@ -139,13 +140,13 @@ final class WatchEndpoint {
             Mono<Void> all = sent.concatMap(message -> session.send(Mono.just(message)), 0)
                     .then(close(session));
             return Mono.firstWithSignal(all, closed).doFinally(any -> {
-                measurement.end(HttpStatus.SWITCHING_PROTOCOLS);
-                trail.complete(code);
+                observation.end(HttpStatus.SWITCHING_PROTOCOLS);
+                auditContext.complete(code);
             });
         };
         return webSockets.handleRequest(request.exchange(), handler).doOnError(any -> {
-            measurement.end(null);
-            trail.complete(HttpStatus.BAD_REQUEST.value());
+            observation.end(null);
+            auditContext.complete(HttpStatus.BAD_REQUEST.value());
         });
     }
 }

@@ -1,7 +1,7 @@
 package io.davit.apiserver.endpoint;
 
 import io.davit.apiserver.negotiation.MediaTypes;
-import io.davit.apiserver.negotiation.Negotiated;
+import io.davit.apiserver.negotiation.NegotiatedFormat;
 import io.davit.apiserver.request.CreateOptions;
 import io.davit.apiserver.request.DeleteOptions;
 import io.davit.apiserver.request.ListOptions;
@@ -17,18 +17,18 @@ import io.davit.model.error.Details;
 import io.davit.model.json.Unicode;
 import io.davit.rbac.Action;
 import io.davit.registry.Registry;
-import io.davit.registry.cache.ObjectCache.Snapshot;
-import io.davit.registry.request.Target;
+import io.davit.registry.request.ResourceTarget;
 import io.davit.registry.resource.ServedVersion;
+import io.davit.registry.watchcache.WatchCache.Snapshot;
 import io.davit.registry.write.AppliedBody;
-import io.davit.registry.write.Changes;
 import io.davit.registry.write.DeleteRequest;
-import io.davit.registry.write.Deleted;
+import io.davit.registry.write.DeleteResult;
 import io.davit.registry.write.FieldValidation;
+import io.davit.registry.write.ObjectUpdaters;
 import io.davit.registry.write.Patch;
 import io.davit.registry.write.Precondition;
 import io.davit.registry.write.WriteOptions;
-import io.davit.registry.write.Written;
+import io.davit.registry.write.WriteResult;
 import java.time.Clock;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
@@ -41,24 +41,25 @@ final class WriteEndpoint {
 
     private final Registry registry;
     private final Scheduler blocking;
-    private final Transforms transforms;
-    private final Subresources subresources;
+    private final ResponseTransforms transforms;
+    private final SubresourceEndpoint subresources;
 
     private final Reviews reviews;
 
-    WriteEndpoint(Registry registry, Scheduler blocking, Subresources subresources, Reviews reviews, Clock clock) {
+    WriteEndpoint(
+            Registry registry, Scheduler blocking, SubresourceEndpoint subresources, Reviews reviews, Clock clock) {
         this.subresources = subresources;
         this.reviews = reviews;
         this.registry = registry;
         this.blocking = blocking;
-        this.transforms = new Transforms(clock);
+        this.transforms = new ResponseTransforms(clock);
     }
 
     Mono<Void> handle(ApiRequest request, ServedVersion served) {
-        return Bodies.read(request)
-                .doOnNext(body -> Audited.sent(request, served, body))
+        return RequestBodies.read(request)
+                .doOnNext(body -> RequestAuditing.sent(request, served, body))
                 .publishOn(blocking)
-                .flatMap(body -> bounded(request, served, Requests.isJson(request) ? Unicode.json(body) : body));
+                .flatMap(body -> bounded(request, served, WriteRequests.isJson(request) ? Unicode.json(body) : body));
     }
 
     /**
@@ -75,7 +76,7 @@ final class WriteEndpoint {
 
     private Mono<Void> answer(ApiRequest request, ServedVersion served, byte[] body) {
         RequestInfo info = request.info();
-        Target target = new Target(served, info.namespace(), info.name(), info.subresource());
+        ResourceTarget target = new ResourceTarget(served, info.namespace(), info.name(), info.subresource());
         return switch (info.verb()) {
             case "create" -> create(request, target, body);
             case "update" -> update(request, target, body);
@@ -86,16 +87,17 @@ final class WriteEndpoint {
     }
 
     /** Serves a review. Reviews cannot be rendered as Tables. */
-    private Mono<Void> review(ApiRequest request, Target target, byte[] bytes) {
-        Negotiated form = request.negotiation().plain();
+    private Mono<Void> review(ApiRequest request, ResourceTarget target, byte[] bytes) {
+        NegotiatedFormat form = request.negotiation().plain();
         CreateOptions query = CreateOptions.parse(request.query());
-        WriteOptions options = Requests.options(request, query.dryRun(), query.fieldValidation(), query.fieldManager());
-        ObjectNode review = registry.writer().read(target, Requests.body(request, target, bytes), options);
+        WriteOptions options =
+                WriteRequests.options(request, query.dryRun(), query.fieldValidation(), query.fieldManager());
+        ObjectNode review = registry.writer().read(target, WriteRequests.body(request, target, bytes), options);
         return Responses.tree(request, 201, reviews.answer(review, request.caller(), target.namespace()), form);
     }
 
-    private Mono<Void> create(ApiRequest request, Target target, byte[] bytes) {
-        Negotiated form = request.negotiation().resource();
+    private Mono<Void> create(ApiRequest request, ResourceTarget target, byte[] bytes) {
+        NegotiatedFormat form = request.negotiation().resource();
         if (!target.subresource().isEmpty()) {
             return subresources.create(request, target, bytes);
         }
@@ -107,58 +109,68 @@ final class WriteEndpoint {
             return review(request, target, bytes);
         }
         CreateOptions query = CreateOptions.parse(request.query());
-        WriteOptions options = Requests.options(request, query.dryRun(), query.fieldValidation(), query.fieldManager());
+        WriteOptions options =
+                WriteRequests.options(request, query.dryRun(), query.fieldValidation(), query.fieldManager());
         return written(
                 request,
                 target,
                 form,
-                registry.writer().create(target, Requests.body(request, target, bytes), options));
+                registry.writer().create(target, WriteRequests.body(request, target, bytes), options));
     }
 
     /** Returns the pods resource that a namespace's {@code bindings} refer to. */
-    private Target pods(Target bindings) {
+    private ResourceTarget pods(ResourceTarget bindings) {
         ServedVersion pods = registry.catalog().find(new GroupVersionResource("", "v1", "pods"));
         if (pods == null) {
             throw Statuses.noSuchPath();
         }
-        return Target.of(pods, bindings.namespace(), "");
+        return ResourceTarget.of(pods, bindings.namespace(), "");
     }
 
-    private Mono<Void> update(ApiRequest request, Target target, byte[] bytes) {
-        Negotiated form = request.negotiation().resource();
+    private Mono<Void> update(ApiRequest request, ResourceTarget target, byte[] bytes) {
+        NegotiatedFormat form = request.negotiation().resource();
         requireWrite(target, "update");
         if (target.subresource().equals("scale")) {
             return subresources.write(request, target, bytes);
         }
         UpdateOptions query = UpdateOptions.parse(request.query());
-        WriteOptions options = Requests.options(request, query.dryRun(), query.fieldValidation(), query.fieldManager());
-        var change = Changes.replace(target, Requests.body(request, target, bytes), options);
+        WriteOptions options =
+                WriteRequests.options(request, query.dryRun(), query.fieldValidation(), query.fieldManager());
+        var objectUpdater = ObjectUpdaters.replace(target, WriteRequests.body(request, target, bytes), options);
         return written(
-                request, target, form, registry.writer().update(target, change, Precondition.NONE, true, options));
+                request,
+                target,
+                form,
+                registry.writer().update(target, objectUpdater, Precondition.NONE, true, options));
     }
 
-    private Mono<Void> patch(ApiRequest request, Target target, byte[] bytes) {
-        Negotiated form = request.negotiation().resource();
+    private Mono<Void> patch(ApiRequest request, ResourceTarget target, byte[] bytes) {
+        NegotiatedFormat form = request.negotiation().resource();
         requireWrite(target, "patch");
         if (target.subresource().equals("scale")) {
             return subresources.write(request, target, bytes);
         }
-        String type = Requests.mediaType(request);
+        String type = WriteRequests.mediaType(request);
         if (type.equals(MediaTypes.APPLY)) {
             return apply(request, target, form, bytes);
         }
         // an unknown patch type is reported before invalid options
         Patch patch = Patch.parse(type, bytes, target.served());
         PatchOptions query = PatchOptions.parse(request.query(), false);
-        WriteOptions options = Requests.options(request, query.dryRun(), query.fieldValidation(), query.fieldManager());
-        var change = Changes.patch(target, patch, options);
+        WriteOptions options =
+                WriteRequests.options(request, query.dryRun(), query.fieldValidation(), query.fieldManager());
+        var objectUpdater = ObjectUpdaters.patch(target, patch, options);
         return written(
-                request, target, form, registry.writer().update(target, change, Precondition.NONE, false, options));
+                request,
+                target,
+                form,
+                registry.writer().update(target, objectUpdater, Precondition.NONE, false, options));
     }
 
-    private Mono<Void> apply(ApiRequest request, Target target, Negotiated form, byte[] bytes) {
+    private Mono<Void> apply(ApiRequest request, ResourceTarget target, NegotiatedFormat form, byte[] bytes) {
         PatchOptions query = PatchOptions.parse(request.query(), true);
-        WriteOptions options = Requests.options(request, query.dryRun(), query.fieldValidation(), query.fieldManager());
+        WriteOptions options =
+                WriteRequests.options(request, query.dryRun(), query.fieldValidation(), query.fieldManager());
         return written(
                 request,
                 target,
@@ -166,29 +178,29 @@ final class WriteEndpoint {
                 registry.writer().apply(target, AppliedBody.read(bytes), query.force(), options));
     }
 
-    private Mono<Void> delete(ApiRequest request, Target target, byte[] bytes) {
-        Negotiated form = request.negotiation().resource();
+    private Mono<Void> delete(ApiRequest request, ResourceTarget target, byte[] bytes) {
+        NegotiatedFormat form = request.negotiation().resource();
         requireWrite(target, "delete");
-        DeleteOptions query = Requests.deleteOptions(request, bytes);
-        Deleted deleted = query.ignoreReadError()
+        DeleteOptions query = WriteRequests.deleteOptions(request, bytes);
+        DeleteResult deleteResult = query.ignoreReadError()
                 ? deleteUnreadable(request, target)
                 : registry.deleter().delete(target, deletion(query), options(request, query));
-        byte[] json = deleted.json();
+        byte[] json = deleteResult.json();
         if (json != null) {
             // upstream returns 202 for a pending deletion only with the legacy orphanDependents=false
-            boolean accepted = !deleted.gone() && Boolean.FALSE.equals(query.orphanDependents());
+            boolean accepted = !deleteResult.gone() && Boolean.FALSE.equals(query.orphanDependents());
             return object(request, target.served(), form, accepted ? 202 : 200, json);
         }
         Details details = Details.of(
-                        deleted.name(),
+                        deleteResult.name(),
                         target.groupResource().group(),
                         target.groupResource().resource())
-                .withUid(deleted.uid());
+                .withUid(deleteResult.uid());
         return Responses.tree(request, 200, Statuses.success(details), form);
     }
 
     /** Deletes an unreadable object. This needs a separate permission, because the lost content is unknown. */
-    private Deleted deleteUnreadable(ApiRequest request, Target target) {
+    private DeleteResult deleteUnreadable(ApiRequest request, ResourceTarget target) {
         GroupResource resource = target.groupResource();
         registry.authorizer()
                 .require(
@@ -203,16 +215,16 @@ final class WriteEndpoint {
         return registry.deleter().deleteUnreadable(target);
     }
 
-    private Mono<Void> deleteCollection(ApiRequest request, Target target, byte[] bytes) {
+    private Mono<Void> deleteCollection(ApiRequest request, ResourceTarget target, byte[] bytes) {
         ServedVersion served = target.served();
         if (!served.definition().allows("deletecollection")
                 || (served.definition().namespaced() && target.namespace().isEmpty())) {
             throw Statuses.noSuchMethod();
         }
-        Negotiated form = request.negotiation().resource();
+        NegotiatedFormat form = request.negotiation().resource();
         ListOptions list = ListOptions.parse(request.query(), false);
-        Selection selection = Selection.of(served, target.namespace(), list);
-        DeleteOptions query = Requests.deleteOptions(request, bytes).forCollection();
+        SelectionPredicate selection = SelectionPredicate.of(served, target.namespace(), list);
+        DeleteOptions query = WriteRequests.deleteOptions(request, bytes).forCollection();
         // with a limit or a continue token, only one page is deleted
         ReadEndpoint.Plan plan = ReadEndpoint.Plan.ofDeletion(list);
         ReadEndpoint.await(request, served.stored().cache(), plan.revision());
@@ -226,18 +238,19 @@ final class WriteEndpoint {
         return Responses.tree(request, 200, transforms.list(request, served, meta, found.objects(), form), form);
     }
 
-    private Mono<Void> written(ApiRequest request, Target target, Negotiated form, Written written) {
-        return object(request, target.served(), form, written.created() ? 201 : 200, written.json());
+    private Mono<Void> written(
+            ApiRequest request, ResourceTarget target, NegotiatedFormat form, WriteResult writeResult) {
+        return object(request, target.served(), form, writeResult.created() ? 201 : 200, writeResult.json());
     }
 
-    private Mono<Void> object(ApiRequest request, ServedVersion served, Negotiated form, int code, byte[] json) {
+    private Mono<Void> object(ApiRequest request, ServedVersion served, NegotiatedFormat form, int code, byte[] json) {
         if (form.asStored()) {
             return Responses.json(request, code, json);
         }
         return Responses.tree(request, code, transforms.object(request, served, json, form), form);
     }
 
-    private static void requireWrite(Target target, String verb) {
+    private static void requireWrite(ResourceTarget target, String verb) {
         if (target.subresource().isEmpty()) {
             ReadEndpoint.requireVerb(target.served(), verb);
             return;

@@ -33,7 +33,7 @@ public final class TokenFile {
      * @throws UnusableFileException naming the invalid line, but never a token
      */
     public static List<StaticToken> read(Path file) {
-        return parse(file, SavedText.read("the token file", file));
+        return parse(file, TextFiles.read("the token file", file));
     }
 
     private static List<StaticToken> parse(Path file, String text) {

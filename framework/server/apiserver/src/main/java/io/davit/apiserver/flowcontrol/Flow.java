@@ -23,7 +23,7 @@ public final class Flow {
     private final PriorityLevel level;
     private final String levelUid;
     private final boolean exempt;
-    private final FlowCells cells;
+    private final FlowMeters cells;
     private final Runnable whenFull;
 
     /**
@@ -34,7 +34,7 @@ public final class Flow {
         this.level = level;
         this.levelUid = level.spec().uid();
         this.exempt = level.spec().exempt();
-        this.cells = new FlowCells(level.spec().name(), schema.name());
+        this.cells = new FlowMeters(level.spec().name(), schema.name());
         this.whenFull = whenFull;
     }
 
@@ -90,21 +90,21 @@ public final class Flow {
             }
             return;
         }
-        Waiter waiter = level.join(schema.name(), flow, cells, width, loop, sink);
-        if (waiter == null) {
+        QueuedRequest queuedRequest = level.join(schema.name(), flow, cells, width, loop, sink);
+        if (queuedRequest == null) {
             refuse(sink, "queue-full");
             return;
         }
         Future<?> end = loop.schedule(
                 () -> {
-                    if (level.leave(waiter)) {
+                    if (level.leave(queuedRequest)) {
                         refuse(sink, "time-out");
                     }
                 },
                 PATIENCE.toMillis(),
                 TimeUnit.MILLISECONDS);
         sink.onCancel(() -> {
-            Seat seat = level.leave(waiter) ? null : waiter.seat;
+            Seat seat = level.leave(queuedRequest) ? null : queuedRequest.seat;
             if (seat != null) {
                 seat.free();
             }

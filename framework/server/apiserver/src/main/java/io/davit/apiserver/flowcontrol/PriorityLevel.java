@@ -34,7 +34,7 @@ final class PriorityLevel {
             Comparator.comparingDouble((Queue queue) -> queue.had).thenComparingInt(queue -> queue.index));
     private final LongAdder shownSeats;
 
-    private LevelSpec spec;
+    private PriorityLevelSpec spec;
     private int seats;
     private int taken;
     private int wanted;
@@ -47,7 +47,7 @@ final class PriorityLevel {
     static final class Queue {
 
         private final int index;
-        private final Deque<Waiter> line = new ArrayDeque<>();
+        private final Deque<QueuedRequest> line = new ArrayDeque<>();
         private int running;
         private double had;
 
@@ -56,22 +56,22 @@ final class PriorityLevel {
         }
     }
 
-    PriorityLevel(LevelSpec spec) {
+    PriorityLevel(PriorityLevelSpec spec) {
         this.spec = spec;
         this.shownSeats = FlowMetrics.SEATS.with(spec.name());
     }
 
-    synchronized LevelSpec spec() {
+    synchronized PriorityLevelSpec spec() {
         return spec;
     }
 
-    synchronized void spec(LevelSpec other) {
+    synchronized void spec(PriorityLevelSpec other) {
         spec = other;
     }
 
     /** Returns a seat if the request need not wait, otherwise null. */
     @Nullable
-    Seat take(FlowCells cells, int width) {
+    Seat take(FlowMeters cells, int width) {
         synchronized (this) {
             if (!waiting.isEmpty() || !fits(width)) {
                 return null;
@@ -91,7 +91,7 @@ final class PriorityLevel {
         peak = Math.max(peak, taken + wanted);
     }
 
-    private Seat seat(FlowCells cells, int width, @Nullable Queue queue) {
+    private Seat seat(FlowMeters cells, int width, @Nullable Queue queue) {
         cells.begin(width);
         long began = System.nanoTime();
         return new Seat(() -> {
@@ -102,7 +102,7 @@ final class PriorityLevel {
     }
 
     private void free(int width, long nanos, @Nullable Queue queue) {
-        List<Waiter> next;
+        List<QueuedRequest> next;
         synchronized (this) {
             taken -= width;
             if (queue != null) {
@@ -126,32 +126,32 @@ final class PriorityLevel {
     }
 
     /** Dispatches queued requests to free seats. */
-    private List<Waiter> call() {
-        List<Waiter> called = new ArrayList<>();
+    private List<QueuedRequest> call() {
+        List<QueuedRequest> called = new ArrayList<>();
         while (!waiting.isEmpty() && fits(waiting.first().line.getFirst().width)) {
             Queue queue = waiting.removeFirst();
-            Waiter waiter = queue.line.removeFirst();
+            QueuedRequest queuedRequest = queue.line.removeFirst();
             now = Math.max(now, queue.had);
-            queue.had += usual * waiter.width;
+            queue.had += usual * queuedRequest.width;
             queue.running++;
             if (!queue.line.isEmpty()) {
                 waiting.add(queue);
             }
-            wanted -= waiter.width;
-            sit(waiter.width);
-            waiter.seat = seat(waiter.cells, waiter.width, queue);
-            called.add(waiter);
+            wanted -= queuedRequest.width;
+            sit(queuedRequest.width);
+            queuedRequest.seat = seat(queuedRequest.cells, queuedRequest.width, queue);
+            called.add(queuedRequest);
         }
         return called;
     }
 
-    private static void tell(List<Waiter> called) {
-        for (Waiter waiter : called) {
-            waiter.cells.waiting.decrement();
-            waiter.cells.waited.add(System.nanoTime() - waiter.since);
-            Seat seat = waiter.seat;
+    private static void tell(List<QueuedRequest> called) {
+        for (QueuedRequest queuedRequest : called) {
+            queuedRequest.cells.waiting.decrement();
+            queuedRequest.cells.waited.add(System.nanoTime() - queuedRequest.since);
+            Seat seat = queuedRequest.seat;
             if (seat != null) {
-                waiter.tell(seat);
+                queuedRequest.dispatch(seat);
             }
         }
     }
@@ -162,12 +162,12 @@ final class PriorityLevel {
      * @param thread the executor on which the request resumes
      */
     @Nullable
-    Waiter join(String schema, String flow, FlowCells cells, int width, Executor thread, MonoSink<Seat> sink) {
-        Waiter waiter;
-        List<Waiter> next;
+    QueuedRequest join(String schema, String flow, FlowMeters cells, int width, Executor thread, MonoSink<Seat> sink) {
+        QueuedRequest queuedRequest;
+        List<QueuedRequest> next;
         synchronized (this) {
             Queue shortest = null;
-            for (int index : Hand.of(schema, flow, spec.queues(), spec.handSize())) {
+            for (int index : ShuffleSharding.of(schema, flow, spec.queues(), spec.handSize())) {
                 Queue queue = queues.getOrDefault(index, new Queue(index));
                 if (shortest == null || queue.line.size() < shortest.line.size()) {
                     shortest = queue;
@@ -180,8 +180,8 @@ final class PriorityLevel {
             if (shortest.line.isEmpty()) {
                 shortest.had = Math.max(shortest.had, now);
             }
-            waiter = new Waiter(cells, width, shortest, thread, sink);
-            shortest.line.addLast(waiter);
+            queuedRequest = new QueuedRequest(cells, width, shortest, thread, sink);
+            shortest.line.addLast(queuedRequest);
             waiting.add(shortest);
             wanted += width;
             peak = Math.max(peak, taken + wanted);
@@ -190,21 +190,21 @@ final class PriorityLevel {
             next = call();
         }
         tell(next);
-        return waiter;
+        return queuedRequest;
     }
 
     /** Removes a request from its queue. Returns false if it was already dispatched. */
-    synchronized boolean leave(Waiter waiter) {
-        if (waiter.seat != null || !waiter.queue.line.remove(waiter)) {
+    synchronized boolean leave(QueuedRequest queuedRequest) {
+        if (queuedRequest.seat != null || !queuedRequest.queue.line.remove(queuedRequest)) {
             return false;
         }
-        wanted -= waiter.width;
-        if (waiter.queue.line.isEmpty()) {
-            waiting.remove(waiter.queue);
-            charge(waiter.queue, 0);
+        wanted -= queuedRequest.width;
+        if (queuedRequest.queue.line.isEmpty()) {
+            waiting.remove(queuedRequest.queue);
+            charge(queuedRequest.queue, 0);
         }
-        waiter.cells.waiting.decrement();
-        waiter.cells.waitedInVain.add(System.nanoTime() - waiter.since);
+        queuedRequest.cells.waiting.decrement();
+        queuedRequest.cells.waitedInVain.add(System.nanoTime() - queuedRequest.since);
         return true;
     }
 
@@ -222,7 +222,7 @@ final class PriorityLevel {
 
     /** Sets the current concurrency limit. */
     void seats(int number) {
-        List<Waiter> next;
+        List<QueuedRequest> next;
         synchronized (this) {
             shownSeats.add((long) number - seats);
             seats = number;

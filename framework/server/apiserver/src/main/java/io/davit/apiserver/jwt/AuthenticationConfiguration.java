@@ -2,14 +2,14 @@ package io.davit.apiserver.jwt;
 
 import com.nimbusds.jose.JWSObject;
 import io.davit.apiserver.configuration.ConfigurationException;
-import io.davit.apiserver.configuration.ConfigurationText;
+import io.davit.apiserver.configuration.ConfigurationParser;
 import io.davit.apiserver.security.Authenticator;
 import io.davit.apiserver.security.Credentials;
 import io.davit.apiserver.security.Identity;
 import io.davit.model.configuration.Section;
 import io.davit.model.error.FieldErrors;
 import io.davit.model.error.FieldPath;
-import io.davit.registry.subresource.TokenRequests;
+import io.davit.registry.subresource.TokenSubresource;
 import java.text.ParseException;
 import java.time.Clock;
 import java.util.Collection;
@@ -38,11 +38,11 @@ final class AuthenticationConfiguration implements Authenticator {
     private static final long SELDOM = 10_000_000_000L;
     private static final int MOST = 64;
 
-    private final Map<String, JwtUsers> issuers;
+    private final Map<String, JwtAuthenticator> issuers;
     private final @Nullable Predicate<String> anonymous;
     private final AtomicLong told = new AtomicLong(System.nanoTime() - SELDOM);
 
-    private AuthenticationConfiguration(Map<String, JwtUsers> issuers, @Nullable Predicate<String> anonymous) {
+    private AuthenticationConfiguration(Map<String, JwtAuthenticator> issuers, @Nullable Predicate<String> anonymous) {
         this.issuers = issuers;
         this.anonymous = anonymous;
     }
@@ -52,15 +52,15 @@ final class AuthenticationConfiguration implements Authenticator {
      */
     static AuthenticationConfiguration parse(String text, Clock clock) {
         FieldErrors errors = new FieldErrors();
-        Section root = ConfigurationText.read(text, "AuthenticationConfiguration", errors);
+        Section root = ConfigurationParser.read(text, "AuthenticationConfiguration", errors);
         List<Section> entries = root.sections("jwt");
         if (entries.size() > MOST) {
             errors.tooMany(root.at("jwt"), entries.size(), MOST);
         }
-        Map<String, JwtUsers> issuers = new LinkedHashMap<>();
+        Map<String, JwtAuthenticator> issuers = new LinkedHashMap<>();
         Set<String> documents = new HashSet<>();
         for (Section entry : entries) {
-            JwtUsers users = JwtUsers.read(entry, clock);
+            JwtAuthenticator users = JwtAuthenticator.read(entry, clock);
             checkUnique(users.issuer(), issuers.keySet(), documents, entry);
             issuers.put(users.issuer().url(), users);
         }
@@ -74,7 +74,7 @@ final class AuthenticationConfiguration implements Authenticator {
 
     private static void checkUnique(Issuer issuer, Collection<String> known, Set<String> documents, Section entry) {
         FieldPath path = entry.at("issuer");
-        if (issuer.url().equals(TokenRequests.API_SERVER)) {
+        if (issuer.url().equals(TokenSubresource.API_SERVER)) {
             entry.errors()
                     .invalid(path.child("url"), issuer.url(), "must differ from this server's service account issuer");
         }
@@ -124,7 +124,7 @@ final class AuthenticationConfiguration implements Authenticator {
 
     private interface Question<T> {
         @Nullable
-        T of(JwtUsers users, JWSObject token);
+        T of(JwtAuthenticator users, JWSObject token);
     }
 
     /** Selects the issuer by the token's unverified claims. Returns null if the issuer is unknown. */
@@ -135,24 +135,24 @@ final class AuthenticationConfiguration implements Authenticator {
         try {
             JWSObject token = JWSObject.parse(shown.token());
             Map<String, Object> claims = token.getPayload().toJSONObject();
-            JwtUsers users = claims == null ? null : issuers.get(String.valueOf(claims.get("iss")));
+            JwtAuthenticator users = claims == null ? null : issuers.get(String.valueOf(claims.get("iss")));
             return users == null ? null : question.of(users, token);
         } catch (ParseException notOne) {
             return null;
         }
     }
 
-    private @Nullable Identity identity(JwtUsers users, JWSObject token) {
+    private @Nullable Identity identity(JwtAuthenticator users, JWSObject token) {
         try {
             return Identity.of(users.user(token));
-        } catch (RefusedToken e) {
+        } catch (InvalidTokenException e) {
             tell(users.issuer().url(), e);
             return null;
         }
     }
 
     /** Logs why a token was rejected, since the response does not say. Logs at most once every ten seconds. */
-    private void tell(String issuer, RefusedToken refused) {
+    private void tell(String issuer, InvalidTokenException refused) {
         long last = told.get();
         long now = System.nanoTime();
         if (now - last >= SELDOM && told.compareAndSet(last, now)) {

@@ -12,7 +12,8 @@ final class Claims {
     static String text(JsonNode claims, String name) {
         JsonNode claim = claims.path(name);
         if (!claim.isString()) {
-            throw new RefusedToken("the claim " + name + (claim.isMissingNode() ? " is missing" : " is not a string"));
+            throw new InvalidTokenException(
+                    "the claim " + name + (claim.isMissingNode() ? " is missing" : " is not a string"));
         }
         return claim.asString();
     }
@@ -25,7 +26,7 @@ final class Claims {
         List<String> texts = new ArrayList<>();
         for (JsonNode each : value.isArray() ? value : List.of(value)) {
             if (!each.isString()) {
-                throw new RefusedToken(what + " is neither a string nor a list of strings");
+                throw new InvalidTokenException(what + " is neither a string nor a list of strings");
             }
             if (!each.asString().isEmpty()) {
                 texts.add(each.asString());

@@ -13,26 +13,27 @@ import java.util.regex.Pattern;
 import tools.jackson.databind.JsonNode;
 
 /** Maps claims to a user, as configured by {@code claimMappings}. */
-record UserMapping(Mapping username, Mapping groups, Mapping uid, Map<String, Expression> extra) {
+record UserMapping(
+        ClaimMapping username, ClaimMapping groups, ClaimMapping uid, Map<String, AuthenticationExpression> extra) {
 
     private static final Pattern KEY = Pattern.compile("[a-z0-9]([-a-z0-9.]*[a-z0-9])?/[^%]+");
     private static final Pattern RESERVED = Pattern.compile("([^/]*\\.)?(kubernetes\\.io|k8s\\.io)/.*");
 
     static UserMapping read(Section section) {
         Section name = section.section("username");
-        Mapping username = Mapping.read(name, true);
+        ClaimMapping username = ClaimMapping.read(name, true);
         if (!name.has("claim") && !name.has("expression")) {
             name.errors().required(name.path(), "claim or expression is required");
         }
-        Mapping groups = Mapping.read(section.section("groups"), true);
-        Mapping uid = Mapping.read(section.section("uid"), false);
-        Map<String, Expression> extra = new LinkedHashMap<>();
+        ClaimMapping groups = ClaimMapping.read(section.section("groups"), true);
+        ClaimMapping uid = ClaimMapping.read(section.section("uid"), false);
+        Map<String, AuthenticationExpression> extra = new LinkedHashMap<>();
         section.sections("extra").forEach(each -> extra(each, extra));
         section.end();
         return new UserMapping(username, groups, uid, extra);
     }
 
-    private static void extra(Section section, Map<String, Expression> into) {
+    private static void extra(Section section, Map<String, AuthenticationExpression> into) {
         String key = section.text("key");
         String text = section.text("valueExpression");
         section.end();
@@ -52,7 +53,8 @@ record UserMapping(Mapping username, Mapping groups, Mapping uid, Map<String, Ex
             section.errors().required(section.at("valueExpression"), "valueExpression is required");
             return;
         }
-        Expression expression = Expression.mapping(text, section.at("valueExpression"), section.errors());
+        AuthenticationExpression expression =
+                AuthenticationExpression.mapping(text, section.at("valueExpression"), section.errors());
         if (expression != null) {
             into.putIfAbsent(key, expression);
         }
@@ -61,7 +63,7 @@ record UserMapping(Mapping username, Mapping groups, Mapping uid, Map<String, Ex
     Caller user(JsonNode claims, Budget budget) {
         String name = username.text(claims, budget);
         if (name.isEmpty()) {
-            throw new RefusedToken("the user name is empty");
+            throw new InvalidTokenException("the user name is empty");
         }
         Map<String, List<String>> more = new TreeMap<>();
         extra.forEach((key, expression) -> {

@@ -13,10 +13,10 @@ import reactor.core.publisher.Mono;
 /** Delivers the response to a client in the same process. The body is produced on demand. */
 public final class LocalResponse extends AbstractServerHttpResponse {
 
-    private final CompletableFuture<LocalAnswer> answer;
+    private final CompletableFuture<LocalResult> answer;
 
     /** @param answer completed as soon as the status and the headers are known */
-    public LocalResponse(CompletableFuture<LocalAnswer> answer) {
+    public LocalResponse(CompletableFuture<LocalResult> answer) {
         super(DefaultDataBufferFactory.sharedInstance);
         this.answer = answer;
     }
@@ -25,7 +25,7 @@ public final class LocalResponse extends AbstractServerHttpResponse {
     public Mono<Void> send(Publisher<byte[]> body) {
         return Mono.create(end -> {
             HttpStatusCode code = getStatusCode();
-            LocalAnswer head = new LocalAnswer(
+            LocalResult head = new LocalResult(
                     code == null ? HttpStatus.OK.value() : code.value(),
                     getHeaders(),
                     Flux.from(body)

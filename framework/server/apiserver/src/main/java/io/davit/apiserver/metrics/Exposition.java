@@ -1,6 +1,6 @@
 package io.davit.apiserver.metrics;
 
-import io.davit.apiserver.discovery.Document;
+import io.davit.apiserver.discovery.DocumentResponse;
 import io.davit.apiserver.discovery.Health;
 import io.davit.registry.metrics.AuditMetrics;
 import io.davit.registry.metrics.FlowMetrics;
@@ -46,10 +46,10 @@ public final class Exposition {
         PrometheusRegistry known = registry;
         if (known == null) {
             known = new PrometheusRegistry();
-            known.register(new CountedHere(Metrics.ALL));
-            known.register(new CountedHere(AuditMetrics.ALL));
-            known.register(new CountedHere(FlowMetrics.ALL));
-            known.register(new StoredObjects(catalog));
+            known.register(new ServerMetricsCollector(Metrics.ALL));
+            known.register(new ServerMetricsCollector(AuditMetrics.ALL));
+            known.register(new ServerMetricsCollector(FlowMetrics.ALL));
+            known.register(new StoredObjectsCollector(catalog));
             ProcessMetrics.builder().register(known);
             JvmMemoryMetrics.builder().register(known);
             JvmThreadsMetrics.builder().register(known);
@@ -60,7 +60,7 @@ public final class Exposition {
     }
 
     /** Renders the current values. */
-    public Document document(String path, String accept) {
+    public DocumentResponse document(String path, String accept) {
         ExpositionFormatWriter writer = ExpositionFormats.init().findWriter(accept);
         EscapingScheme escaping = EscapingScheme.fromAcceptHeader(accept);
         PrometheusRegistry shown = path.equals(HEALTH) ? results() : registry();
@@ -70,13 +70,13 @@ public final class Exposition {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        return Document.of(200, writer.getContentType() + escaping.toHeaderFormat(), body.toByteArray());
+        return DocumentResponse.of(200, writer.getContentType() + escaping.toHeaderFormat(), body.toByteArray());
     }
 
     private PrometheusRegistry results() {
         PrometheusRegistry results = new PrometheusRegistry();
-        results.register(new HealthResults(health));
-        results.register(new CountedHere(List.of(Metrics.HEALTH_CHECKS)));
+        results.register(new HealthCheckCollector(health));
+        results.register(new ServerMetricsCollector(List.of(Metrics.HEALTH_CHECKS)));
         return results;
     }
 }

@@ -38,8 +38,8 @@ public record Negotiation(String accept, String userAgent, Query query, boolean 
     }
 
     /** Negotiates the format of an object or list: any encoding, and the {@code meta.k8s.io} transformations. */
-    public Negotiated resource() {
-        Negotiated chosen = choose(Form.RESOURCE);
+    public NegotiatedFormat resource() {
+        NegotiatedFormat chosen = choose(Form.RESOURCE);
         if (chosen == null) {
             throw notAcceptable();
         }
@@ -47,8 +47,8 @@ public record Negotiation(String accept, String userAgent, Query query, boolean 
     }
 
     /** Negotiates the format of a watch: like {@link #resource}, but only encodings that support framing. */
-    public Negotiated watch() {
-        Negotiated chosen = resource();
+    public NegotiatedFormat watch() {
+        NegotiatedFormat chosen = resource();
         if (!chosen.encoding().streams()) {
             throw new ApiException(
                     Reason.NOT_ACCEPTABLE,
@@ -58,8 +58,8 @@ public record Negotiation(String accept, String userAgent, Query query, boolean 
     }
 
     /** Negotiates the format of a document without transformations, such as discovery. */
-    public Negotiated plain() {
-        Negotiated chosen = choose(Form.PLAIN);
+    public NegotiatedFormat plain() {
+        NegotiatedFormat chosen = choose(Form.PLAIN);
         if (chosen == null) {
             throw notAcceptable();
         }
@@ -67,13 +67,13 @@ public record Negotiation(String accept, String userAgent, Query query, boolean 
     }
 
     /** Negotiates the format of an error: the requested one if it has no transformation, otherwise indented JSON. */
-    public Negotiated error() {
-        Negotiated chosen = choose(Form.PLAIN);
-        return chosen == null ? new Negotiated(Encoding.JSON, Transform.NONE, true) : chosen;
+    public NegotiatedFormat error() {
+        NegotiatedFormat chosen = choose(Form.PLAIN);
+        return chosen == null ? new NegotiatedFormat(Encoding.JSON, Transform.NONE, true) : chosen;
     }
 
     /** Negotiates the format of aggregated discovery. Returns null if the client accepts no supported version. */
-    public @Nullable Negotiated aggregatedDiscovery() {
+    public @Nullable NegotiatedFormat aggregatedDiscovery() {
         return accept.isEmpty() ? null : choose(Form.DISCOVERY);
     }
 
@@ -98,18 +98,18 @@ public record Negotiation(String accept, String userAgent, Query query, boolean 
                 MediaTypes.EMPTY_DETAILS);
     }
 
-    private @Nullable Negotiated choose(Form form) {
+    private @Nullable NegotiatedFormat choose(Form form) {
         // fast path for the most common headers
         if (accept.isEmpty() || form != Form.DISCOVERY && accept.equals(Encoding.JSON.mediaType())) {
-            return new Negotiated(Encoding.JSON, Transform.NONE, isPretty());
+            return new NegotiatedFormat(Encoding.JSON, Transform.NONE, isPretty());
         }
-        for (Accept clause : Accept.parse(accept)) {
+        for (AcceptClause clause : AcceptClause.parse(accept)) {
             for (Encoding encoding : Encoding.values()) {
                 Transform transform = clause.matches(encoding) ? transform(clause, encoding, form) : null;
                 if (transform != null) {
                     boolean pretty =
                             isPretty() || "1".equals(clause.parameters().get("pretty"));
-                    return new Negotiated(encoding, transform, pretty);
+                    return new NegotiatedFormat(encoding, transform, pretty);
                 }
             }
         }
@@ -117,7 +117,7 @@ public record Negotiation(String accept, String userAgent, Query query, boolean 
     }
 
     /** Returns the transformation that the clause requests, or null if it is unsupported. */
-    private @Nullable Transform transform(Accept clause, Encoding encoding, Form form) {
+    private @Nullable Transform transform(AcceptClause clause, Encoding encoding, Form form) {
         String kind = clause.parameters().get("as");
         String group = clause.parameters().getOrDefault("g", "");
         String version = clause.parameters().getOrDefault("v", "");

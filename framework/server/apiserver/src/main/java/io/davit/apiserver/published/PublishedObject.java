@@ -5,11 +5,11 @@ import io.davit.model.error.ApiException;
 import io.davit.model.error.Reason;
 import io.davit.model.json.Json;
 import io.davit.registry.Registry;
-import io.davit.registry.cache.CachedObject;
-import io.davit.registry.request.Target;
+import io.davit.registry.request.ResourceTarget;
 import io.davit.registry.resource.Body;
 import io.davit.registry.resource.Decoded;
 import io.davit.registry.resource.ServedVersion;
+import io.davit.registry.watchcache.CachedObject;
 import io.davit.registry.write.DeleteRequest;
 import io.davit.registry.write.Precondition;
 import io.davit.registry.write.WriteOptions;
@@ -23,13 +23,13 @@ public final class PublishedObject {
     private static final String MANAGER = "kube-apiserver";
 
     private final Registry registry;
-    private final Target target;
+    private final ResourceTarget target;
 
     public PublishedObject(Registry registry, GroupVersionResource resource, String namespace, String name) {
         this.registry = registry;
         ServedVersion served =
                 Objects.requireNonNull(registry.catalog().find(resource), () -> resource + " is not served");
-        this.target = Target.of(served, namespace, name);
+        this.target = ResourceTarget.of(served, namespace, name);
     }
 
     /** Creates or updates the object. Skips the write if nothing changes. */

@@ -9,10 +9,10 @@ public record CreateOptions(boolean dryRun, String fieldManager, FieldValidation
     /** Reads and validates the options of a request. */
     public static CreateOptions parse(Query query) {
         FieldErrors errors = new FieldErrors();
-        InvalidOptions.checkFieldManager(query.first("fieldManager"), errors);
-        InvalidOptions.checkDryRun(query.all("dryRun"), errors);
-        InvalidOptions.checkFieldValidation(query.first("fieldValidation"), errors);
-        InvalidOptions.refuse("CreateOptions", errors);
+        OptionsValidation.checkFieldManager(query.first("fieldManager"), errors);
+        OptionsValidation.checkDryRun(query.all("dryRun"), errors);
+        OptionsValidation.checkFieldValidation(query.first("fieldValidation"), errors);
+        OptionsValidation.refuse("CreateOptions", errors);
         return new CreateOptions(
                 query.has("dryRun"), query.first("fieldManager"), FieldValidation.of(query.first("fieldValidation")));
     }

@@ -116,8 +116,8 @@ public record DeleteOptions(
         if (ignoreReadError && (more || uid != null || resourceVersion != null)) {
             errors.invalid(FieldPath.of(IGNORE_READ_ERROR), true, "cannot be set together with other options");
         }
-        InvalidOptions.checkDryRun(dryRun, errors);
-        InvalidOptions.refuse(KIND, errors);
+        OptionsValidation.checkDryRun(dryRun, errors);
+        OptionsValidation.refuse(KIND, errors);
         return new DeleteOptions(!dryRun.isEmpty(), grace, policy, orphan, uid, resourceVersion, ignoreReadError);
     }
 
@@ -130,7 +130,7 @@ public record DeleteOptions(
                     true,
                     "is not allowed with DELETECOLLECTION, try again after removing the option");
         }
-        InvalidOptions.refuse(KIND, errors);
+        OptionsValidation.refuse(KIND, errors);
         return this;
     }
 

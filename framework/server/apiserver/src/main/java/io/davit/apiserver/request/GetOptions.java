@@ -22,7 +22,7 @@ public record GetOptions(String resourceVersion, String resourceVersionMatch) {
         FieldErrors errors = new FieldErrors();
         VersionMatch.check(options.resourceVersionMatch, options.resourceVersion, false, errors);
         if (!errors.isEmpty()) {
-            ApiException invalid = ApiException.invalid(InvalidOptions.GROUP, "GetOptions", "", errors.causes());
+            ApiException invalid = ApiException.invalid(OptionsValidation.GROUP, "GetOptions", "", errors.causes());
             throw new ApiException(Reason.BAD_REQUEST, invalid.message(), Details.NONE.withCauses(errors.causes()));
         }
         return options;

@@ -63,7 +63,7 @@ public record ListOptions(
         } else {
             options.validateList(errors);
         }
-        InvalidOptions.refuse(KIND, errors);
+        OptionsValidation.refuse(KIND, errors);
         return options;
     }
 

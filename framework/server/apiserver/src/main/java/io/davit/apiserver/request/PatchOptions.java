@@ -20,10 +20,10 @@ public record PatchOptions(boolean dryRun, boolean force, String fieldManager, F
         if (!apply && query.has("force")) {
             errors.forbidden(FieldPath.of("force"), "may not be specified for non-apply patch");
         }
-        InvalidOptions.checkFieldManager(manager, errors);
-        InvalidOptions.checkDryRun(query.all("dryRun"), errors);
-        InvalidOptions.checkFieldValidation(query.first("fieldValidation"), errors);
-        InvalidOptions.refuse("PatchOptions", errors);
+        OptionsValidation.checkFieldManager(manager, errors);
+        OptionsValidation.checkDryRun(query.all("dryRun"), errors);
+        OptionsValidation.checkFieldValidation(query.first("fieldValidation"), errors);
+        OptionsValidation.refuse("PatchOptions", errors);
         return new PatchOptions(
                 query.has("dryRun"), query.flag("force"), manager, FieldValidation.of(query.first("fieldValidation")));
     }

@@ -33,8 +33,8 @@ public record Query(Map<String, List<String>> parameters) {
                 continue;
             }
             int equals = part.indexOf('=');
-            String name = Percent.decodeQuery(equals < 0 ? part : part.substring(0, equals));
-            String value = Percent.decodeQuery(equals < 0 ? "" : part.substring(equals + 1));
+            String name = PercentDecoder.decodeQuery(equals < 0 ? part : part.substring(0, equals));
+            String value = PercentDecoder.decodeQuery(equals < 0 ? "" : part.substring(equals + 1));
             if (name != null && value != null) {
                 parameters.computeIfAbsent(name, key -> new ArrayList<>()).add(value);
             }

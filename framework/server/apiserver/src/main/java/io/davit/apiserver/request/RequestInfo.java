@@ -57,7 +57,7 @@ public record RequestInfo(
 
     /** Parses a request from its method, its raw path (percent-encoded, without the query) and its query. */
     public static RequestInfo parse(String method, String rawPath, Query query) {
-        return of(method, Percent.decodePath(rawPath), query);
+        return of(method, PercentDecoder.decodePath(rawPath), query);
     }
 
     /** Parses a request whose path is already decoded. */

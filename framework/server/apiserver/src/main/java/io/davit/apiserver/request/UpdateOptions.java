@@ -9,10 +9,10 @@ public record UpdateOptions(boolean dryRun, String fieldManager, FieldValidation
     /** Reads and validates the options of a request. */
     public static UpdateOptions parse(Query query) {
         FieldErrors errors = new FieldErrors();
-        InvalidOptions.checkFieldManager(query.first("fieldManager"), errors);
-        InvalidOptions.checkDryRun(query.all("dryRun"), errors);
-        InvalidOptions.checkFieldValidation(query.first("fieldValidation"), errors);
-        InvalidOptions.refuse("UpdateOptions", errors);
+        OptionsValidation.checkFieldManager(query.first("fieldManager"), errors);
+        OptionsValidation.checkDryRun(query.all("dryRun"), errors);
+        OptionsValidation.checkFieldValidation(query.first("fieldValidation"), errors);
+        OptionsValidation.refuse("UpdateOptions", errors);
         return new UpdateOptions(
                 query.has("dryRun"), query.first("fieldManager"), FieldValidation.of(query.first("fieldValidation")));
     }

@@ -37,11 +37,11 @@ public final class Reviews {
     /** The metadata fields that the server sets on a review that was sent without metadata. */
     private static final Set<String> METADATA = Set.of("namespace", "managedFields");
 
-    private final Tokens tokens;
+    private final TokenReviewer tokens;
     private final Authorizer authorizer;
     private final Clock clock;
 
-    public Reviews(Tokens tokens, Authorizer authorizer, Clock clock) {
+    public Reviews(TokenReviewer tokens, Authorizer authorizer, Clock clock) {
         this.tokens = tokens;
         this.authorizer = authorizer;
         this.clock = clock;
@@ -99,7 +99,7 @@ public final class Reviews {
             throw ApiException.badRequest("token is required for TokenReview in authentication");
         }
         List<String> errors = new ArrayList<>(List.of("invalid bearer token"));
-        Tokens.Owner owner = tokens.owner(token, texts(spec.path("audiences")), errors::add);
+        TokenReviewer.Owner owner = tokens.owner(token, texts(spec.path("audiences")), errors::add);
         if (owner == null) {
             ObjectNode status = Json.object();
             status.putObject("user");

@@ -67,6 +67,7 @@ public final class CachingTokenAuthenticator implements Authenticator, AutoClose
         ClientConnection connection = credentials.connection();
         String token = credentials.token();
         return new Key(
-                connection == null ? StaticTokens.digest(token) : connection.digest(token), credentials.audiences());
+                connection == null ? StaticTokenAuthenticator.digest(token) : connection.digest(token),
+                credentials.audiences());
     }
 }

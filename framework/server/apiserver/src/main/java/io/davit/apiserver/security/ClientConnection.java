@@ -1,6 +1,6 @@
 package io.davit.apiserver.security;
 
-import io.davit.apiserver.account.AccountToken;
+import io.davit.apiserver.account.ServiceAccountToken;
 import io.davit.apiserver.local.LocalRequest;
 import io.davit.pki.Authorities;
 import io.netty.channel.Channel;
@@ -43,14 +43,14 @@ final class ClientConnection {
     private String token = "";
     private String digest = "";
     private String read = "";
-    private @Nullable AccountToken accountToken;
+    private @Nullable ServiceAccountToken accountToken;
     private final Map<List<X509Certificate>, Boolean> signed = new HashMap<>();
 
     private ClientConnection(@Nullable SSLSession session) {
         this.session = session;
         this.chain = chain(session);
         this.certificate = chain.isEmpty() ? null : chain.getFirst();
-        this.certified = certificate == null ? null : ClientCertificates.owner(certificate);
+        this.certified = certificate == null ? null : X509Authenticator.owner(certificate);
         this.expires =
                 certificate == null ? 0 : certificate.getNotAfter().toInstant().toEpochMilli();
     }
@@ -129,14 +129,15 @@ final class ClientConnection {
     /** The digest of a token. */
     synchronized String digest(String shown) {
         if (!shown.equals(token)) {
-            digest = StaticTokens.digest(shown);
+            digest = StaticTokenAuthenticator.digest(shown);
             token = shown;
         }
         return digest;
     }
 
     /** Returns the claims of a service account token, verifying its signature only once. */
-    synchronized @Nullable AccountToken accountToken(String shown, Function<String, @Nullable AccountToken> reader) {
+    synchronized @Nullable ServiceAccountToken accountToken(
+            String shown, Function<String, @Nullable ServiceAccountToken> reader) {
         if (!shown.equals(read)) {
             accountToken = reader.apply(shown);
             read = shown;

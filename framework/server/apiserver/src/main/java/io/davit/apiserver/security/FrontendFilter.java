@@ -20,13 +20,13 @@ import reactor.netty.http.server.HttpServerRequest;
 public final class FrontendFilter implements WebFilter {
 
     private final Frontend frontend;
-    private final Authenticators authenticators;
+    private final UnionAuthenticator authenticators;
     private final Duration timeout;
 
     /**
      * @param timeout the server's request timeout
      */
-    public FrontendFilter(Frontend frontend, Authenticators authenticators, Duration timeout) {
+    public FrontendFilter(Frontend frontend, UnionAuthenticator authenticators, Duration timeout) {
         this.frontend = frontend;
         this.authenticators = authenticators;
         this.timeout = timeout;

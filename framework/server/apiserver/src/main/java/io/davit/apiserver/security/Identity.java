@@ -1,7 +1,7 @@
 package io.davit.apiserver.security;
 
 import io.davit.registry.request.Caller;
-import io.davit.registry.subresource.TokenRequests;
+import io.davit.registry.subresource.TokenSubresource;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -14,7 +14,7 @@ import java.util.List;
 public record Identity(Caller caller, List<String> audiences) {
 
     /** The audience of this server. */
-    static final List<String> HERE = List.of(TokenRequests.API_SERVER);
+    static final List<String> HERE = List.of(TokenSubresource.API_SERVER);
 
     static final String UNAUTHENTICATED = "system:unauthenticated";
     private static final String AUTHENTICATED = "system:authenticated";

@@ -1,13 +1,13 @@
 package io.davit.apiserver.security;
 
 import io.davit.apiserver.audit.Audit;
-import io.davit.apiserver.audit.Trail;
+import io.davit.apiserver.audit.AuditContext;
 import io.davit.apiserver.endpoint.ApiRequest;
-import io.davit.apiserver.endpoint.Audited;
-import io.davit.apiserver.endpoint.Counting;
+import io.davit.apiserver.endpoint.RequestAuditing;
+import io.davit.apiserver.endpoint.RequestMetricLabels;
 import io.davit.apiserver.endpoint.Responses;
 import io.davit.apiserver.flowcontrol.Flow;
-import io.davit.apiserver.flowcontrol.Flows;
+import io.davit.apiserver.flowcontrol.FlowController;
 import io.davit.apiserver.flowcontrol.Seat;
 import io.davit.apiserver.replicas.ConsistentReads;
 import io.davit.apiserver.status.Statuses;
@@ -53,13 +53,13 @@ public final class SecurityFilter implements WebFilter {
     private static final LongAdder DENIED = Metrics.AUTHORIZATION_ATTEMPTS.with("no-opinion");
 
     private final ConsistentReads consistentReads;
-    private final Authenticators authenticators;
+    private final UnionAuthenticator authenticators;
     private final Audit audit;
     private final Impersonation impersonation;
-    private final Flows flows;
+    private final FlowController flows;
     private final Authorizer authorizer;
     private final BooleanSupplier asksOthers;
-    private final Counting counting;
+    private final RequestMetricLabels labels;
     private final Tracing tracing;
 
     /**
@@ -68,12 +68,12 @@ public final class SecurityFilter implements WebFilter {
      */
     public SecurityFilter(
             ConsistentReads consistentReads,
-            Authenticators authenticators,
+            UnionAuthenticator authenticators,
             Audit audit,
-            Flows flows,
+            FlowController flows,
             Authorizer authorizer,
             BooleanSupplier asksOthers,
-            Counting counting,
+            RequestMetricLabels labels,
             Tracing tracing) {
         this.consistentReads = consistentReads;
         this.authenticators = authenticators;
@@ -82,7 +82,7 @@ public final class SecurityFilter implements WebFilter {
         this.flows = flows;
         this.authorizer = authorizer;
         this.asksOthers = asksOthers;
-        this.counting = counting;
+        this.labels = labels;
         this.tracing = tracing;
     }
 
@@ -114,7 +114,7 @@ public final class SecurityFilter implements WebFilter {
     private Mono<Void> identify(ApiRequest request, WebFilterChain chain) {
         Credentials shown = Credentials.of(request);
         Identity client = authenticators.ask(shown);
-        return Authenticators.LATER.equals(client) ? later(request, shown, chain) : admit(request, client, chain);
+        return UnionAuthenticator.LATER.equals(client) ? later(request, shown, chain) : admit(request, client, chain);
     }
 
     /** Authenticates on another thread, then resumes on the event loop. */
@@ -181,7 +181,7 @@ public final class SecurityFilter implements WebFilter {
     private Mono<Void> refuseUnknown(ApiRequest request) {
         String id = audit.refuse(
                 request.info(),
-                () -> Audited.origin(request),
+                () -> RequestAuditing.origin(request),
                 "Authentication failed, "
                         + (request.authorization().isEmpty() ? "no credentials provided" : "attempted: bearer"));
         show(request, "Audit-Id", id);
@@ -189,9 +189,9 @@ public final class SecurityFilter implements WebFilter {
     }
 
     private ApiRequest audit(ApiRequest request, Caller known) {
-        Trail trail = audit.begin(known, request.info(), () -> Audited.origin(request));
-        show(request, "Audit-Id", trail.id());
-        return request.audited(trail);
+        AuditContext auditContext = audit.begin(known, request.info(), () -> RequestAuditing.origin(request));
+        show(request, "Audit-Id", auditContext.id());
+        return request.audited(auditContext);
     }
 
     private ApiRequest impersonate(ApiRequest request, Caller known) {
@@ -243,7 +243,7 @@ public final class SecurityFilter implements WebFilter {
         Action action = request.info().action();
         Decision decision = authorizer.decide(request.caller(), action);
         (decision.allowed() ? ALLOWED : DENIED).increment();
-        if (request.trail() != Trail.NONE) {
+        if (request.trail() != AuditContext.NONE) {
             request.trail().annotate("authorization.k8s.io/decision", decision.allowed() ? "allow" : "forbid");
             request.trail().annotate("authorization.k8s.io/reason", decision.reason());
         }
@@ -254,7 +254,7 @@ public final class SecurityFilter implements WebFilter {
     }
 
     private Mono<Void> refuse(ApiRequest request, ApiException refusal) {
-        counting.refused(request);
+        labels.refused(request);
         return Responses.refuse(request, refusal);
     }
 

@@ -1,9 +1,9 @@
 package io.davit.apiserver.server;
 
 import io.davit.apiserver.endpoint.ApiRequest;
-import io.davit.apiserver.local.LocalAnswer;
 import io.davit.apiserver.local.LocalRequest;
 import io.davit.apiserver.local.LocalResponse;
+import io.davit.apiserver.local.LocalResult;
 import io.netty.channel.EventLoopGroup;
 import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
@@ -44,12 +44,12 @@ public final class LocalCalls implements AutoCloseable {
      * @param target the URL-encoded path and query
      * @param headers the headers, of which the request takes ownership
      */
-    public CompletableFuture<LocalAnswer> send(String method, String target, HttpHeaders headers, byte[] body) {
+    public CompletableFuture<LocalResult> send(String method, String target, HttpHeaders headers, byte[] body) {
         if (closed) {
             return CompletableFuture.failedFuture(new IOException("the server has stopped"));
         }
         headers.set(ApiRequest.TARGET, target);
-        CompletableFuture<LocalAnswer> answer = new CompletableFuture<>();
+        CompletableFuture<LocalResult> answer = new CompletableFuture<>();
         Disposable running = handler.handle(
                         new LocalRequest(HttpMethod.valueOf(method), headers, body, eventLoops.next()),
                         new LocalResponse(answer))

@@ -138,7 +138,7 @@ final class OpenTelemetryTracing implements Tracing {
         }
 
         @Override
-        public void handOn(BiConsumer<String, String> header) {
+        public void propagate(BiConsumer<String, String> header) {
             W3CTraceContextPropagator.getInstance()
                     .inject(Context.root().with(span), header, (to, name, value) -> header.accept(name, value));
         }

@@ -15,7 +15,7 @@ public abstract class Span {
         }
 
         @Override
-        public void handOn(BiConsumer<String, String> header) {
+        public void propagate(BiConsumer<String, String> header) {
             // nothing to propagate
         }
 
@@ -51,7 +51,7 @@ public abstract class Span {
     public abstract Span call(String name);
 
     /** Propagates the trace context in headers. */
-    public abstract void handOn(BiConsumer<String, String> header);
+    public abstract void propagate(BiConsumer<String, String> header);
 
     /**
      * @param code the HTTP status code; 0 if there was no response

@@ -1,7 +1,7 @@
 package io.davit.apiserver.tracing;
 
 import io.davit.apiserver.configuration.ConfigurationException;
-import io.davit.apiserver.configuration.ConfigurationText;
+import io.davit.apiserver.configuration.ConfigurationParser;
 import io.davit.model.configuration.Section;
 import io.davit.model.error.FieldErrors;
 
@@ -24,7 +24,7 @@ public final class TracingConfiguration {
      */
     public static TracingSettings parse(String text) {
         FieldErrors errors = new FieldErrors();
-        Section root = ConfigurationText.read(text, "TracingConfiguration", errors);
+        Section root = ConfigurationParser.read(text, "TracingConfiguration", errors);
         String endpoint = root.text("endpoint");
         long rate = root.number("samplingRatePerMillion", 0);
         root.end();

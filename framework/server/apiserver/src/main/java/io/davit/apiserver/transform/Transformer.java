@@ -51,7 +51,7 @@ public final class Transformer {
     }
 
     /** Transforms a single object. */
-    public ObjectNode object(Viewed object) {
+    public ObjectNode object(ObjectVersions object) {
         return switch (transform) {
             case Transform.None none -> object.served();
             case Transform.Table table -> table(table, metadataOf(object), List.of(object), true);
@@ -71,7 +71,7 @@ public final class Transformer {
     }
 
     /** Transforms the object of a watch event. Only the {@code first} Table includes the column definitions. */
-    public ObjectNode event(Viewed object, boolean first) {
+    public ObjectNode event(ObjectVersions object, boolean first) {
         return transform instanceof Transform.Table table
                 ? table(table, metadataOf(object), List.of(object), first)
                 : object(object);
@@ -82,7 +82,7 @@ public final class Transformer {
      *
      * @param metadata the list metadata: resourceVersion, continue and remainingItemCount
      */
-    public ObjectNode list(ObjectNode metadata, List<Viewed> objects) {
+    public ObjectNode list(ObjectNode metadata, List<ObjectVersions> objects) {
         return switch (transform) {
             case Transform.None none ->
                 throw new IllegalStateException("only Table and metadata lists can be transformed");
@@ -98,7 +98,7 @@ public final class Transformer {
      * Returns whether a list can be streamed as a {@link #frame} and one {@link #element} per object. Empty lists and
      * Tables with sorted rows cannot.
      */
-    public boolean goesByElement(List<?> objects) {
+    public boolean isStreamable(List<?> objects) {
         return !objects.isEmpty() && printer.order() == null;
     }
 
@@ -129,7 +129,7 @@ public final class Transformer {
     }
 
     /** Returns the list element for an object: a row or its metadata. */
-    public ObjectNode element(Viewed object) {
+    public ObjectNode element(ObjectVersions object) {
         return switch (transform) {
             case Transform.None none -> object.served();
             case Transform.Table table -> row(object, table.version());
@@ -138,7 +138,8 @@ public final class Transformer {
         };
     }
 
-    private ObjectNode table(Transform.Table table, ObjectNode metadata, List<Viewed> objects, boolean withColumns) {
+    private ObjectNode table(
+            Transform.Table table, ObjectNode metadata, List<ObjectVersions> objects, boolean withColumns) {
         ObjectNode document = typed("Table", table.version());
         document.set("metadata", metadata);
         if (withColumns) {
@@ -154,16 +155,16 @@ public final class Transformer {
         return document;
     }
 
-    private List<Viewed> inOrder(List<Viewed> objects) {
+    private List<ObjectVersions> inOrder(List<ObjectVersions> objects) {
         Comparator<ObjectNode> order = printer.order();
         return order == null
                 ? objects
                 : objects.stream()
-                        .sorted(Comparator.comparing(Viewed::stored, order))
+                        .sorted(Comparator.comparing(ObjectVersions::stored, order))
                         .toList();
     }
 
-    private ObjectNode row(Viewed object, String version) {
+    private ObjectNode row(ObjectVersions object, String version) {
         ObjectNode row = Json.object();
         row.set("cells", printer.cells(object.stored(), clock.instant()));
         List<RowCondition> conditions = printer.conditions(object.stored());
@@ -179,7 +180,7 @@ public final class Transformer {
         return row;
     }
 
-    private static ObjectNode metadataList(ObjectNode metadata, List<Viewed> objects, String version) {
+    private static ObjectNode metadataList(ObjectNode metadata, List<ObjectVersions> objects, String version) {
         ObjectNode document = typed("PartialObjectMetadataList", version);
         document.set("metadata", metadata);
         if (objects.isEmpty()) {
@@ -191,7 +192,7 @@ public final class Transformer {
         return document;
     }
 
-    private static ObjectNode metadata(Viewed object, String version) {
+    private static ObjectNode metadata(ObjectVersions object, String version) {
         ObjectNode document = typed("PartialObjectMetadata", version);
         JsonNode metadata = object.served().get("metadata");
         document.set("metadata", metadata == null ? Json.object() : metadata);
@@ -199,7 +200,7 @@ public final class Transformer {
     }
 
     /** Returns the metadata of a single-object Table, which holds the object's resourceVersion. */
-    private static ObjectNode metadataOf(Viewed object) {
+    private static ObjectNode metadataOf(ObjectVersions object) {
         ObjectNode metadata = Json.object();
         String version =
                 object.served().path("metadata").path("resourceVersion").asString("");

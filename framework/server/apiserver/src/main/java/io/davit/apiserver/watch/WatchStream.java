@@ -7,12 +7,12 @@ import io.davit.model.error.ApiException;
 import io.davit.model.error.Cause;
 import io.davit.model.error.Details;
 import io.davit.model.error.Reason;
-import io.davit.registry.cache.CacheEvent;
-import io.davit.registry.cache.CachedObject;
-import io.davit.registry.cache.ObjectCache;
-import io.davit.registry.cache.Watcher;
 import io.davit.registry.metrics.Metrics;
 import io.davit.registry.resource.ServedVersion;
+import io.davit.registry.watchcache.CacheEvent;
+import io.davit.registry.watchcache.CacheWatcher;
+import io.davit.registry.watchcache.CachedObject;
+import io.davit.registry.watchcache.WatchCache;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -66,13 +66,13 @@ public final class WatchStream {
     private final ServedVersion served;
     private final String under;
     private final Predicate<CachedObject> selection;
-    private final Frames frames;
+    private final WatchEncoder watchEncoder;
     private final Start start;
     private final boolean bookmarks;
     private final Duration timeout;
     private final LongAdder sent;
     private Runnable whenBegun = () -> {};
-    private volatile ObjectCache.@Nullable Snapshot present;
+    private volatile WatchCache.@Nullable Snapshot present;
 
     /**
      * The starting point of a watch.
@@ -91,14 +91,14 @@ public final class WatchStream {
             ServedVersion served,
             String under,
             Predicate<CachedObject> selection,
-            Frames frames,
+            WatchEncoder watchEncoder,
             Start start,
             boolean bookmarks,
             Duration timeout) {
         this.served = served;
         this.under = under;
         this.selection = selection;
-        this.frames = frames;
+        this.watchEncoder = watchEncoder;
         this.start = start;
         this.bookmarks = bookmarks;
         this.timeout = timeout;
@@ -125,7 +125,7 @@ public final class WatchStream {
     }
 
     private void list() {
-        ObjectCache cache = served.stored().cache();
+        WatchCache cache = served.stored().cache();
         if (start.notBefore() <= cache.revision()) {
             present = cache.list(under, null, 0, selection);
         }
@@ -164,7 +164,7 @@ public final class WatchStream {
         private @Nullable Long endMark;
         private byte @Nullable [] error;
         private final Disposable.Composite timers = reactor.core.Disposables.composite();
-        private volatile @Nullable Watcher watcher;
+        private volatile @Nullable CacheWatcher watcher;
         /** True until the initial events are sent. */
         private volatile boolean beginning = true;
 
@@ -173,7 +173,7 @@ public final class WatchStream {
         private volatile boolean bookmarkDue;
         private boolean last;
 
-        private final SendRate rate = new SendRate(System.nanoTime());
+        private final FlushRateLimiter rate = new FlushRateLimiter(System.nanoTime());
 
         /** Whether the last batch was full, in which case a delay would only slow the stream down. */
         private boolean backlog;
@@ -190,7 +190,7 @@ public final class WatchStream {
         }
 
         private void open() {
-            ObjectCache cache;
+            WatchCache cache;
             try {
                 cache = served.stored().cache();
             } catch (RuntimeException e) {
@@ -212,14 +212,14 @@ public final class WatchStream {
             }
         }
 
-        private void open(ObjectCache cache) {
+        private void open(WatchCache cache) {
             try {
                 if (start.initial()) {
-                    ObjectCache.Snapshot listed = present;
+                    WatchCache.Snapshot listed = present;
                     present = null;
-                    ObjectCache.Start begun = listed == null
+                    WatchCache.Start begun = listed == null
                             ? cache.listAndWatch(under, selection, this::wake)
-                            : new ObjectCache.Start(listed, cache.watch(listed.revision(), this::wake));
+                            : new WatchCache.Start(listed, cache.watch(listed.revision(), this::wake));
                     watcher = begun.watcher();
                     if (served.waits()) {
                         // converts the objects in one batch and caches the results
@@ -250,7 +250,7 @@ public final class WatchStream {
 
         /** Ends the stream with an error event. */
         private void fail(ApiException refusal) {
-            error = frames.error(refusal);
+            error = watchEncoder.error(refusal);
             last = true;
             goOn();
         }
@@ -268,7 +268,7 @@ public final class WatchStream {
         @Override
         public void request(long n) {
             requested.accumulateAndGet(n, (a, b) -> a + b < 0 ? Long.MAX_VALUE : a + b);
-            Watcher open = watcher;
+            CacheWatcher open = watcher;
             if (beginning || bookmarkDue || open == null || open.isOver() || open.hasNext()) {
                 wake();
             }
@@ -312,7 +312,7 @@ public final class WatchStream {
 
         private void sendLittle() {
             int missed = working.get();
-            Watcher open = watcher;
+            CacheWatcher open = watcher;
             if (open == null || served.current().waits() || !open.hasAtMost(LITTLE)) {
                 handOver();
                 return;
@@ -353,7 +353,7 @@ public final class WatchStream {
         }
 
         private boolean isDone() {
-            Watcher open = watcher;
+            CacheWatcher open = watcher;
             if (open != null && open.fellBehind()) {
                 return true;
             }
@@ -396,7 +396,7 @@ public final class WatchStream {
                 initial = Collections.emptyIterator();
                 endMark = null;
                 last = true;
-                return frames.error(Statuses.refusal(e));
+                return watchEncoder.error(Statuses.refusal(e));
             }
         }
 
@@ -409,7 +409,7 @@ public final class WatchStream {
                 beginning = false;
                 whenBegun.run();
             }
-            Watcher open = watcher;
+            CacheWatcher open = watcher;
             if (last || open == null || open.fellBehind()) {
                 return null;
             }
@@ -421,7 +421,7 @@ public final class WatchStream {
             }
             if (bookmarkDue) {
                 bookmarkDue = false;
-                return frames.bookmark(open.revision(), false);
+                return watchEncoder.bookmark(open.revision(), false);
             }
             return null;
         }
@@ -432,12 +432,12 @@ public final class WatchStream {
          */
         private byte @Nullable [] firstFrame() {
             if (initial.hasNext()) {
-                return frames.event("ADDED", initial.next());
+                return watchEncoder.event("ADDED", initial.next());
             }
             Long initialEnd = endMark;
             if (initialEnd != null) {
                 endMark = null;
-                return frames.bookmark(initialEnd, true);
+                return watchEncoder.bookmark(initialEnd, true);
             }
             byte[] next = error;
             error = null;
@@ -451,10 +451,10 @@ public final class WatchStream {
             boolean wanted = now != null && selection.test(now);
             boolean had = before != null && selection.test(before);
             if (now != null && wanted) {
-                return frames.event(had ? "MODIFIED" : "ADDED", now, event);
+                return watchEncoder.event(had ? "MODIFIED" : "ADDED", now, event);
             }
             CachedObject gone = had ? event.gone() : null;
-            return gone == null ? null : frames.event("DELETED", gone, event);
+            return gone == null ? null : watchEncoder.event("DELETED", gone, event);
         }
 
         /**
@@ -462,7 +462,7 @@ public final class WatchStream {
          */
         private void end() {
             timers.dispose();
-            Watcher open = watcher;
+            CacheWatcher open = watcher;
             if (open != null) {
                 open.close();
                 watcher = null;
@@ -470,7 +470,7 @@ public final class WatchStream {
             initial = Collections.emptyIterator();
         }
 
-        private ApiException tooLarge(ObjectCache cache) {
+        private ApiException tooLarge(WatchCache cache) {
             return new ApiException(
                     Reason.TIMEOUT,
                     "Timeout: Too large resource version: " + start.notBefore() + ", current: " + cache.revision(),

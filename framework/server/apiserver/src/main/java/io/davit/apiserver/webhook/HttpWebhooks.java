@@ -5,10 +5,10 @@ import io.davit.model.json.Json;
 import io.davit.model.text.UnreadableException;
 import io.davit.model.text.Url;
 import io.davit.registry.resource.Catalog;
+import io.davit.registry.webhook.WebhookCallException;
 import io.davit.registry.webhook.WebhookClient;
+import io.davit.registry.webhook.WebhookClientFactory;
 import io.davit.registry.webhook.WebhookEndpoint;
-import io.davit.registry.webhook.WebhookFailure;
-import io.davit.registry.webhook.Webhooks;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -29,7 +29,7 @@ import tools.jackson.databind.node.ObjectNode;
  * Calls webhooks over pooled HTTPS connections. A webhook's certificate must be signed by a CA in its {@code caBundle}
  * or, if that is empty, in the system trust store.
  */
-public final class HttpWebhooks implements Webhooks, AutoCloseable {
+public final class HttpWebhooks implements WebhookClientFactory, AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(HttpWebhooks.class);
 
@@ -38,7 +38,7 @@ public final class HttpWebhooks implements Webhooks, AutoCloseable {
     private static final int LAST_PORT = 65_535;
     private static final Pattern PORT = Pattern.compile("0*[0-9]{1,5}");
 
-    private final KeptConnections connections = new KeptConnections();
+    private final ConnectionPool connections = new ConnectionPool();
     private final Map<String, WebhookUsers> users;
 
     /** The most recently used TLS contexts. */
@@ -61,7 +61,7 @@ public final class HttpWebhooks implements Webhooks, AutoCloseable {
 
     @Override
     public WebhookClient client(Catalog catalog, String plugin) {
-        ServiceAddresses services = new ServiceAddresses(catalog);
+        ServiceResolver services = new ServiceResolver(catalog);
         WebhookUsers known = users.getOrDefault(plugin, WebhookUsers.NONE);
         return (endpoint, review, timeout) -> call(services, known, endpoint, review, timeout);
     }
@@ -72,7 +72,7 @@ public final class HttpWebhooks implements Webhooks, AutoCloseable {
     }
 
     private ObjectNode call(
-            ServiceAddresses services,
+            ServiceResolver services,
             WebhookUsers known,
             WebhookEndpoint endpoint,
             ObjectNode review,
@@ -82,24 +82,24 @@ public final class HttpWebhooks implements Webhooks, AutoCloseable {
         try {
             WebhookEndpoint.Service service = endpoint.service();
             address = service == null ? services.ofHost(place.host(), place.port()) : services.of(service);
-        } catch (WebhookFailure e) {
-            throw new WebhookFailure(shown(place, timeout) + e.message());
+        } catch (WebhookCallException e) {
+            throw new WebhookCallException(shown(place, timeout) + e.message());
         }
         WebhookUsers.User user = known.of(place.host(), place.port());
         Span span = Span.current().call("POST " + place.url());
         int code = 0;
         try {
             ClassicHttpRequest request = request(place, user, Json.bytes(review), timeout);
-            span.handOn(request::addHeader);
+            span.propagate(request::addHeader);
             SSLContext tls = context(new Identities(endpoint.caBundle(), user));
-            WebhookAnswer answer =
+            WebhookHttpResponse answer =
                     connections.send(new HttpsConnection.Route(address, place.host(), tls), request, timeout);
             code = answer.code();
             return answer.json();
         } catch (IOException | TimeoutException e) {
             String why = ConnectionFailures.describe(e, address);
             LOG.warn("webhook failed url={} reason={}", place.url(), why);
-            throw new WebhookFailure(shown(place, timeout) + why);
+            throw new WebhookCallException(shown(place, timeout) + why);
         } finally {
             span.end(code);
         }
@@ -131,7 +131,7 @@ public final class HttpWebhooks implements Webhooks, AutoCloseable {
     private SSLContext context(Identities of) {
         synchronized (contexts) {
             return contexts.computeIfAbsent(
-                    of, any -> Trust.context(of.caBundle(), of.user().certificate()));
+                    of, any -> WebhookTls.context(of.caBundle(), of.user().certificate()));
         }
     }
 
@@ -149,7 +149,7 @@ public final class HttpWebhooks implements Webhooks, AutoCloseable {
                 String path = url.escapedPath().isEmpty() ? "/" : url.escapedPath();
                 return new Place(url.hostname(), port(url.port()), path, url.host());
             } catch (UnreadableException e) {
-                throw new WebhookFailure(e.message());
+                throw new WebhookCallException(e.message());
             }
         }
 
@@ -158,7 +158,7 @@ public final class HttpWebhooks implements Webhooks, AutoCloseable {
                 return HTTPS;
             }
             if (!PORT.matcher(digits).matches() || Integer.parseInt(digits) > LAST_PORT) {
-                throw new WebhookFailure("dial tcp: address " + digits + ": invalid port");
+                throw new WebhookCallException("dial tcp: address " + digits + ": invalid port");
             }
             return Integer.parseInt(digits);
         }

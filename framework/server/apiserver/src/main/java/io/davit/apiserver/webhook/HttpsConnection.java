@@ -60,7 +60,7 @@ final class HttpsConnection implements AutoCloseable {
         return route;
     }
 
-    WebhookAnswer send(ClassicHttpRequest request) throws IOException {
+    WebhookHttpResponse send(ClassicHttpRequest request) throws IOException {
         answered = false;
         if (!socket.isConnected()) {
             open();
@@ -69,7 +69,7 @@ final class HttpsConnection implements AutoCloseable {
         try {
             ClassicHttpResponse response = EXCHANGES.execute(request, http, context);
             answered = true;
-            WebhookAnswer answer = WebhookAnswer.read(response);
+            WebhookHttpResponse answer = WebhookHttpResponse.read(response);
             reusable = EXCHANGES.keepAlive(request, response, http, context);
             return answer;
         } catch (HttpException e) {

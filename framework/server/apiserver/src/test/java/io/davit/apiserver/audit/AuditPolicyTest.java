@@ -60,11 +60,11 @@ class AuditPolicyTest {
 
     @Test
     void rulesAddToWhatThePolicyOmits() {
-        Treatment treatment =
+        RequestAuditConfig config =
                 AuditPolicy.parse(POLICY).of(Caller.of("jane"), info("GET", "/api/v1/namespaces/a/pods/p"));
 
-        assertThat(treatment.omitted()).containsExactlyInAnyOrder(Stage.RECEIVED, Stage.STARTED);
-        assertThat(treatment.withoutManagedFields()).isTrue();
+        assertThat(config.omitted()).containsExactlyInAnyOrder(AuditStage.RECEIVED, AuditStage.STARTED);
+        assertThat(config.withoutManagedFields()).isTrue();
     }
 
     @Test
@@ -72,7 +72,7 @@ class AuditPolicyTest {
         assertThat(AuditPolicy.parse("\uFEFF" + POLICY.replace("\n", "\r\n"))
                         .of(Caller.of("jane"), info("GET", "/api/v1/namespaces/a/pods/p"))
                         .level())
-                .isEqualTo(Level.REQUEST);
+                .isEqualTo(AuditLevel.REQUEST);
     }
 
     @Test

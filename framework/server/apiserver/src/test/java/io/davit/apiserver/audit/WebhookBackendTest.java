@@ -36,7 +36,7 @@ class WebhookBackendTest {
             try (Audit audit = Audit.start(new AuditOptions(POLICY, null, target), Clock.systemUTC())) {
                 for (String name : List.of("a", "b", "c")) {
                     RequestInfo info = RequestInfo.of("GET", "/api/v1/nodes/" + name, Query.EMPTY);
-                    audit.begin(Caller.of("jane"), info, () -> new Origin("", info.path(), List.of(), ""));
+                    audit.begin(Caller.of("jane"), info, () -> new RequestOrigin("", info.path(), List.of(), ""));
                 }
             }
             assertThat(names).containsExactly("a", "b", "c");

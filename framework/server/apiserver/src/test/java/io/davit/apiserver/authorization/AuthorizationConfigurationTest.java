@@ -23,9 +23,9 @@ class AuthorizationConfigurationTest {
 
     @Test
     void readsAuthorizersInTheirOrder() {
-        List<ChosenAuthorizer> all = parse("{\"type\": \"RBAC\", \"name\": \"roles\"}," + WEBHOOK);
+        List<AuthorizerConfig> all = parse("{\"type\": \"RBAC\", \"name\": \"roles\"}," + WEBHOOK);
 
-        assertThat(all).extracting(ChosenAuthorizer::type).containsExactly(AuthorizerType.RBAC, AuthorizerType.WEBHOOK);
+        assertThat(all).extracting(AuthorizerConfig::type).containsExactly(AuthorizerType.RBAC, AuthorizerType.WEBHOOK);
         assertThat(all.getLast().webhook()).satisfies(webhook -> {
             assertThat(webhook.allowed()).isEqualTo(Duration.ofMinutes(5));
             assertThat(webhook.refused()).isZero();
@@ -63,7 +63,7 @@ class AuthorizationConfigurationTest {
                 .hasMessageContaining(problem);
     }
 
-    private static List<ChosenAuthorizer> parse(String entries) {
+    private static List<AuthorizerConfig> parse(String entries) {
         return AuthorizationConfiguration.parse(
                 "{\"apiVersion\": \"apiserver.config.k8s.io/v1\", \"kind\": \"AuthorizationConfiguration\", \"authorizers\": ["
                         + entries + "]}",

@@ -29,7 +29,7 @@ class DiscoveryTest {
             Set.of("create", "delete", "deletecollection", "get", "list", "patch", "update", "watch");
 
     private final Discovery discovery = Discovery.of(definitions());
-    private final DiscoveryPaths paths = new DiscoveryPaths(discovery, List.of("/version"));
+    private final DiscoveryHandler paths = new DiscoveryHandler(discovery, List.of("/version"));
 
     @Test
     void describesAGroup() {
@@ -188,7 +188,7 @@ class DiscoveryTest {
     @Test
     void aggregatesInProtobufToo() {
         String asked = V2.replace("json", "vnd.kubernetes.protobuf");
-        Document answer = Objects.requireNonNull(answer("GET", "/apis", asked, ""));
+        DocumentResponse answer = Objects.requireNonNull(answer("GET", "/apis", asked, ""));
         assertThat(answer.contentType()).isEqualTo(asked);
         assertThat(new String(answer.body(), StandardCharsets.ISO_8859_1))
                 .startsWith("k8s\0")
@@ -197,7 +197,7 @@ class DiscoveryTest {
 
     @Test
     void tellsWhenAnAggregatedDocumentIsTheSame() {
-        Document first = Objects.requireNonNull(answer("GET", "/apis", V2, ""));
+        DocumentResponse first = Objects.requireNonNull(answer("GET", "/apis", V2, ""));
         String tag = Objects.requireNonNull(first.headers().get("ETag"));
 
         assertThat(first.contentType()).isEqualTo(V2);
@@ -209,7 +209,7 @@ class DiscoveryTest {
                 .isEqualTo(200);
     }
 
-    private @Nullable Document answer(String method, String path, String accept, String tag) {
+    private @Nullable DocumentResponse answer(String method, String path, String accept, String tag) {
         return paths.answer(method, path, new Negotiation(accept, "", Query.EMPTY), "here:1", tag);
     }
 

@@ -18,8 +18,8 @@ class NegotiationTest {
 
     @Test
     void answersInCompactJsonByDefault() {
-        assertThat(accept("").resource()).isEqualTo(new Negotiated(Encoding.JSON, Transform.NONE, false));
-        assertThat(accept("*/*").resource()).isEqualTo(new Negotiated(Encoding.JSON, Transform.NONE, false));
+        assertThat(accept("").resource()).isEqualTo(new NegotiatedFormat(Encoding.JSON, Transform.NONE, false));
+        assertThat(accept("*/*").resource()).isEqualTo(new NegotiatedFormat(Encoding.JSON, Transform.NONE, false));
     }
 
     @Test
@@ -70,7 +70,7 @@ class NegotiationTest {
     @Test
     void knowsNoTransformationsForPlainDocuments() {
         assertThatThrownBy(() -> accept(TABLE).plain()).isInstanceOf(ApiException.class);
-        assertThat(accept(TABLE).error()).isEqualTo(new Negotiated(Encoding.JSON, Transform.NONE, true));
+        assertThat(accept(TABLE).error()).isEqualTo(new NegotiatedFormat(Encoding.JSON, Transform.NONE, true));
         assertThat(accept("application/yaml").error().encoding()).isEqualTo(Encoding.YAML);
     }
 

@@ -6,7 +6,7 @@ import io.davit.apiserver.published.KubernetesEndpoints.Address;
 import io.davit.model.GroupVersionResource;
 import io.davit.model.json.Json;
 import io.davit.registry.Registry;
-import io.davit.registry.cache.CachedObject;
+import io.davit.registry.watchcache.CachedObject;
 import io.davit.storage.memory.MemoryStore;
 import java.time.Clock;
 import java.util.List;

@@ -170,7 +170,7 @@ final class Clients {
                             HttpRequest.newBuilder(server.resolve(path))
                                     .version(HttpClient.Version.HTTP_1_1)
                                     .method(method, HttpRequest.BodyPublishers.ofString(body))
-                                    .header("Authorization", "Bearer " + Replicas.ADMIN)
+                                    .header("Authorization", "Bearer " + InProcessServers.ADMIN)
                                     .header("Content-Type", "application/json")
                                     .timeout(PATIENCE)
                                     .build(),

@@ -39,7 +39,7 @@ class FailoverTest {
 
     @Test
     void noChangeIsMissedRepeatedOrLost() throws Exception {
-        try (Replicas servers = new Replicas(SERVERS)) {
+        try (InProcessServers servers = new InProcessServers(SERVERS)) {
             run(servers, servers.store());
         }
     }
@@ -49,7 +49,7 @@ class FailoverTest {
     void noChangeIsMissedRepeatedOrLostByProcessesOnEtcd(@TempDir Path scratch) throws Exception {
         try (LocalEtcd etcd = LocalEtcd.start(scratch.resolve("etcd"));
                 Store store = EtcdStore.open(EtcdOptions.at(etcd.url()));
-                Servers servers = new Processes(SERVERS, scratch, etcd.url())) {
+                Servers servers = new ForkedServers(SERVERS, scratch, etcd.url())) {
             run(servers, store);
         }
     }
@@ -57,7 +57,7 @@ class FailoverTest {
     private static void run(Servers servers, Store store) throws Exception {
         Queue<String> problems = new ConcurrentLinkedQueue<>();
         try (Balancer balancer = new Balancer(SERVERS, servers::url);
-                History history = new History(store, "/registry/configmaps/default/");
+                RecordedHistory history = new RecordedHistory(store, "/registry/configmaps/default/");
                 ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
             Traffic traffic = new Traffic(balancer.url(), servers.client(), history, problems::add);
             List<Future<?>> watchers = new ArrayList<>();

@@ -70,18 +70,18 @@ class HistoriesTest {
     }
 
     private interface Day {
-        void pass(Processes servers, EtcdStore store) throws InterruptedException;
+        void pass(ForkedServers servers, EtcdStore store) throws InterruptedException;
     }
 
     private void judge(List<LocalEtcd> members, Day day) throws Exception {
         URI[] urls = members.stream().map(LocalEtcd::url).toArray(URI[]::new);
         Queue<String> problems = new ConcurrentLinkedQueue<>();
         try (EtcdStore store = EtcdStore.open(EtcdOptions.at(urls));
-                Processes servers = new Processes(SERVERS, scratch, urls);
-                History history = new History(store, "/registry/configmaps/default/");
+                ForkedServers servers = new ForkedServers(SERVERS, scratch, urls);
+                RecordedHistory history = new RecordedHistory(store, "/registry/configmaps/default/");
                 ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
             Clients clients = new Clients(servers);
-            Pages pages = new Pages(servers, history, problems::add);
+            PagingClient pagingClient = new PagingClient(servers, history, problems::add);
             List<Future<?>> running = new ArrayList<>();
             for (int i = 0; i < CLIENTS; i++) {
                 int number = i;
@@ -91,7 +91,7 @@ class HistoriesTest {
                 }));
             }
             running.add(threads.submit(() -> {
-                pages.run();
+                pagingClient.run();
                 return null;
             }));
 
@@ -99,20 +99,21 @@ class HistoriesTest {
             day.pass(servers, store);
 
             clients.stop();
-            pages.stop();
+            pagingClient.stop();
             for (Future<?> each : running) {
                 each.get();
             }
             System.out.printf(
                     "histories: %d writes acknowledged, %d refused by a full etcd, %d lists in pages%n",
-                    clients.written(), clients.refused(), pages.lists());
+                    clients.written(), clients.refused(), pagingClient.lists());
             assertThat(problems).isEmpty();
             assertThat(clients.unexplained()).isEmpty();
         }
     }
 
     /** One server is frozen until its Lease is over; the others have a bad time meanwhile. */
-    private static void fail(Processes servers, List<LocalEtcd> members, EtcdStore store) throws InterruptedException {
+    private static void fail(ForkedServers servers, List<LocalEtcd> members, EtcdStore store)
+            throws InterruptedException {
         long thaw = System.nanoTime() + FROZEN.toNanos();
         servers.freeze(2);
 

@@ -10,7 +10,7 @@ import io.davit.model.meta.Meta;
 import io.davit.pki.HostNames;
 import io.davit.pki.Keyring;
 import io.davit.registry.Registry;
-import io.davit.registry.cache.CachedObject;
+import io.davit.registry.watchcache.CachedObject;
 import io.davit.storage.memory.MemoryStore;
 import java.time.Clock;
 import java.time.Duration;

@@ -33,7 +33,7 @@ final class ServerMain {
         EtcdStore store = EtcdStore.open(EtcdOptions.at(urls), PATIENCE, System.out::println);
         store.whenLost(cause -> Runtime.getRuntime().halt(1));
         DavitServer server = DavitServer.start(DavitServerOptions.of(store, keyring)
-                .withTokens(List.of(new StaticToken(Replicas.ADMIN, Caller.of("admin", "system:masters")))));
+                .withTokens(List.of(new StaticToken(InProcessServers.ADMIN, Caller.of("admin", "system:masters")))));
         System.out.println(READY + server.port());
         while (System.in.read() >= 0) {
             // until the other side ends

@@ -27,14 +27,14 @@ final class Traffic {
 
     private final URI server;
     private final HttpClient client;
-    private final History history;
+    private final RecordedHistory history;
     private final Consumer<String> problem;
     private final LongAdder acknowledged = new LongAdder();
     private final LongAdder watches = new LongAdder();
     private volatile boolean writing = true;
     private volatile long last = Long.MAX_VALUE;
 
-    Traffic(URI server, HttpClient client, History history, Consumer<String> problem) {
+    Traffic(URI server, HttpClient client, RecordedHistory history, Consumer<String> problem) {
         this.server = server;
         this.client = client;
         this.history = history;
@@ -166,7 +166,8 @@ final class Traffic {
             }
             return Math.max(revision, seen);
         }
-        String told = History.event(type, object.path("metadata").path("name").asString());
+        String told =
+                RecordedHistory.event(type, object.path("metadata").path("name").asString());
         if (expected == null
                 || expected.getKey() != revision
                 || !expected.getValue().equals(told)) {
@@ -178,7 +179,7 @@ final class Traffic {
     private HttpRequest.Builder request(String path) {
         return HttpRequest.newBuilder(server.resolve(path))
                 .version(HttpClient.Version.HTTP_1_1)
-                .header("Authorization", "Bearer " + Replicas.ADMIN);
+                .header("Authorization", "Bearer " + InProcessServers.ADMIN);
     }
 
     /** Null when no answer came. */

@@ -50,7 +50,7 @@ class WaysInTest {
     @BeforeAll
     void start() throws IOException {
         webhook = new TlsServer(this::review);
-        WebhookTokens tokens = new WebhookTokens(webhook.target(), "v1");
+        WebhookTokenAuthenticator tokens = new WebhookTokenAuthenticator(webhook.target(), "v1");
         Duration minute = Duration.ofMinutes(1);
         server = DavitServer.start(DavitServerOptions.of(store, keyring)
                 .withTokens(List.of(new StaticToken("root", Caller.of("root", "system:masters"))))

@@ -24,7 +24,7 @@ class TransformerTest {
     private static final String COLUMN =
             "{\"name\":\"Name\",\"type\":\"string\",\"format\":\"name\",\"description\":\"its name\",\"priority\":0}";
 
-    private final Viewed object = viewed(
+    private final ObjectVersions object = viewed(
             "{\"kind\":\"Thing\",\"apiVersion\":\"v1\",\"metadata\":{\"name\":\"a\",\"resourceVersion\":\"7\"},\"spec\":1}");
 
     @Test
@@ -80,7 +80,7 @@ class TransformerTest {
 
     @Test
     void addsConditionsToRowsThatHaveThem() {
-        Viewed done = viewed("{\"metadata\":{\"name\":\"a\"},\"done\":true}");
+        ObjectVersions done = viewed("{\"metadata\":{\"name\":\"a\"},\"done\":true}");
 
         assertThat(Json.text(transformer(new Transform.Table("v1"), "includeObject=None")
                         .object(done)
@@ -118,9 +118,9 @@ class TransformerTest {
                         + " 'Metadata', 'Object', 'None', or empty");
     }
 
-    private static Viewed viewed(String json) {
+    private static ObjectVersions viewed(String json) {
         ObjectNode node = (ObjectNode) Json.parse(json);
-        return new Viewed(node, node);
+        return new ObjectVersions(node, node);
     }
 
     private static Transformer transformer(Transform transform, String query) {

@@ -1,8 +1,8 @@
 package io.davit.builtin.admission;
 
-import io.davit.kinds.table.Columns;
-import io.davit.kinds.table.Read;
+import io.davit.kinds.table.Cells;
 import io.davit.kinds.table.TablePrinter;
+import io.davit.kinds.table.TablePrinterBuilder;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -16,7 +16,7 @@ final class AdmissionColumns {
     private AdmissionColumns() {}
 
     static TablePrinter webhooks() {
-        return Columns.named()
+        return TablePrinterBuilder.named()
                 .integer(
                         "Webhooks",
                         "The number of webhooks.",
@@ -37,8 +37,8 @@ final class AdmissionColumns {
     }
 
     private static TablePrinter policies(String heading, String description, String field) {
-        return Columns.named()
-                .integer(heading, description, p -> Read.at(p, "spec", field).size())
+        return TablePrinterBuilder.named()
+                .integer(heading, description, p -> Cells.at(p, "spec", field).size())
                 .text(
                         "ParamKind",
                         "ParamKind specifies the kind of resources used to parameterize this policy",
@@ -48,25 +48,25 @@ final class AdmissionColumns {
     }
 
     private static String paramKind(ObjectNode policy) {
-        JsonNode kind = Read.at(policy, "spec", "paramKind");
-        return kind.isObject() ? Read.text(kind, "apiVersion") + "/" + Read.text(kind, "kind") : Read.UNSET;
+        JsonNode kind = Cells.at(policy, "spec", "paramKind");
+        return kind.isObject() ? Cells.text(kind, "apiVersion") + "/" + Cells.text(kind, "kind") : Cells.UNSET;
     }
 
     static TablePrinter policyBindings() {
-        return Columns.named()
-                .text("PolicyName", "The name of the bound policy.", b -> Read.text(b, "spec", "policyName"))
+        return TablePrinterBuilder.named()
+                .text("PolicyName", "The name of the bound policy.", b -> Cells.text(b, "spec", "policyName"))
                 .text("ParamRef", "The parameter resource that is passed to the policy.", AdmissionColumns::paramRef)
                 .age()
                 .build();
     }
 
     private static String paramRef(ObjectNode binding) {
-        JsonNode ref = Read.at(binding, "spec", "paramRef");
-        String name = Read.text(ref, "name");
+        JsonNode ref = Cells.at(binding, "spec", "paramRef");
+        String name = Cells.text(ref, "name");
         if (name.isEmpty()) {
-            return ref.path("selector").isObject() ? selector(ref.path("selector")) : Read.UNSET;
+            return ref.path("selector").isObject() ? selector(ref.path("selector")) : Cells.UNSET;
         }
-        String namespace = Read.text(ref, "namespace");
+        String namespace = Cells.text(ref, "namespace");
         return namespace.isEmpty() ? name : namespace + "/" + name;
     }
 
@@ -82,9 +82,9 @@ final class AdmissionColumns {
         text.append("},MatchExpressions:[]LabelSelectorRequirement{");
         List<String> expressions = new ArrayList<>();
         selector.path("matchExpressions")
-                .forEach(e -> expressions.add("LabelSelectorRequirement{Key:" + Read.text(e, "key") + ",Operator:"
-                        + Read.text(e, "operator") + ",Values:["
-                        + String.join(" ", Read.texts(e.path("values"))) + "],},"));
+                .forEach(e -> expressions.add("LabelSelectorRequirement{Key:" + Cells.text(e, "key") + ",Operator:"
+                        + Cells.text(e, "operator") + ",Values:["
+                        + String.join(" ", Cells.texts(e.path("values"))) + "],},"));
         return text.append(String.join("", expressions)).append("},}").toString();
     }
 }

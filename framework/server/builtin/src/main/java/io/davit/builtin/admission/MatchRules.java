@@ -1,8 +1,8 @@
 package io.davit.builtin.admission;
 
+import io.davit.builtin.rules.Defaulting;
 import io.davit.builtin.rules.Field;
-import io.davit.builtin.rules.Fill;
-import io.davit.builtin.rules.Rules;
+import io.davit.builtin.rules.FieldValidator;
 import io.davit.model.name.Names;
 import io.davit.policy.PolicyExpression;
 import io.davit.policy.PolicyExpressions;
@@ -19,78 +19,78 @@ final class MatchRules {
     private MatchRules() {}
 
     /** Validates the {@code matchConstraints} of a policy or the {@code matchResources} of a binding. */
-    static void resources(Field match, Rules rules) {
-        rules.oneOf(match.get("matchPolicy"), "Equivalent", "Exact");
-        rules.labelSelector(match.get("namespaceSelector"));
-        rules.labelSelector(match.get("objectSelector"));
+    static void resources(Field match, FieldValidator fieldValidator) {
+        fieldValidator.oneOf(match.get("matchPolicy"), "Equivalent", "Exact");
+        fieldValidator.labelSelector(match.get("namespaceSelector"));
+        fieldValidator.labelSelector(match.get("objectSelector"));
         for (String list : List.of("resourceRules", "excludeResourceRules")) {
             for (Field rule : match.get(list).items()) {
-                names(rule.get("resourceNames"), rules);
-                rule(rule, rules);
+                names(rule.get("resourceNames"), fieldValidator);
+                rule(rule, fieldValidator);
             }
         }
     }
 
     static void defaults(ObjectNode match) {
-        Fill.pointer(match, "matchPolicy", "Equivalent");
-        Fill.object(match, "namespaceSelector");
-        Fill.object(match, "objectSelector");
+        Defaulting.pointer(match, "matchPolicy", "Equivalent");
+        Defaulting.object(match, "namespaceSelector");
+        Defaulting.object(match, "objectSelector");
         for (String list : List.of("resourceRules", "excludeResourceRules")) {
-            Fill.objects(match, list).forEach(rule -> Fill.pointer(rule, "scope", "*"));
+            Defaulting.objects(match, list).forEach(rule -> Defaulting.pointer(rule, "scope", "*"));
         }
     }
 
-    private static void names(Field names, Rules rules) {
+    private static void names(Field names, FieldValidator fieldValidator) {
         Set<String> seen = new HashSet<>();
         for (Field name : names.items()) {
             List<String> wrong = Names.pathSegment(name.text());
             if (!wrong.isEmpty()) {
-                rules.invalidText(name, String.join(",", wrong));
+                fieldValidator.invalidText(name, String.join(",", wrong));
             }
             if (!seen.add(name.text())) {
-                rules.errors().duplicate(name.path(), name.text());
+                fieldValidator.errors().duplicate(name.path(), name.text());
             }
         }
     }
 
-    static void rule(Field rule, Rules rules) {
+    static void rule(Field rule, FieldValidator fieldValidator) {
         Field operations = rule.get("operations");
-        given(operations, rules);
-        alone(operations, "operations", rules);
+        given(operations, fieldValidator);
+        alone(operations, "operations", fieldValidator);
         for (Field operation : operations.items()) {
-            rules.oneOf(operation, "*", "CONNECT", "CREATE", "DELETE", "UPDATE");
+            fieldValidator.oneOf(operation, "*", "CONNECT", "CREATE", "DELETE", "UPDATE");
         }
-        given(rule.get("apiGroups"), rules);
-        alone(rule.get("apiGroups"), "API groups", rules);
-        given(rule.get("apiVersions"), rules);
-        alone(rule.get("apiVersions"), "API versions", rules);
-        rule.get("apiVersions").items().forEach(rules::needed);
-        resourceNames(rule.get("resources"), rules);
+        given(rule.get("apiGroups"), fieldValidator);
+        alone(rule.get("apiGroups"), "API groups", fieldValidator);
+        given(rule.get("apiVersions"), fieldValidator);
+        alone(rule.get("apiVersions"), "API versions", fieldValidator);
+        rule.get("apiVersions").items().forEach(fieldValidator::requireNonEmpty);
+        resourceNames(rule.get("resources"), fieldValidator);
         if (rule.get("scope").isPresent()) {
-            rules.oneOf(rule.get("scope"), "*", "Cluster", "Namespaced");
+            fieldValidator.oneOf(rule.get("scope"), "*", "Cluster", "Namespaced");
         }
     }
 
-    private static void given(Field list, Rules rules) {
+    private static void given(Field list, FieldValidator fieldValidator) {
         if (list.size() == 0) {
-            rules.required(list);
+            fieldValidator.required(list);
         }
     }
 
-    private static void alone(Field list, String what, Rules rules) {
+    private static void alone(Field list, String what, FieldValidator fieldValidator) {
         if (list.size() > 1 && list.texts().contains("*")) {
-            rules.invalid(list, "if '*' is present, must not specify other " + what);
+            fieldValidator.invalid(list, "if '*' is present, must not specify other " + what);
         }
     }
 
-    private static void resourceNames(Field resources, Rules rules) {
-        given(resources, rules);
+    private static void resourceNames(Field resources, FieldValidator fieldValidator) {
+        given(resources, fieldValidator);
         Set<String> wholeResources = new HashSet<>();
         Set<String> wholeSubresources = new HashSet<>();
         boolean plain = false;
         for (Field resource : resources.items()) {
             String[] parts = resource.text().split("/", 2);
-            if (!rules.needed(resource)) {
+            if (!fieldValidator.requireNonEmpty(resource)) {
                 continue;
             }
             if (parts.length == 1) {
@@ -99,10 +99,10 @@ final class MatchRules {
             }
             String less = ", must not specify " + resource.text();
             if (wholeResources.contains(parts[0])) {
-                rules.invalidText(resource, "if '" + parts[0] + "/*' is present" + less);
+                fieldValidator.invalidText(resource, "if '" + parts[0] + "/*' is present" + less);
             }
             if (wholeSubresources.contains(parts[1])) {
-                rules.invalidText(resource, "if '*/" + parts[1] + "' is present" + less);
+                fieldValidator.invalidText(resource, "if '*/" + parts[1] + "' is present" + less);
             }
             if (parts[1].equals("*")) {
                 wholeResources.add(parts[0]);
@@ -112,19 +112,21 @@ final class MatchRules {
             }
         }
         if (resources.size() > 1 && resources.texts().contains("*/*")) {
-            rules.invalid(resources, "if '*/*' is present, must not specify other resources");
+            fieldValidator.invalid(resources, "if '*/*' is present, must not specify other resources");
         }
         if (plain && resources.texts().contains("*")) {
-            rules.invalid(resources, "if '*' is present, must not specify other resources without subresources");
+            fieldValidator.invalid(
+                    resources, "if '*' is present, must not specify other resources without subresources");
         }
     }
 
     /** Rejects DELETE, which has no object to change. Errors are reported for the rules as a whole. */
-    static void mutatingOperations(Field match, Rules rules) {
+    static void mutatingOperations(Field match, FieldValidator fieldValidator) {
         Field rulesOf = match.get("resourceRules");
         for (Field rule : rulesOf.items()) {
             for (Field operation : rule.get("operations").items()) {
-                rules.oneOf(operation.as(rulesOf.path().child("operations")), "*", "CONNECT", "CREATE", "UPDATE");
+                fieldValidator.oneOf(
+                        operation.as(rulesOf.path().child("operations")), "*", "CONNECT", "CREATE", "UPDATE");
             }
         }
     }
@@ -132,36 +134,36 @@ final class MatchRules {
     /**
      * @param expressions compiles the conditions, with the CEL variables that they may use
      */
-    static void conditions(Field conditions, PolicyExpressions expressions, Rules rules) {
+    static void conditions(Field conditions, PolicyExpressions expressions, FieldValidator fieldValidator) {
         if (conditions.size() > MOST_CONDITIONS) {
-            rules.errors().tooMany(conditions.path(), conditions.size(), MOST_CONDITIONS);
+            fieldValidator.errors().tooMany(conditions.path(), conditions.size(), MOST_CONDITIONS);
         }
         Set<String> names = new HashSet<>();
         for (Field condition : conditions.items()) {
             Field expression = condition.get("expression");
             String text = expression.text().strip();
             if (text.isEmpty()) {
-                rules.required(expression);
+                fieldValidator.required(expression);
             } else {
-                check(expression, text, expressions.condition(text), rules);
+                check(expression, text, expressions.condition(text), fieldValidator);
             }
             Field name = condition.get("name");
-            if (rules.needed(name)) {
-                rules.qualifiedName(name);
+            if (fieldValidator.requireNonEmpty(name)) {
+                fieldValidator.qualifiedName(name);
                 if (!names.add(name.text())) {
-                    rules.errors().duplicate(name.path(), name.text());
+                    fieldValidator.errors().duplicate(name.path(), name.text());
                 }
             }
         }
     }
 
     /** Reports the compile error of an expression, if there is one. */
-    static void check(Field at, String shown, PolicyExpression compiled, Rules rules) {
+    static void check(Field at, String shown, PolicyExpression compiled, FieldValidator fieldValidator) {
         if (compiled instanceof PolicyExpression.Refused(String why, boolean internal)) {
             if (internal) {
-                rules.errors().internal(at.path(), why);
+                fieldValidator.errors().internal(at.path(), why);
             } else {
-                rules.errors().invalid(at.path(), shown, why);
+                fieldValidator.errors().invalid(at.path(), shown, why);
             }
         }
     }

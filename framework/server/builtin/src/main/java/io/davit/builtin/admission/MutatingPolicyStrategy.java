@@ -1,7 +1,7 @@
 package io.davit.builtin.admission;
 
 import io.davit.builtin.rules.Field;
-import io.davit.builtin.rules.Rules;
+import io.davit.builtin.rules.FieldValidator;
 import io.davit.model.error.FieldErrors;
 import io.davit.policy.PolicyExpressions;
 import tools.jackson.databind.node.ObjectNode;
@@ -16,22 +16,22 @@ final class MutatingPolicyStrategy extends PolicyStrategy {
     @Override
     void validate(ObjectNode object, Field old, FieldErrors errors) {
         Field spec = Field.of(object).get("spec");
-        Rules rules = Rules.into(errors);
+        FieldValidator fieldValidator = FieldValidator.into(errors);
         PolicyExpressions expressions =
                 PolicyExpressions.mutating(spec.get("paramKind").isPresent());
-        PolicyRules.check(spec, old.get("spec"), expressions, rules);
+        PolicyRules.check(spec, old.get("spec"), expressions, fieldValidator);
         if (spec.get("mutations").size() == 0) {
-            rules.required(spec.get("mutations"), "mutations must contain at least one item");
+            fieldValidator.required(spec.get("mutations"), "mutations must contain at least one item");
         }
-        spec.get("mutations").items().forEach(mutation -> mutation(mutation, expressions, rules));
-        if (rules.needed(spec.get("reinvocationPolicy"))) {
-            rules.oneOf(spec.get("reinvocationPolicy"), "IfNeeded", "Never");
+        spec.get("mutations").items().forEach(mutation -> mutation(mutation, expressions, fieldValidator));
+        if (fieldValidator.requireNonEmpty(spec.get("reinvocationPolicy"))) {
+            fieldValidator.oneOf(spec.get("reinvocationPolicy"), "IfNeeded", "Never");
         }
     }
 
-    private static void mutation(Field mutation, PolicyExpressions expressions, Rules rules) {
+    private static void mutation(Field mutation, PolicyExpressions expressions, FieldValidator fieldValidator) {
         Field type = mutation.get("patchType");
-        if (!rules.needed(type) || !rules.oneOf(type, "ApplyConfiguration", "JSONPatch")) {
+        if (!fieldValidator.requireNonEmpty(type) || !fieldValidator.oneOf(type, "ApplyConfiguration", "JSONPatch")) {
             return;
         }
         boolean applies = type.is("ApplyConfiguration");
@@ -39,12 +39,13 @@ final class MutatingPolicyStrategy extends PolicyStrategy {
         String other = applies ? "jsonPatch" : "applyConfiguration";
         Field patch = mutation.get(own);
         if (patch.isAbsent()) {
-            rules.required(patch, "must be specified when patchType is " + type.text());
+            fieldValidator.required(patch, "must be specified when patchType is " + type.text());
         } else {
-            expression(patch.get("expression"), applies, expressions, rules);
+            expression(patch.get("expression"), applies, expressions, fieldValidator);
         }
         if (mutation.get(other).isPresent()) {
-            rules.errors()
+            fieldValidator
+                    .errors()
                     .invalid(
                             mutation.get(other).path(),
                             "{" + other + "}",
@@ -52,16 +53,17 @@ final class MutatingPolicyStrategy extends PolicyStrategy {
         }
     }
 
-    private static void expression(Field expression, boolean applies, PolicyExpressions expressions, Rules rules) {
+    private static void expression(
+            Field expression, boolean applies, PolicyExpressions expressions, FieldValidator fieldValidator) {
         String text = expression.text().strip();
         if (text.isEmpty()) {
-            rules.required(expression);
+            fieldValidator.required(expression);
         } else {
             MatchRules.check(
                     expression,
                     text,
                     applies ? expressions.applyConfiguration(text) : expressions.jsonPatch(text),
-                    rules);
+                    fieldValidator);
         }
     }
 }

@@ -1,9 +1,9 @@
 package io.davit.builtin.admission;
 
 import io.davit.builtin.kind.KindStrategy;
+import io.davit.builtin.rules.Defaulting;
 import io.davit.builtin.rules.Field;
-import io.davit.builtin.rules.Fill;
-import io.davit.builtin.rules.Rules;
+import io.davit.builtin.rules.FieldValidator;
 import io.davit.model.error.FieldErrors;
 import io.davit.model.name.Names;
 import java.util.HashSet;
@@ -24,7 +24,7 @@ final class PolicyBindingStrategy extends KindStrategy {
 
     @Override
     public void defaults(ObjectNode object) {
-        if (Fill.object(object, "spec").get("matchResources") instanceof ObjectNode match) {
+        if (Defaulting.object(object, "spec").get("matchResources") instanceof ObjectNode match) {
             MatchRules.defaults(match);
         }
     }
@@ -32,56 +32,56 @@ final class PolicyBindingStrategy extends KindStrategy {
     @Override
     public void validate(ObjectNode object, FieldErrors errors) {
         Field spec = Field.of(object).get("spec");
-        Rules rules = Rules.into(errors);
-        rules.neededText(spec.get("policyName"), Names::dns1123Subdomain);
+        FieldValidator fieldValidator = FieldValidator.into(errors);
+        fieldValidator.neededText(spec.get("policyName"), Names::dns1123Subdomain);
         if (spec.get("paramRef").isPresent()) {
-            parameters(spec.get("paramRef"), rules);
+            parameters(spec.get("paramRef"), fieldValidator);
         }
         if (spec.get("matchResources").isPresent()) {
-            MatchRules.resources(spec.get("matchResources"), rules);
+            MatchRules.resources(spec.get("matchResources"), fieldValidator);
             if (!validating) {
-                MatchRules.mutatingOperations(spec.get("matchResources"), rules);
+                MatchRules.mutatingOperations(spec.get("matchResources"), fieldValidator);
             }
         }
         if (validating) {
-            actions(spec.get("validationActions"), rules);
+            actions(spec.get("validationActions"), fieldValidator);
         }
     }
 
-    private static void parameters(Field reference, Rules rules) {
+    private static void parameters(Field reference, FieldValidator fieldValidator) {
         Field name = reference.get("name");
         Field selector = reference.get("selector");
         if (!name.isZero()) {
-            rules.text(name, Names::pathSegment);
+            fieldValidator.text(name, Names::pathSegment);
             if (selector.isPresent()) {
-                rules.forbidden(name, ONE);
-                rules.forbidden(selector, ONE);
+                fieldValidator.forbidden(name, ONE);
+                fieldValidator.forbidden(selector, ONE);
             }
         } else if (selector.isAbsent()) {
-            rules.required(reference, "one of name or selector must be specified");
+            fieldValidator.required(reference, "one of name or selector must be specified");
         }
-        rules.labelSelector(selector);
-        if (rules.needed(reference.get("parameterNotFoundAction"))) {
-            rules.oneOf(reference.get("parameterNotFoundAction"), "Deny", "Allow");
+        fieldValidator.labelSelector(selector);
+        if (fieldValidator.requireNonEmpty(reference.get("parameterNotFoundAction"))) {
+            fieldValidator.oneOf(reference.get("parameterNotFoundAction"), "Deny", "Allow");
         }
     }
 
-    private static void actions(Field actions, Rules rules) {
+    private static void actions(Field actions, FieldValidator fieldValidator) {
         Set<String> seen = new HashSet<>();
         for (Field action : actions.items()) {
-            rules.oneOf(action, "Audit", "Deny", "Warn");
+            fieldValidator.oneOf(action, "Audit", "Deny", "Warn");
             if (!seen.add(action.text())) {
-                rules.errors().duplicate(action.path(), action.text());
+                fieldValidator.errors().duplicate(action.path(), action.text());
             }
         }
         if (seen.contains("Deny") && seen.contains("Warn")) {
-            rules.invalid(
+            fieldValidator.invalid(
                     actions,
                     "must not contain both Deny and Warn (repeating the same validation failure information in the API"
                             + " response and headers serves no purpose)");
         }
         if (actions.size() == 0) {
-            rules.required(actions, "at least one validation action is required");
+            fieldValidator.required(actions, "at least one validation action is required");
         }
     }
 }

@@ -1,8 +1,8 @@
 package io.davit.builtin.admission;
 
+import io.davit.builtin.rules.Defaulting;
 import io.davit.builtin.rules.Field;
-import io.davit.builtin.rules.Fill;
-import io.davit.builtin.rules.Rules;
+import io.davit.builtin.rules.FieldValidator;
 import io.davit.cel.Escaping;
 import io.davit.model.name.Names;
 import io.davit.policy.PolicyExpressions;
@@ -18,7 +18,7 @@ final class PolicyRules {
     private PolicyRules() {}
 
     static void defaults(ObjectNode spec) {
-        Fill.pointer(spec, "failurePolicy", "Fail");
+        Defaulting.pointer(spec, "failurePolicy", "Fail");
         if (spec.get("matchConstraints") instanceof ObjectNode match) {
             MatchRules.defaults(match);
         }
@@ -30,83 +30,86 @@ final class PolicyRules {
      * @param expressions receives the declarations of the policy's variables
      * @param old the previous spec, whose unchanged match conditions are not revalidated; absent on create
      */
-    static void check(Field spec, Field old, PolicyExpressions expressions, Rules rules) {
-        rules.oneOf(spec.get("failurePolicy"), "Fail", "Ignore");
+    static void check(Field spec, Field old, PolicyExpressions expressions, FieldValidator fieldValidator) {
+        fieldValidator.oneOf(spec.get("failurePolicy"), "Fail", "Ignore");
         if (spec.get("paramKind").isPresent()) {
-            parameters(spec.get("paramKind"), rules);
+            parameters(spec.get("paramKind"), fieldValidator);
         }
         Field match = spec.get("matchConstraints");
         if (match.isAbsent()) {
-            rules.required(match);
+            fieldValidator.required(match);
         } else {
-            MatchRules.resources(match, rules);
+            MatchRules.resources(match, fieldValidator);
             if (match.get("resourceRules").size() == 0) {
-                rules.required(match.get("resourceRules"));
+                fieldValidator.required(match.get("resourceRules"));
             }
             if (expressions.mutates()) {
-                MatchRules.mutatingOperations(match, rules);
+                MatchRules.mutatingOperations(match, fieldValidator);
             }
         }
         boolean known = old.isPresent()
                 && spec.get("paramKind").same(old.get("paramKind"))
                 && spec.get("matchConditions").same(old.get("matchConditions"));
         if (!known) {
-            MatchRules.conditions(spec.get("matchConditions"), expressions, rules);
+            MatchRules.conditions(spec.get("matchConditions"), expressions, fieldValidator);
         }
-        spec.get("variables").items().forEach(variable -> variable(variable, expressions, rules));
+        spec.get("variables").items().forEach(variable -> variable(variable, expressions, fieldValidator));
     }
 
-    private static void variable(Field variable, PolicyExpressions expressions, Rules rules) {
+    private static void variable(Field variable, PolicyExpressions expressions, FieldValidator fieldValidator) {
         Field name = variable.get("name");
         if (name.text().isBlank()) {
-            rules.required(name, "name is not specified");
+            fieldValidator.required(name, "name is not specified");
         } else if (!Escaping.isIdentifier(name.text())) {
-            rules.invalidText(name, "must be a valid CEL identifier");
+            fieldValidator.invalidText(name, "must be a valid CEL identifier");
         }
         Field expression = variable.get("expression");
         if (expression.text().isBlank()) {
-            rules.required(expression, NO_EXPRESSION);
+            fieldValidator.required(expression, NO_EXPRESSION);
         } else {
             MatchRules.check(
-                    expression, expression.text(), expressions.variable(name.text(), expression.text()), rules);
+                    expression,
+                    expression.text(),
+                    expressions.variable(name.text(), expression.text()),
+                    fieldValidator);
         }
     }
 
-    private static void parameters(Field kind, Rules rules) {
+    private static void parameters(Field kind, FieldValidator fieldValidator) {
         Field version = kind.get("apiVersion");
-        if (rules.needed(version)) {
+        if (fieldValidator.requireNonEmpty(version)) {
             String[] parts = version.text().split("/", -1);
             if (parts.length > 2) {
-                rules.invalidText(version, "unexpected GroupVersion string: " + version.text());
+                fieldValidator.invalidText(version, "unexpected GroupVersion string: " + version.text());
             } else {
-                groupAndVersion(version, parts, rules);
+                groupAndVersion(version, parts, fieldValidator);
             }
         }
-        if (rules.needed(kind.get("kind"))) {
+        if (fieldValidator.requireNonEmpty(kind.get("kind"))) {
             List<String> wrong = Names.dns1035Label(kind.get("kind").text().toLowerCase(Locale.ROOT));
             if (!wrong.isEmpty()) {
-                rules.invalidText(
+                fieldValidator.invalidText(
                         kind.get("kind"),
                         "may have mixed case, but should otherwise match: " + String.join(", ", wrong));
             }
         }
     }
 
-    private static void groupAndVersion(Field version, String[] parts, Rules rules) {
+    private static void groupAndVersion(Field version, String[] parts, FieldValidator fieldValidator) {
         if (parts.length == 2 && !parts[0].isEmpty()) {
             List<String> wrong = Names.dns1123Subdomain(parts[0]);
             if (!wrong.isEmpty()) {
-                rules.errors().invalid(version.path(), parts[0], String.join(",", wrong));
+                fieldValidator.errors().invalid(version.path(), parts[0], String.join(",", wrong));
             }
         }
         String last = parts[parts.length - 1];
         if (last.isEmpty()) {
-            rules.invalidText(version, "version must be specified");
+            fieldValidator.invalidText(version, "version must be specified");
             return;
         }
         List<String> wrong = Names.dns1035Label(last);
         if (!wrong.isEmpty()) {
-            rules.errors().invalid(version.path(), last, String.join(",", wrong));
+            fieldValidator.errors().invalid(version.path(), last, String.join(",", wrong));
         }
     }
 }

@@ -1,8 +1,8 @@
 package io.davit.builtin.admission;
 
 import io.davit.builtin.kind.KindStrategy;
+import io.davit.builtin.rules.Defaulting;
 import io.davit.builtin.rules.Field;
-import io.davit.builtin.rules.Fill;
 import io.davit.model.error.FieldErrors;
 import io.davit.model.json.Json;
 import io.davit.model.name.Names;
@@ -17,7 +17,7 @@ abstract class PolicyStrategy extends KindStrategy {
 
     @Override
     public final void defaults(ObjectNode object) {
-        PolicyRules.defaults(Fill.object(object, "spec"));
+        PolicyRules.defaults(Defaulting.object(object, "spec"));
     }
 
     @Override

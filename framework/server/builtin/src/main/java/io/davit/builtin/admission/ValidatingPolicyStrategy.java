@@ -1,7 +1,7 @@
 package io.davit.builtin.admission;
 
 import io.davit.builtin.rules.Field;
-import io.davit.builtin.rules.Rules;
+import io.davit.builtin.rules.FieldValidator;
 import io.davit.model.error.FieldErrors;
 import io.davit.model.json.Json;
 import io.davit.model.meta.Meta;
@@ -27,20 +27,21 @@ final class ValidatingPolicyStrategy extends PolicyStrategy {
     @Override
     void validate(ObjectNode object, Field old, FieldErrors errors) {
         Field spec = Field.of(object).get("spec");
-        Rules rules = Rules.into(errors);
+        FieldValidator fieldValidator = FieldValidator.into(errors);
         PolicyExpressions expressions = PolicyExpressions.validating(
                 spec.get("paramKind").isPresent(), spec.get("variables").size() > 0);
-        PolicyRules.check(spec, old.get("spec"), expressions, rules);
+        PolicyRules.check(spec, old.get("spec"), expressions, fieldValidator);
         Field validations = spec.get("validations");
         Field annotations = spec.get("auditAnnotations");
         if (validations.size() + annotations.size() == 0) {
-            rules.required(validations, NOTHING);
-            rules.required(annotations, NOTHING);
+            fieldValidator.required(validations, NOTHING);
+            fieldValidator.required(annotations, NOTHING);
             return;
         }
-        validations.items().forEach(validation -> validation(validation, expressions, rules));
+        validations.items().forEach(validation -> validation(validation, expressions, fieldValidator));
         if (annotations.size() > MOST_ANNOTATIONS) {
-            rules.errors()
+            fieldValidator
+                    .errors()
                     .invalid(
                             annotations.path(),
                             shown(annotations),
@@ -48,7 +49,7 @@ final class ValidatingPolicyStrategy extends PolicyStrategy {
         }
         Set<String> keys = new HashSet<>();
         for (Field annotation : annotations.items()) {
-            annotation(Meta.of(object).name(), annotation, expressions, rules);
+            annotation(Meta.of(object).name(), annotation, expressions, fieldValidator);
             if (!keys.add(annotation.get("key").text())) {
                 errors.duplicate(
                         annotation.get("key").path(), annotation.get("key").text());
@@ -69,57 +70,59 @@ final class ValidatingPolicyStrategy extends PolicyStrategy {
         return shown;
     }
 
-    private static void validation(Field validation, PolicyExpressions expressions, Rules rules) {
+    private static void validation(Field validation, PolicyExpressions expressions, FieldValidator fieldValidator) {
         Field expression = validation.get("expression");
         if (expression.text().isBlank()) {
-            rules.required(expression, PolicyRules.NO_EXPRESSION);
+            fieldValidator.required(expression, PolicyRules.NO_EXPRESSION);
         } else {
-            MatchRules.check(expression, expression.text(), expressions.validation(expression.text()), rules);
+            MatchRules.check(expression, expression.text(), expressions.validation(expression.text()), fieldValidator);
         }
         Field computed = validation.get("messageExpression");
-        notBlank(computed, rules);
+        notBlank(computed, fieldValidator);
         if (!computed.text().isBlank()) {
-            MatchRules.check(computed, computed.text(), expressions.message(computed.text()), rules);
+            MatchRules.check(computed, computed.text(), expressions.message(computed.text()), fieldValidator);
         }
         Field message = validation.get("message");
-        notBlank(message, rules);
+        notBlank(message, fieldValidator);
         if (message.text().strip().indexOf('\n') >= 0) {
-            rules.invalid(message, "must not contain line breaks");
+            fieldValidator.invalid(message, "must not contain line breaks");
         }
         if (validation.get("reason").isPresent()) {
-            rules.oneOf(validation.get("reason"), "Forbidden", "Invalid", "RequestEntityTooLarge");
+            fieldValidator.oneOf(validation.get("reason"), "Forbidden", "Invalid", "RequestEntityTooLarge");
         }
     }
 
-    private static void notBlank(Field text, Rules rules) {
+    private static void notBlank(Field text, FieldValidator fieldValidator) {
         if (!text.isZero() && text.text().isBlank()) {
-            rules.invalid(text, "must be non-empty if specified");
+            fieldValidator.invalid(text, "must be non-empty if specified");
         }
     }
 
-    private static void annotation(String policy, Field annotation, PolicyExpressions expressions, Rules rules) {
+    private static void annotation(
+            String policy, Field annotation, PolicyExpressions expressions, FieldValidator fieldValidator) {
         String key = policy + "/" + annotation.get("key").text();
         Labels.key(key)
-                .forEach(wrong -> rules.errors().invalid(annotation.get("key").path(), key, wrong));
+                .forEach(wrong ->
+                        fieldValidator.errors().invalid(annotation.get("key").path(), key, wrong));
         Field value = annotation.get("valueExpression");
         String text = value.text().strip();
         if (text.isEmpty()) {
-            rules.required(value, "valueExpression is not specified");
+            fieldValidator.required(value, "valueExpression is not specified");
         } else if (text.getBytes(StandardCharsets.UTF_8).length > LONGEST_VALUE_EXPRESSION) {
-            rules.required(value, "must not exceed " + LONGEST_VALUE_EXPRESSION + " bytes in length");
+            fieldValidator.required(value, "must not exceed " + LONGEST_VALUE_EXPRESSION + " bytes in length");
         } else {
-            MatchRules.check(value, value.text(), expressions.auditAnnotation(text), rules);
+            MatchRules.check(value, value.text(), expressions.auditAnnotation(text), fieldValidator);
         }
     }
 
     @Override
     protected void validateStatus(ObjectNode object, ObjectNode old, FieldErrors errors) {
-        Rules rules = Rules.into(errors);
+        FieldValidator fieldValidator = FieldValidator.into(errors);
         Field status = Field.of(object).get("status");
         for (Field warning : status.get("typeChecking", "expressionWarnings").items()) {
-            rules.needed(warning.get("warning"));
-            rules.needed(warning.get("fieldRef"));
+            fieldValidator.requireNonEmpty(warning.get("warning"));
+            fieldValidator.requireNonEmpty(warning.get("fieldRef"));
         }
-        rules.conditions(status.get("conditions"));
+        fieldValidator.conditions(status.get("conditions"));
     }
 }

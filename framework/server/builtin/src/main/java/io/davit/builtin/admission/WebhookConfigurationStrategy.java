@@ -2,9 +2,9 @@ package io.davit.builtin.admission;
 
 import io.davit.builtin.apiservices.WebhookClientRules;
 import io.davit.builtin.kind.KindStrategy;
+import io.davit.builtin.rules.Defaulting;
 import io.davit.builtin.rules.Field;
-import io.davit.builtin.rules.Fill;
-import io.davit.builtin.rules.Rules;
+import io.davit.builtin.rules.FieldValidator;
 import io.davit.model.error.FieldErrors;
 import io.davit.model.name.Names;
 import io.davit.policy.PolicyExpressions;
@@ -29,18 +29,18 @@ final class WebhookConfigurationStrategy extends KindStrategy {
 
     @Override
     public void defaults(ObjectNode object) {
-        for (ObjectNode hook : Fill.objects(object, "webhooks")) {
-            Fill.pointer(hook, "failurePolicy", "Fail");
-            Fill.pointer(hook, "matchPolicy", "Equivalent");
-            Fill.object(hook, "namespaceSelector");
-            Fill.object(hook, "objectSelector");
-            Fill.number(hook, "timeoutSeconds", 10);
+        for (ObjectNode hook : Defaulting.objects(object, "webhooks")) {
+            Defaulting.pointer(hook, "failurePolicy", "Fail");
+            Defaulting.pointer(hook, "matchPolicy", "Equivalent");
+            Defaulting.object(hook, "namespaceSelector");
+            Defaulting.object(hook, "objectSelector");
+            Defaulting.number(hook, "timeoutSeconds", 10);
             if (mutating) {
-                Fill.pointer(hook, "reinvocationPolicy", "Never");
+                Defaulting.pointer(hook, "reinvocationPolicy", "Never");
             }
-            Fill.objects(hook, "rules").forEach(rule -> Fill.pointer(rule, "scope", "*"));
-            if (Fill.object(hook, "clientConfig").get("service") instanceof ObjectNode service) {
-                Fill.number(service, "port", 443);
+            Defaulting.objects(hook, "rules").forEach(rule -> Defaulting.pointer(rule, "scope", "*"));
+            if (Defaulting.object(hook, "clientConfig").get("service") instanceof ObjectNode service) {
+                Defaulting.number(service, "port", 443);
             }
         }
     }
@@ -72,14 +72,14 @@ final class WebhookConfigurationStrategy extends KindStrategy {
     }
 
     private void validate(ObjectNode object, boolean conditions, FieldErrors errors) {
-        Rules rules = Rules.into(errors);
+        FieldValidator fieldValidator = FieldValidator.into(errors);
         Set<String> names = new HashSet<>();
         for (Field hook : Field.of(object).get("webhooks").items()) {
-            hook(hook, rules);
+            hook(hook, fieldValidator);
             if (conditions) {
-                MatchRules.conditions(hook.get("matchConditions"), PolicyExpressions.ofWebhook(), rules);
+                MatchRules.conditions(hook.get("matchConditions"), PolicyExpressions.ofWebhook(), fieldValidator);
             }
-            reviewVersions(hook.get("admissionReviewVersions"), rules);
+            reviewVersions(hook.get("admissionReviewVersions"), fieldValidator);
             Field name = hook.get("name");
             if (!name.isZero() && !names.add(name.text())) {
                 errors.duplicate(name.path(), name.text());
@@ -87,56 +87,56 @@ final class WebhookConfigurationStrategy extends KindStrategy {
         }
     }
 
-    private void hook(Field hook, Rules rules) {
-        name(hook.get("name"), rules);
-        hook.get("rules").items().forEach(rule -> MatchRules.rule(rule, rules));
-        rules.oneOf(hook.get("failurePolicy"), "Fail", "Ignore");
-        rules.oneOf(hook.get("matchPolicy"), "Equivalent", "Exact");
+    private void hook(Field hook, FieldValidator fieldValidator) {
+        name(hook.get("name"), fieldValidator);
+        hook.get("rules").items().forEach(rule -> MatchRules.rule(rule, fieldValidator));
+        fieldValidator.oneOf(hook.get("failurePolicy"), "Fail", "Ignore");
+        fieldValidator.oneOf(hook.get("matchPolicy"), "Equivalent", "Exact");
         if (hook.get("sideEffects").isAbsent()) {
-            rules.required(hook.get("sideEffects"), "must specify one of None, NoneOnDryRun");
+            fieldValidator.required(hook.get("sideEffects"), "must specify one of None, NoneOnDryRun");
         } else {
-            rules.oneOf(hook.get("sideEffects"), "None", "NoneOnDryRun");
+            fieldValidator.oneOf(hook.get("sideEffects"), "None", "NoneOnDryRun");
         }
         Field timeout = hook.get("timeoutSeconds");
         if (timeout.number() < 1 || timeout.number() > 30) {
-            rules.invalid(timeout, "the timeout value must be between 1 and 30 seconds");
+            fieldValidator.invalid(timeout, "the timeout value must be between 1 and 30 seconds");
         }
-        rules.labelSelector(hook.get("namespaceSelector"));
-        rules.labelSelector(hook.get("objectSelector"));
+        fieldValidator.labelSelector(hook.get("namespaceSelector"));
+        fieldValidator.labelSelector(hook.get("objectSelector"));
         if (mutating) {
-            rules.oneOf(hook.get("reinvocationPolicy"), "IfNeeded", "Never");
+            fieldValidator.oneOf(hook.get("reinvocationPolicy"), "IfNeeded", "Never");
         }
-        WebhookClientRules.check(hook.get("clientConfig"), rules);
+        WebhookClientRules.check(hook.get("clientConfig"), fieldValidator);
     }
 
-    private static void name(Field name, Rules rules) {
-        if (!rules.needed(name)) {
+    private static void name(Field name, FieldValidator fieldValidator) {
+        if (!fieldValidator.requireNonEmpty(name)) {
             return;
         }
         List<String> wrong = Names.dns1123Subdomain(name.text());
         if (!wrong.isEmpty()) {
-            rules.invalidText(name, String.join(",", wrong));
+            fieldValidator.invalidText(name, String.join(",", wrong));
         } else if (name.text().split("\\.").length < 3) {
-            rules.invalidText(name, "should be a domain with at least three segments separated by dots");
+            fieldValidator.invalidText(name, "should be a domain with at least three segments separated by dots");
         }
     }
 
-    private static void reviewVersions(Field versions, Rules rules) {
+    private static void reviewVersions(Field versions, FieldValidator fieldValidator) {
         String known = String.join(", ", REVIEWS);
         if (versions.size() == 0) {
-            rules.required(versions, "must specify one of " + known);
+            fieldValidator.required(versions, "must specify one of " + known);
             return;
         }
         Set<String> seen = new HashSet<>();
         for (Field version : versions.items()) {
             if (!seen.add(version.text())) {
-                rules.invalidText(version, "duplicate version");
+                fieldValidator.invalidText(version, "duplicate version");
             } else {
-                rules.text(version, Names::dns1035Label);
+                fieldValidator.text(version, Names::dns1035Label);
             }
         }
         if (REVIEWS.stream().noneMatch(seen::contains)) {
-            rules.invalid(versions, "must include at least one of " + known);
+            fieldValidator.invalid(versions, "must include at least one of " + known);
         }
     }
 }

@@ -1,8 +1,8 @@
 package io.davit.builtin.apiservices;
 
-import io.davit.kinds.table.Columns;
-import io.davit.kinds.table.Read;
+import io.davit.kinds.table.Cells;
 import io.davit.kinds.table.TablePrinter;
+import io.davit.kinds.table.TablePrinterBuilder;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -12,7 +12,7 @@ final class ApiServiceColumns {
     private ApiServiceColumns() {}
 
     static TablePrinter apiServices() {
-        return Columns.named()
+        return TablePrinterBuilder.named()
                 .text("Service", "The Service that serves the group version, or Local.", ApiServiceColumns::servedBy)
                 .text("Available", "Whether the API service is available.", ApiServiceColumns::available)
                 .age()
@@ -20,17 +20,17 @@ final class ApiServiceColumns {
     }
 
     private static String servedBy(ObjectNode apiService) {
-        JsonNode service = Read.at(apiService, "spec", "service");
-        return service.isObject() ? Read.text(service, "namespace") + "/" + Read.text(service, "name") : "Local";
+        JsonNode service = Cells.at(apiService, "spec", "service");
+        return service.isObject() ? Cells.text(service, "namespace") + "/" + Cells.text(service, "name") : "Local";
     }
 
     private static String available(ObjectNode apiService) {
-        JsonNode condition = Read.condition(apiService, "Available");
+        JsonNode condition = Cells.condition(apiService, "Available");
         if (condition == null) {
             return "Unknown";
         }
-        String status = Read.text(condition, "status");
-        String reason = Read.text(condition, "reason");
+        String status = Cells.text(condition, "status");
+        String reason = Cells.text(condition, "reason");
         return status.equals("True") || reason.isEmpty() ? status : status + " (" + reason + ")";
     }
 }

@@ -1,9 +1,9 @@
 package io.davit.builtin.apiservices;
 
 import io.davit.builtin.kind.KindStrategy;
+import io.davit.builtin.rules.Defaulting;
 import io.davit.builtin.rules.Field;
-import io.davit.builtin.rules.Fill;
-import io.davit.builtin.rules.Rules;
+import io.davit.builtin.rules.FieldValidator;
 import io.davit.model.error.FieldErrors;
 import io.davit.model.error.FieldPath;
 import io.davit.model.json.Json;
@@ -30,8 +30,8 @@ public final class ApiServiceStrategy extends KindStrategy {
 
     @Override
     public void defaults(ObjectNode object) {
-        if (Fill.object(object, "spec").get("service") instanceof ObjectNode service) {
-            Fill.number(service, "port", 443);
+        if (Defaulting.object(object, "spec").get("service") instanceof ObjectNode service) {
+            Defaulting.number(service, "port", 443);
         }
     }
 
@@ -46,14 +46,14 @@ public final class ApiServiceStrategy extends KindStrategy {
                             clock.instant().truncatedTo(ChronoUnit.SECONDS).toString())
                     .put("reason", "Local")
                     .put("message", "Local APIServices are always available");
-            Fill.object(object, "status").set("conditions", Json.array().add(available));
+            Defaulting.object(object, "status").set("conditions", Json.array().add(available));
         }
     }
 
     @Override
     public void validate(ObjectNode object, FieldErrors errors) {
         Field spec = Field.of(object).get("spec");
-        Rules rules = Rules.into(errors);
+        FieldValidator fieldValidator = FieldValidator.into(errors);
         Field group = spec.get("group");
         Field version = spec.get("version");
         String name = Meta.of(object).name();
@@ -65,47 +65,51 @@ public final class ApiServiceStrategy extends KindStrategy {
                     "must be `spec.version+\".\"+spec.group`: " + Json.quote(expected));
         }
         if (!group.isZero()) {
-            joined(group, Names.dns1123Subdomain(group.text()), rules);
+            joined(group, Names.dns1123Subdomain(group.text()), fieldValidator);
         } else if (!version.is("v1")) {
-            rules.required(group, "only v1 may have an empty group and it better be legacy kube");
+            fieldValidator.required(group, "only v1 may have an empty group and it better be legacy kube");
         }
-        joined(version, Names.dns1035Label(version.text()), rules);
-        priority(spec.get("groupPriorityMinimum"), HIGHEST_GROUP, rules);
-        priority(spec.get("versionPriority"), HIGHEST_VERSION, rules);
-        where(spec, rules);
+        joined(version, Names.dns1035Label(version.text()), fieldValidator);
+        priority(spec.get("groupPriorityMinimum"), HIGHEST_GROUP, fieldValidator);
+        priority(spec.get("versionPriority"), HIGHEST_VERSION, fieldValidator);
+        where(spec, fieldValidator);
     }
 
-    private static void joined(Field text, List<String> wrong, Rules rules) {
+    private static void joined(Field text, List<String> wrong, FieldValidator fieldValidator) {
         if (!wrong.isEmpty()) {
-            rules.invalidText(text, String.join(",", wrong));
+            fieldValidator.invalidText(text, String.join(",", wrong));
         }
     }
 
-    private static void priority(Field priority, int highest, Rules rules) {
+    private static void priority(Field priority, int highest, FieldValidator fieldValidator) {
         if (priority.number() <= 0 || priority.number() > highest) {
-            rules.errors().invalid(priority.path(), priority.number(), "must be positive and less than " + highest);
+            fieldValidator
+                    .errors()
+                    .invalid(priority.path(), priority.number(), "must be positive and less than " + highest);
         }
     }
 
-    private static void where(Field spec, Rules rules) {
+    private static void where(Field spec, FieldValidator fieldValidator) {
         Field service = spec.get("service");
         Field bundle = spec.get("caBundle");
         Field insecure = spec.get("insecureSkipTLSVerify");
         if (service.isAbsent()) {
             if (!bundle.isZero()) {
                 int length = Base64.getDecoder().decode(bundle.text()).length;
-                rules.errors().invalid(bundle.path(), length + " bytes", "local APIServices may not have a caBundle");
+                fieldValidator
+                        .errors()
+                        .invalid(bundle.path(), length + " bytes", "local APIServices may not have a caBundle");
             }
             if (insecure.isTrue()) {
-                rules.invalid(insecure, "local APIServices may not have insecureSkipTLSVerify");
+                fieldValidator.invalid(insecure, "local APIServices may not have insecureSkipTLSVerify");
             }
             return;
         }
-        rules.needed(service.get("namespace"));
-        rules.needed(service.get("name"));
-        WebhookClientRules.port(service.get("port"), rules);
+        fieldValidator.requireNonEmpty(service.get("namespace"));
+        fieldValidator.requireNonEmpty(service.get("name"));
+        WebhookClientRules.port(service.get("port"), fieldValidator);
         if (insecure.isTrue() && !bundle.isZero()) {
-            rules.invalid(insecure, "may not be true if caBundle is present");
+            fieldValidator.invalid(insecure, "may not be true if caBundle is present");
         }
     }
 }

@@ -1,7 +1,7 @@
 package io.davit.builtin.apiservices;
 
 import io.davit.builtin.rules.Field;
-import io.davit.builtin.rules.Rules;
+import io.davit.builtin.rules.FieldValidator;
 import io.davit.model.name.Names;
 import io.davit.model.text.WebhookUrl;
 
@@ -11,42 +11,43 @@ public final class WebhookClientRules {
     private WebhookClientRules() {}
 
     /** Exactly one of {@code url} and {@code service} must be set. */
-    public static void check(Field client, Rules rules) {
+    public static void check(Field client, FieldValidator fieldValidator) {
         Field url = client.get("url");
         Field service = client.get("service");
         if (url.isPresent() == service.isPresent()) {
-            rules.required(client, "exactly one of url or service is required");
+            fieldValidator.required(client, "exactly one of url or service is required");
         } else if (url.isPresent()) {
-            WebhookUrl.check(url.path(), url.text(), rules.errors());
+            WebhookUrl.check(url.path(), url.text(), fieldValidator.errors());
         } else {
             // Kubernetes swaps the paths of these two errors.
             if (service.get("namespace").isZero()) {
-                rules.required(service.get("name"));
+                fieldValidator.required(service.get("name"));
             }
             if (service.get("name").isZero()) {
-                rules.required(service.get("namespace"));
+                fieldValidator.required(service.get("namespace"));
             }
-            port(service.get("port"), rules);
-            path(service.get("path"), rules);
+            port(service.get("port"), fieldValidator);
+            path(service.get("path"), fieldValidator);
         }
     }
 
-    static void port(Field port, Rules rules) {
+    static void port(Field port, FieldValidator fieldValidator) {
         Names.portNumber(port.number())
-                .forEach(wrong -> rules.errors().invalid(port.path(), port.number(), "port is not valid: " + wrong));
+                .forEach(wrong ->
+                        fieldValidator.errors().invalid(port.path(), port.number(), "port is not valid: " + wrong));
     }
 
-    private static void path(Field path, Rules rules) {
+    private static void path(Field path, FieldValidator fieldValidator) {
         String text = path.text();
         if (text.isEmpty() || text.equals("/")) {
             return;
         }
         if (text.equals("//")) {
-            rules.invalid(path, "segment[0] may not be empty");
+            fieldValidator.invalid(path, "segment[0] may not be empty");
             return;
         }
         if (!text.startsWith("/")) {
-            rules.invalid(path, "must start with a '/'");
+            fieldValidator.invalid(path, "must start with a '/'");
         }
         // Kubernetes drops the first byte, even if it is part of a multi-byte character and not a slash.
         String rest = text.charAt(0) < 0x80 ? text.substring(1) : "\uFFFD" + text.substring(1);
@@ -54,9 +55,9 @@ public final class WebhookClientRules {
         for (int i = 0; i < segments.length; i++) {
             String at = "segment[" + i + "]";
             if (segments[i].isEmpty()) {
-                rules.invalid(path, at + " may not be empty");
+                fieldValidator.invalid(path, at + " may not be empty");
             } else {
-                Names.dns1123Subdomain(segments[i]).forEach(wrong -> rules.invalid(path, at + ": " + wrong));
+                Names.dns1123Subdomain(segments[i]).forEach(wrong -> fieldValidator.invalid(path, at + ": " + wrong));
             }
         }
     }

@@ -1,9 +1,9 @@
 package io.davit.builtin.autoscaling;
 
 import io.davit.kinds.table.Ages;
-import io.davit.kinds.table.Columns;
-import io.davit.kinds.table.Read;
+import io.davit.kinds.table.Cells;
 import io.davit.kinds.table.TablePrinter;
+import io.davit.kinds.table.TablePrinterBuilder;
 import io.davit.model.json.Json;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,17 +16,23 @@ final class AutoscalerColumns {
     private AutoscalerColumns() {}
 
     static TablePrinter autoscalers() {
-        return Columns.named()
+        return TablePrinterBuilder.named()
                 .text(
                         "Reference",
                         "The resource that is scaled.",
-                        h -> Read.text(h, "spec", "scaleTargetRef", "kind")
+                        h -> Cells.text(h, "spec", "scaleTargetRef", "kind")
                                 + "/"
-                                + Read.text(h, "spec", "scaleTargetRef", "name"))
+                                + Cells.text(h, "spec", "scaleTargetRef", "name"))
                 .text("Targets", "The current and target value of each metric.", AutoscalerColumns::targets)
-                .text("MinPods", "The minimum number of replicas.", h -> Read.textOr(Read.UNSET, h, "spec", "minReplicas"))
-                .number("MaxPods", "The maximum number of replicas.", h -> Read.integer(h, "spec", "maxReplicas"))
-                .number("Replicas", "The current number of replicas.", h -> Read.integer(h, "status", "currentReplicas"))
+                .text(
+                        "MinPods",
+                        "The minimum number of replicas.",
+                        h -> Cells.textOr(Cells.UNSET, h, "spec", "minReplicas"))
+                .number("MaxPods", "The maximum number of replicas.", h -> Cells.integer(h, "spec", "maxReplicas"))
+                .number(
+                        "Replicas",
+                        "The current number of replicas.",
+                        h -> Cells.integer(h, "status", "currentReplicas"))
                 .age()
                 .build();
     }
@@ -38,13 +44,13 @@ final class AutoscalerColumns {
         for (int i = 0; i < wanted.size(); i++) {
             all.add(target(wanted.get(i), present.path(i)));
         }
-        return all.isEmpty() ? Read.NONE : Read.some(all, 2, ", ");
+        return all.isEmpty() ? Cells.NONE : Cells.some(all, 2, ", ");
     }
 
     /** Returns the metrics. For an {@code autoscaling/v1} object, that is its single CPU metric. */
     private static JsonNode metrics(ObjectNode autoscaler, String part, String field, String oldField) {
-        JsonNode metrics = Read.at(autoscaler, part, field);
-        JsonNode old = Read.at(autoscaler, part, oldField);
+        JsonNode metrics = Cells.at(autoscaler, part, field);
+        JsonNode old = Cells.at(autoscaler, part, oldField);
         if (metrics.isArray() || !old.isNumber()) {
             return metrics;
         }
@@ -55,14 +61,14 @@ final class AutoscalerColumns {
     }
 
     private static String target(JsonNode wanted, JsonNode present) {
-        return switch (Read.text(wanted, "type")) {
+        return switch (Cells.text(wanted, "type")) {
             case "External" -> averageOrValue(wanted.path("external"), present.path("external"));
             case "Object" -> averageOrValue(wanted.path("object"), present.path("object"));
             case "Pods" -> {
                 String now = present.has("pods")
-                        ? Read.textOr("0", present, "pods", "current", "averageValue")
+                        ? Cells.textOr("0", present, "pods", "current", "averageValue")
                         : Ages.UNKNOWN;
-                yield now + "/" + Read.text(wanted, "pods", "target", "averageValue");
+                yield now + "/" + Cells.text(wanted, "pods", "target", "averageValue");
             }
             case "Resource" -> resource(wanted.path("resource"), present.path("resource"));
             case "ContainerResource" -> resource(wanted.path("containerResource"), present.path("containerResource"));
@@ -71,22 +77,22 @@ final class AutoscalerColumns {
     }
 
     private static String averageOrValue(JsonNode wanted, JsonNode present) {
-        boolean average = Read.has(wanted, "target", "averageValue");
+        boolean average = Cells.has(wanted, "target", "averageValue");
         String field = average ? "averageValue" : "value";
-        String now = Read.textOr(Ages.UNKNOWN, present, "current", field);
-        return now + "/" + Read.text(wanted, "target", field) + (average ? " (avg)" : "");
+        String now = Cells.textOr(Ages.UNKNOWN, present, "current", field);
+        return now + "/" + Cells.text(wanted, "target", field) + (average ? " (avg)" : "");
     }
 
     private static String resource(JsonNode wanted, JsonNode present) {
-        String name = Read.text(wanted, "name") + ": ";
-        if (Read.has(wanted, "target", "averageValue")) {
-            String now = present.isObject() ? Read.textOr("0", present, "current", "averageValue") : Ages.UNKNOWN;
-            return name + now + "/" + Read.text(wanted, "target", "averageValue");
+        String name = Cells.text(wanted, "name") + ": ";
+        if (Cells.has(wanted, "target", "averageValue")) {
+            String now = present.isObject() ? Cells.textOr("0", present, "current", "averageValue") : Ages.UNKNOWN;
+            return name + now + "/" + Cells.text(wanted, "target", "averageValue");
         }
         return name + percent(present.path("current"), Ages.UNKNOWN) + "/" + percent(wanted.path("target"), "<auto>");
     }
 
     private static String percent(JsonNode from, String none) {
-        return Read.has(from, "averageUtilization") ? Read.integer(from, "averageUtilization") + "%" : none;
+        return Cells.has(from, "averageUtilization") ? Cells.integer(from, "averageUtilization") + "%" : none;
     }
 }

@@ -1,8 +1,8 @@
 package io.davit.builtin.autoscaling;
 
+import io.davit.builtin.rules.Defaulting;
 import io.davit.builtin.rules.Field;
-import io.davit.builtin.rules.Fill;
-import io.davit.builtin.rules.Shown;
+import io.davit.builtin.rules.GoStructFormat;
 import io.davit.kinds.Converter;
 import io.davit.model.json.Json;
 import io.davit.model.meta.Meta;
@@ -32,7 +32,7 @@ public final class AutoscalerConverter implements Converter {
     @Override
     public ObjectNode toStored(ObjectNode served) {
         Field annotations = Field.of(served.deepCopy()).get("metadata", "annotations");
-        ObjectNode spec = Fill.object(served, "spec");
+        ObjectNode spec = Defaulting.object(served, "spec");
         ArrayNode metrics = Json.array();
         objects(annotations.get(METRICS)).forEach(old -> metrics.add(V1Metrics.toMetric(old)));
         JsonNode cpu = spec.remove("targetCPUUtilizationPercentage");
@@ -74,9 +74,9 @@ public final class AutoscalerConverter implements Converter {
     @Override
     public ObjectNode toServed(ObjectNode stored) {
         dropAnnotations(stored);
-        ObjectNode spec = Fill.object(stored, "spec");
+        ObjectNode spec = Defaulting.object(stored, "spec");
         ArrayNode others = Json.array();
-        for (ObjectNode metric : Fill.objects(spec, "metrics")) {
+        for (ObjectNode metric : Defaulting.objects(spec, "metrics")) {
             Field utilization = Field.of(metric).get("resource", "target", "averageUtilization");
             boolean cpu = Field.of(metric).get("type").is("Resource")
                     && Field.of(metric).get("resource", "name").is("cpu")
@@ -90,7 +90,8 @@ public final class AutoscalerConverter implements Converter {
         spec.remove("metrics");
         annotate(stored, METRICS, others);
         if (spec.remove("behavior") instanceof ObjectNode behavior) {
-            Meta.of(stored).annotation(BEHAVIOR, Json.text(Shown.of("HorizontalPodAutoscalerBehavior", behavior)));
+            Meta.of(stored)
+                    .annotation(BEHAVIOR, Json.text(GoStructFormat.of("HorizontalPodAutoscalerBehavior", behavior)));
         }
         if (stored.get("status") instanceof ObjectNode status) {
             serveStatus(stored, status);
@@ -100,7 +101,7 @@ public final class AutoscalerConverter implements Converter {
 
     private static void serveStatus(ObjectNode stored, ObjectNode status) {
         ArrayNode current = Json.array();
-        for (ObjectNode metric : Fill.objects(status, "currentMetrics")) {
+        for (ObjectNode metric : Defaulting.objects(status, "currentMetrics")) {
             Field resource = Field.of(metric).get("resource");
             Field utilization = resource.get("current", "averageUtilization");
             if (resource.get("name").is("cpu") && utilization.isPresent()) {
@@ -109,7 +110,7 @@ public final class AutoscalerConverter implements Converter {
             current.add(V1Metrics.ofStatus(metric));
         }
         ArrayNode conditions = Json.array();
-        Fill.objects(status, "conditions").forEach(condition -> conditions.add(V1Metrics.condition(condition)));
+        Defaulting.objects(status, "conditions").forEach(condition -> conditions.add(V1Metrics.condition(condition)));
         status.remove(List.of("currentMetrics", "conditions"));
         annotate(stored, CURRENT, current);
         annotate(stored, CONDITIONS, conditions);
@@ -132,8 +133,8 @@ public final class AutoscalerConverter implements Converter {
     }
 
     static void dropAnnotations(ObjectNode object) {
-        ObjectNode metadata = Fill.existing(object, "metadata");
-        ObjectNode annotations = Fill.existing(metadata, "annotations");
+        ObjectNode metadata = Defaulting.existing(object, "metadata");
+        ObjectNode annotations = Defaulting.existing(metadata, "annotations");
         if (metadata != null && annotations != null) {
             annotations.remove(List.of(METRICS, CURRENT, CONDITIONS, BEHAVIOR));
             if (annotations.isEmpty()) {

@@ -1,7 +1,7 @@
 package io.davit.builtin.autoscaling;
 
+import io.davit.builtin.rules.Defaulting;
 import io.davit.builtin.rules.Field;
-import io.davit.builtin.rules.Fill;
 import io.davit.model.json.Json;
 import java.util.List;
 import tools.jackson.databind.node.ArrayNode;
@@ -13,17 +13,17 @@ final class AutoscalerDefaults {
     private AutoscalerDefaults() {}
 
     static void apply(ObjectNode spec) {
-        Fill.number(spec, "minReplicas", 1);
+        Defaulting.number(spec, "minReplicas", 1);
         if (Field.of(spec).get("metrics").size() == 0) {
             spec.set("metrics", Json.array().add(AutoscalerConverter.cpu(80)));
         }
         if (spec.get("behavior") instanceof ObjectNode behavior) {
-            ObjectNode up = Fill.object(behavior, "scaleUp");
-            Fill.number(up, "stabilizationWindowSeconds", 0);
-            Fill.pointer(up, "selectPolicy", "Max");
+            ObjectNode up = Defaulting.object(behavior, "scaleUp");
+            Defaulting.number(up, "stabilizationWindowSeconds", 0);
+            Defaulting.pointer(up, "selectPolicy", "Max");
             policies(up, policy("Pods", 4), policy("Percent", 100));
-            ObjectNode down = Fill.object(behavior, "scaleDown");
-            Fill.pointer(down, "selectPolicy", "Max");
+            ObjectNode down = Defaulting.object(behavior, "scaleDown");
+            Defaulting.pointer(down, "selectPolicy", "Max");
             policies(down, policy("Percent", 100));
         }
     }

@@ -1,9 +1,9 @@
 package io.davit.builtin.autoscaling;
 
 import io.davit.builtin.kind.KindStrategy;
+import io.davit.builtin.rules.Defaulting;
 import io.davit.builtin.rules.Field;
-import io.davit.builtin.rules.Fill;
-import io.davit.builtin.rules.Rules;
+import io.davit.builtin.rules.FieldValidator;
 import io.davit.model.error.FieldErrors;
 import io.davit.model.name.Names;
 import java.util.List;
@@ -18,7 +18,7 @@ final class AutoscalerStrategy extends KindStrategy {
 
     @Override
     public void defaults(ObjectNode object) {
-        AutoscalerDefaults.apply(Fill.object(object, "spec"));
+        AutoscalerDefaults.apply(Defaulting.object(object, "spec"));
     }
 
     @Override
@@ -39,7 +39,7 @@ final class AutoscalerStrategy extends KindStrategy {
     @Override
     public void validate(ObjectNode object, FieldErrors errors) {
         check(object, false, errors);
-        MetricRules.containerNames(Field.of(object).get("spec", "metrics"), List.of(), Rules.into(errors));
+        MetricRules.containerNames(Field.of(object).get("spec", "metrics"), List.of(), FieldValidator.into(errors));
     }
 
     @Override
@@ -52,94 +52,94 @@ final class AutoscalerStrategy extends KindStrategy {
         MetricRules.containerNames(
                 Field.of(object).get("spec", "metrics"),
                 Field.of(old).get("spec", "metrics").items(),
-                Rules.into(errors));
+                FieldValidator.into(errors));
     }
 
     private static void check(ObjectNode object, boolean knownTarget, FieldErrors errors) {
         Field spec = Field.of(object).get("spec");
-        Rules rules = Rules.into(errors);
-        replicas(spec.get("minReplicas"), spec.get("maxReplicas"), rules);
+        FieldValidator fieldValidator = FieldValidator.into(errors);
+        replicas(spec.get("minReplicas"), spec.get("maxReplicas"), fieldValidator);
         Field target = spec.get("scaleTargetRef");
-        reference(target, rules);
+        reference(target, fieldValidator);
         if (!knownTarget) {
-            apiVersion(target, rules);
+            apiVersion(target, fieldValidator);
         }
-        MetricRules.check(spec, rules);
+        MetricRules.check(spec, fieldValidator);
         for (String direction : List.of("scaleUp", "scaleDown")) {
             Field scaling = spec.get("behavior", direction);
             if (scaling.isPresent()) {
-                scaling(scaling, rules);
+                scaling(scaling, fieldValidator);
             }
         }
     }
 
-    private static void replicas(Field min, Field max, Rules rules) {
+    private static void replicas(Field min, Field max, FieldValidator fieldValidator) {
         if (min.isPresent() && min.number() < 1) {
-            rules.invalid(min, "must be greater than or equal to 1");
+            fieldValidator.invalid(min, "must be greater than or equal to 1");
         }
         if (max.number() == 0) {
-            rules.required(max, "must be set and greater than 0");
+            fieldValidator.required(max, "must be set and greater than 0");
         } else if (max.number() < 0) {
-            rules.invalid(max, "must be greater than or equal to 1");
+            fieldValidator.invalid(max, "must be greater than or equal to 1");
         }
         if (min.isPresent() && max.number() < min.number()) {
-            rules.errors().invalid(max.path(), max.number(), "must be greater than or equal to `minReplicas`");
+            fieldValidator.errors().invalid(max.path(), max.number(), "must be greater than or equal to `minReplicas`");
         }
     }
 
-    static void reference(Field reference, Rules rules) {
-        rules.neededText(reference.get("kind"), Names::pathSegment);
-        rules.neededText(reference.get("name"), Names::pathSegment);
+    static void reference(Field reference, FieldValidator fieldValidator) {
+        fieldValidator.neededText(reference.get("kind"), Names::pathSegment);
+        fieldValidator.neededText(reference.get("name"), Names::pathSegment);
     }
 
     /** Validates the target's API version. Only a ReplicationController may be in the core group. */
-    private static void apiVersion(Field target, Rules rules) {
+    private static void apiVersion(Field target, FieldValidator fieldValidator) {
         Field version = target.get("apiVersion");
         int slashes = version.text().length() - version.text().replace("/", "").length();
         boolean controller = version.is("v1") && target.get("kind").is("ReplicationController");
         if (slashes > 1) {
-            rules.invalidText(version, "unexpected GroupVersion string: " + version.text());
+            fieldValidator.invalidText(version, "unexpected GroupVersion string: " + version.text());
         } else if (!controller && version.text().indexOf('/') <= 0) {
-            rules.invalidText(version, "apiVersion must specify API group");
+            fieldValidator.invalidText(version, "apiVersion must specify API group");
         }
     }
 
-    private static void scaling(Field scaling, Rules rules) {
+    private static void scaling(Field scaling, FieldValidator fieldValidator) {
         Field window = scaling.get("stabilizationWindowSeconds");
         if (window.number() < 0) {
-            rules.invalid(window, "must be greater than or equal to zero");
+            fieldValidator.invalid(window, "must be greater than or equal to zero");
         }
         if (window.number() > 3600) {
-            rules.invalid(window, "must be less than or equal to 3600");
+            fieldValidator.invalid(window, "must be less than or equal to 3600");
         }
         if (scaling.get("selectPolicy").isPresent()) {
-            rules.oneOf(scaling.get("selectPolicy"), "Disabled", "Max", "Min");
+            fieldValidator.oneOf(scaling.get("selectPolicy"), "Disabled", "Max", "Min");
         }
         Field policies = scaling.get("policies");
         if (policies.size() == 0) {
-            rules.required(policies, "must specify at least one Policy");
+            fieldValidator.required(policies, "must specify at least one Policy");
         }
         for (Field policy : policies.items()) {
-            rules.oneOf(policy.get("type"), "Percent", "Pods");
-            positive(policy.get("value"), rules);
-            positive(policy.get("periodSeconds"), rules);
+            fieldValidator.oneOf(policy.get("type"), "Percent", "Pods");
+            positive(policy.get("value"), fieldValidator);
+            positive(policy.get("periodSeconds"), fieldValidator);
             if (policy.get("periodSeconds").number() > 1800) {
-                rules.invalid(policy.get("periodSeconds"), "must be less than or equal to 1800");
+                fieldValidator.invalid(policy.get("periodSeconds"), "must be less than or equal to 1800");
             }
         }
-        rules.notNegativeQuantity(scaling.get("tolerance"));
+        fieldValidator.notNegativeQuantity(scaling.get("tolerance"));
     }
 
-    private static void positive(Field number, Rules rules) {
+    private static void positive(Field number, FieldValidator fieldValidator) {
         if (number.number() <= 0) {
-            rules.errors().invalid(number.path(), number.number(), "must be greater than zero");
+            fieldValidator.errors().invalid(number.path(), number.number(), "must be greater than zero");
         }
     }
 
     @Override
     protected void validateStatus(ObjectNode object, ObjectNode old, FieldErrors errors) {
         Field status = Field.of(object).get("status");
-        Rules.into(errors).notNegative(status.get("currentReplicas"));
-        Rules.into(errors).notNegative(status.get("desiredReplicas"));
+        FieldValidator.into(errors).notNegative(status.get("currentReplicas"));
+        FieldValidator.into(errors).notNegative(status.get("desiredReplicas"));
     }
 }

@@ -3,9 +3,9 @@ package io.davit.builtin.batch;
 import io.davit.builtin.kind.KindStrategy;
 import io.davit.builtin.pods.AlphaFields;
 import io.davit.builtin.pods.PodWarnings;
+import io.davit.builtin.rules.Defaulting;
 import io.davit.builtin.rules.Field;
-import io.davit.builtin.rules.Fill;
-import io.davit.builtin.rules.Rules;
+import io.davit.builtin.rules.FieldValidator;
 import io.davit.model.cron.CronSchedule;
 import io.davit.model.error.FieldErrors;
 import io.davit.model.meta.Meta;
@@ -37,12 +37,12 @@ final class CronJobStrategy extends KindStrategy {
 
     @Override
     public void defaults(ObjectNode object) {
-        ObjectNode spec = Fill.object(object, "spec");
-        Fill.text(spec, "concurrencyPolicy", "Allow");
-        Fill.flag(spec, "suspend", false);
-        Fill.number(spec, "successfulJobsHistoryLimit", 3);
-        Fill.number(spec, "failedJobsHistoryLimit", 1);
-        JobDefaults.template(Fill.object(Fill.object(spec, "jobTemplate"), "spec"));
+        ObjectNode spec = Defaulting.object(object, "spec");
+        Defaulting.text(spec, "concurrencyPolicy", "Allow");
+        Defaulting.flag(spec, "suspend", false);
+        Defaulting.number(spec, "successfulJobsHistoryLimit", 3);
+        Defaulting.number(spec, "failedJobsHistoryLimit", 1);
+        JobDefaults.template(Defaulting.object(Defaulting.object(spec, "jobTemplate"), "spec"));
     }
 
     @Override
@@ -56,12 +56,12 @@ final class CronJobStrategy extends KindStrategy {
     }
 
     private static ObjectNode job(ObjectNode object) {
-        return Fill.object(Fill.object(object, "spec"), "jobTemplate");
+        return Defaulting.object(Defaulting.object(object, "spec"), "jobTemplate");
     }
 
     @Override
     public void validate(ObjectNode object, FieldErrors errors) {
-        spec(Field.of(object).get("spec"), null, Rules.into(errors));
+        spec(Field.of(object).get("spec"), null, FieldValidator.into(errors));
         String name = Meta.of(object).name();
         if (name.length() > NAME_MAX) {
             errors.invalid(
@@ -73,71 +73,72 @@ final class CronJobStrategy extends KindStrategy {
 
     @Override
     public void validateUpdate(ObjectNode object, ObjectNode old, FieldErrors errors) {
-        spec(Field.of(object).get("spec"), Field.of(old).get("spec"), Rules.into(errors));
+        spec(Field.of(object).get("spec"), Field.of(old).get("spec"), FieldValidator.into(errors));
     }
 
-    private static void spec(Field spec, @Nullable Field old, Rules rules) {
+    private static void spec(Field spec, @Nullable Field old, FieldValidator fieldValidator) {
         Field zone = spec.get("timeZone");
-        if (rules.needed(spec.get("schedule"))) {
+        if (fieldValidator.requireNonEmpty(spec.get("schedule"))) {
             boolean hadZone = old != null && old.get("schedule").text().contains("TZ");
-            schedule(spec.get("schedule"), hadZone, zone, rules);
+            schedule(spec.get("schedule"), hadZone, zone, fieldValidator);
         }
-        rules.notNegative(spec.get("startingDeadlineSeconds"));
+        fieldValidator.notNegative(spec.get("startingDeadlineSeconds"));
         if (old == null || !zone.same(old.get("timeZone"))) {
-            zone(zone, rules);
+            zone(zone, fieldValidator);
         }
-        if (rules.needed(spec.get("concurrencyPolicy"))) {
-            rules.oneOf(spec.get("concurrencyPolicy"), "Allow", "Forbid", "Replace");
+        if (fieldValidator.requireNonEmpty(spec.get("concurrencyPolicy"))) {
+            fieldValidator.oneOf(spec.get("concurrencyPolicy"), "Allow", "Forbid", "Replace");
         }
         Field job = spec.get("jobTemplate").get("spec");
-        JobSpecRules.checkWithoutSelector(job, rules);
+        JobSpecRules.checkWithoutSelector(job, fieldValidator);
         if (job.get("selector").isPresent()) {
-            rules.invalid(job.get("selector"), "`selector` will be auto-generated");
+            fieldValidator.invalid(job.get("selector"), "`selector` will be auto-generated");
         }
         if (job.get("manualSelector").isTrue()) {
-            rules.errors().notSupported(job.get("manualSelector").path(), true, List.of("nil", "false"));
+            fieldValidator.errors().notSupported(job.get("manualSelector").path(), true, List.of("nil", "false"));
         }
-        rules.notNegative(spec.get("successfulJobsHistoryLimit"));
-        rules.notNegative(spec.get("failedJobsHistoryLimit"));
+        fieldValidator.notNegative(spec.get("successfulJobsHistoryLimit"));
+        fieldValidator.notNegative(spec.get("failedJobsHistoryLimit"));
     }
 
-    private static void schedule(Field schedule, boolean hadZone, Field zone, Rules rules) {
+    private static void schedule(Field schedule, boolean hadZone, Field zone, FieldValidator fieldValidator) {
         try {
             CronSchedule.parse(schedule.text(), ZoneOffset.UTC);
         } catch (IllegalArgumentException e) {
-            rules.invalid(schedule, String.valueOf(e.getMessage()));
+            fieldValidator.invalid(schedule, String.valueOf(e.getMessage()));
         }
         if (!schedule.text().contains("TZ")) {
             return;
         }
         if (!hadZone) {
-            rules.invalid(schedule, "cannot use TZ or CRON_TZ in schedule, use timeZone field instead");
+            fieldValidator.invalid(schedule, "cannot use TZ or CRON_TZ in schedule, use timeZone field instead");
         } else if (zone.isPresent()) {
-            rules.invalid(schedule, "cannot use both timeZone field and TZ or CRON_TZ in schedule");
+            fieldValidator.invalid(schedule, "cannot use both timeZone field and TZ or CRON_TZ in schedule");
         }
     }
 
-    private static void zone(Field zone, Rules rules) {
+    private static void zone(Field zone, FieldValidator fieldValidator) {
         if (zone.isAbsent()) {
             return;
         }
         String name = zone.text();
         if (name.isEmpty()) {
-            rules.invalid(zone, "timeZone must be nil or non-empty string");
+            fieldValidator.invalid(zone, "timeZone must be nil or non-empty string");
             return;
         }
         for (String part : name.split("/", -1)) {
             boolean odd = part.equals(".") || part.equals("..") || part.startsWith("-");
             if (odd || !ZONE_PART.matcher(part).matches()) {
-                rules.invalid(zone, "unknown time zone " + name);
+                fieldValidator.invalid(zone, "unknown time zone " + name);
                 return;
             }
         }
         if (name.toLowerCase(Locale.ROOT).equals("local")) {
-            rules.invalid(zone, "timeZone must be an explicit time zone as defined in https://www.iana.org/time-zones");
+            fieldValidator.invalid(
+                    zone, "timeZone must be an explicit time zone as defined in https://www.iana.org/time-zones");
         }
         if (!name.equals("Local") && TimeZones.find(name).isEmpty()) {
-            rules.invalid(zone, "unknown time zone " + name);
+            fieldValidator.invalid(zone, "unknown time zone " + name);
         }
     }
 

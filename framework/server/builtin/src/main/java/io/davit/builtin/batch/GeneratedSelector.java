@@ -1,9 +1,9 @@
 package io.davit.builtin.batch;
 
+import io.davit.builtin.rules.Defaulting;
 import io.davit.builtin.rules.Field;
-import io.davit.builtin.rules.Fill;
-import io.davit.builtin.rules.Rules;
-import io.davit.builtin.rules.Same;
+import io.davit.builtin.rules.FieldValidator;
+import io.davit.builtin.rules.SemanticEquality;
 import io.davit.model.error.ApiException;
 import io.davit.model.json.Json;
 import io.davit.model.meta.Meta;
@@ -30,22 +30,22 @@ final class GeneratedSelector {
     private GeneratedSelector() {}
 
     static void add(ObjectNode job) {
-        ObjectNode spec = Fill.object(job, "spec");
+        ObjectNode spec = Defaulting.object(job, "spec");
         if (spec.path("manualSelector").asBoolean(false)) {
             return;
         }
-        ObjectNode template = Fill.object(Fill.object(spec, "template"), "metadata");
+        ObjectNode template = Defaulting.object(Defaulting.object(spec, "template"), "metadata");
         JsonNode own = job.path("metadata").get("labels");
-        boolean follows = own == null || own.isEmpty() || Same.same(own, template.get("labels"));
-        ObjectNode labels = Fill.object(template, "labels");
-        expected(job).forEach((key, value) -> Fill.pointer(labels, key, value));
+        boolean follows = own == null || own.isEmpty() || SemanticEquality.same(own, template.get("labels"));
+        ObjectNode labels = Defaulting.object(template, "labels");
+        expected(job).forEach((key, value) -> Defaulting.pointer(labels, key, value));
         // A name that is not a valid label value is reported only once, for the template.
         if (follows && Labels.value(Meta.of(job).name()).isEmpty()) {
             Meta.of(job).node().set("labels", labels.deepCopy());
         }
-        ObjectNode selector = Fill.object(spec, "selector");
-        ObjectNode matchLabels = Fill.object(selector, "matchLabels");
-        Fill.pointer(matchLabels, UID, Meta.of(job).uid());
+        ObjectNode selector = Defaulting.object(spec, "selector");
+        ObjectNode matchLabels = Defaulting.object(selector, "matchLabels");
+        Defaulting.pointer(matchLabels, UID, Meta.of(job).uid());
         selector.set("matchLabels", sorted(matchLabels));
         template.set("labels", sorted(labels));
     }
@@ -76,7 +76,7 @@ final class GeneratedSelector {
         return all;
     }
 
-    static void check(ObjectNode object, Rules rules) {
+    static void check(ObjectNode object, FieldValidator fieldValidator) {
         Field spec = Field.of(object).get("spec");
         Field selector = spec.get("selector");
         if (spec.get("manualSelector").isTrue() || selector.isAbsent()) {
@@ -87,14 +87,14 @@ final class GeneratedSelector {
         expected.forEach((key, value) -> {
             Field label = labels.key(key);
             if (label.isAbsent()) {
-                rules.required(label, "must be '" + value + "'");
+                fieldValidator.required(label, "must be '" + value + "'");
             } else if (!label.text().equals(value)) {
-                rules.errors().invalid(label.path(), labels.shown(), "must be '" + value + "'");
+                fieldValidator.errors().invalid(label.path(), labels.shown(), "must be '" + value + "'");
             }
         });
         try {
             if (!LabelSelector.of(selector.value()).matches(expected)) {
-                rules.invalid(selector, "`selector` not auto-generated");
+                fieldValidator.invalid(selector, "`selector` not auto-generated");
             }
         } catch (ApiException notValid) {
             // Selector validation reports this error.

@@ -1,10 +1,10 @@
 package io.davit.builtin.batch;
 
 import io.davit.kinds.table.Ages;
-import io.davit.kinds.table.Columns;
-import io.davit.kinds.table.Read;
+import io.davit.kinds.table.Cells;
 import io.davit.kinds.table.Selectors;
 import io.davit.kinds.table.TablePrinter;
+import io.davit.kinds.table.TablePrinterBuilder;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -17,68 +17,77 @@ final class JobColumns {
     private JobColumns() {}
 
     static TablePrinter jobs() {
-        return Columns.named()
+        return TablePrinterBuilder.named()
                 .text("Status", "The status of the job.", JobColumns::status)
-                .text("Completions", "The number of succeeded pods and of required completions.", JobColumns::completions)
+                .text(
+                        "Completions",
+                        "The number of succeeded pods and of required completions.",
+                        JobColumns::completions)
                 .timed("Duration", "How long the job has run.", JobColumns::duration)
                 .age()
                 .wide()
                 .text(
                         "Containers",
                         "The names of the containers in the template.",
-                        j -> Read.joined(Read.at(j, "spec", "template", "spec", "containers"), "name"))
+                        j -> Cells.joined(Cells.at(j, "spec", "template", "spec", "containers"), "name"))
                 .text(
                         "Images",
                         "The images of the containers in the template.",
-                        j -> Read.joined(Read.at(j, "spec", "template", "spec", "containers"), "image"))
-                .text("Selector", "The label selector for the job's pods.", j -> Selectors.orNone(Read.at(j, "spec", "selector")))
+                        j -> Cells.joined(Cells.at(j, "spec", "template", "spec", "containers"), "image"))
+                .text(
+                        "Selector",
+                        "The label selector for the job's pods.",
+                        j -> Selectors.orNone(Cells.at(j, "spec", "selector")))
                 .build();
     }
 
     static TablePrinter cronJobs() {
         String[] template = {"spec", "jobTemplate", "spec", "template", "spec", "containers"};
-        return Columns.named()
-                .text("Schedule", "The schedule in cron format.", c -> Read.text(c, "spec", "schedule"))
-                .text("Timezone", "The time zone of the schedule.", c -> Read.textOr(Read.NONE, c, "spec", "timeZone"))
+        return TablePrinterBuilder.named()
+                .text("Schedule", "The schedule in cron format.", c -> Cells.text(c, "spec", "schedule"))
+                .text(
+                        "Timezone",
+                        "The time zone of the schedule.",
+                        c -> Cells.textOr(Cells.NONE, c, "spec", "timeZone"))
                 .column(
                         "Suspend",
                         "boolean",
                         "",
                         "Whether the creation of jobs is suspended.",
-                        (c, now) -> StringNode.valueOf(Read.word(Read.at(c, "spec", "suspend"))))
+                        (c, now) -> StringNode.valueOf(Cells.word(Cells.at(c, "spec", "suspend"))))
                 .integer(
                         "Active",
                         "The number of running jobs.",
-                        c -> Read.at(c, "status", "active").size())
+                        c -> Cells.at(c, "status", "active").size())
                 .timed("Last Schedule", "The time since a job was last scheduled.", JobColumns::lastSchedule)
                 .age()
                 .wide()
                 .text(
                         "Containers",
                         "The names of the containers in the template.",
-                        c -> Read.joined(Read.at(c, template), "name"))
+                        c -> Cells.joined(Cells.at(c, template), "name"))
                 .text(
                         "Images",
                         "The images of the containers in the template.",
-                        c -> Read.joined(Read.at(c, template), "image"))
+                        c -> Cells.joined(Cells.at(c, template), "image"))
                 .text(
                         "Selector",
                         "The label selector of the job template.",
-                        c -> Selectors.orNone(Read.at(c, "spec", "jobTemplate", "spec", "selector")))
+                        c -> Selectors.orNone(Cells.at(c, "spec", "jobTemplate", "spec", "selector")))
                 .build();
     }
 
     private static String status(ObjectNode job) {
         for (String end : List.of("Complete", "Failed")) {
-            if (Read.isTrue(job, end)) {
+            if (Cells.isTrue(job, end)) {
                 return end;
             }
         }
-        if (Read.terminating(job)) {
+        if (Cells.terminating(job)) {
             return "Terminating";
         }
         for (String state : List.of("Suspended", "FailureTarget", "SuccessCriteriaMet")) {
-            if (Read.isTrue(job, state)) {
+            if (Cells.isTrue(job, state)) {
                 return state;
             }
         }
@@ -86,25 +95,25 @@ final class JobColumns {
     }
 
     private static String completions(ObjectNode job) {
-        long succeeded = Read.integer(job, "status", "succeeded");
-        if (Read.has(job, "spec", "completions")) {
-            return succeeded + "/" + Read.integer(job, "spec", "completions");
+        long succeeded = Cells.integer(job, "status", "succeeded");
+        if (Cells.has(job, "spec", "completions")) {
+            return succeeded + "/" + Cells.integer(job, "spec", "completions");
         }
-        long parallelism = Read.integer(job, "spec", "parallelism");
+        long parallelism = Cells.integer(job, "spec", "parallelism");
         return parallelism > 1 ? succeeded + "/1 of " + parallelism : succeeded + "/1";
     }
 
     private static String duration(ObjectNode job, Instant now) {
-        Instant start = Ages.instant(Read.text(job, "status", "startTime"));
+        Instant start = Ages.instant(Cells.text(job, "status", "startTime"));
         if (start == null) {
             return "";
         }
-        Instant end = Ages.instant(Read.text(job, "status", "completionTime"));
+        Instant end = Ages.instant(Cells.text(job, "status", "completionTime"));
         return Ages.human(Duration.between(start, end == null ? now : end));
     }
 
     private static String lastSchedule(ObjectNode cronJob, Instant now) {
-        String last = Read.text(cronJob, "status", "lastScheduleTime");
-        return last.isEmpty() ? Read.NONE : Ages.since(last, now);
+        String last = Cells.text(cronJob, "status", "lastScheduleTime");
+        return last.isEmpty() ? Cells.NONE : Ages.since(last, now);
     }
 }

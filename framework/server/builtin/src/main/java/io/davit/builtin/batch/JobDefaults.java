@@ -1,7 +1,7 @@
 package io.davit.builtin.batch;
 
 import io.davit.builtin.pods.PodSpecDefaults;
-import io.davit.builtin.rules.Fill;
+import io.davit.builtin.rules.Defaulting;
 import io.davit.model.meta.Meta;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -12,26 +12,27 @@ final class JobDefaults {
     private JobDefaults() {}
 
     static void apply(ObjectNode job) {
-        ObjectNode spec = Fill.object(job, "spec");
+        ObjectNode spec = Defaulting.object(job, "spec");
         if (!isSet(spec, "completions") && !isSet(spec, "parallelism")) {
             spec.put("completions", 1);
         }
-        Fill.number(spec, "parallelism", 1);
-        Fill.number(spec, "backoffLimit", isSet(spec, "backoffLimitPerIndex") ? Integer.MAX_VALUE : 6);
+        Defaulting.number(spec, "parallelism", 1);
+        Defaulting.number(spec, "backoffLimit", isSet(spec, "backoffLimitPerIndex") ? Integer.MAX_VALUE : 6);
         labels(job, spec);
-        Fill.pointer(spec, "completionMode", "NonIndexed");
-        Fill.flag(spec, "suspend", false);
-        Fill.flag(spec, "manualSelector", false);
-        Fill.pointer(spec, "podReplacementPolicy", isSet(spec, "podFailurePolicy") ? "Failed" : "TerminatingOrFailed");
+        Defaulting.pointer(spec, "completionMode", "NonIndexed");
+        Defaulting.flag(spec, "suspend", false);
+        Defaulting.flag(spec, "manualSelector", false);
+        Defaulting.pointer(
+                spec, "podReplacementPolicy", isSet(spec, "podFailurePolicy") ? "Failed" : "TerminatingOrFailed");
         template(spec);
     }
 
     /** Sets the defaults that also apply to a Job template. The others are set when a Job is created from it. */
     static void template(ObjectNode spec) {
-        for (ObjectNode rule : Fill.objects(spec.path("podFailurePolicy"), "rules")) {
-            Fill.objects(rule, "onPodConditions").forEach(pattern -> Fill.text(pattern, "status", "True"));
+        for (ObjectNode rule : Defaulting.objects(spec.path("podFailurePolicy"), "rules")) {
+            Defaulting.objects(rule, "onPodConditions").forEach(pattern -> Defaulting.text(pattern, "status", "True"));
         }
-        PodSpecDefaults.apply(Fill.object(Fill.object(spec, "template"), "spec"));
+        PodSpecDefaults.apply(Defaulting.object(Defaulting.object(spec, "template"), "spec"));
     }
 
     /** Copies the pod template's labels to a Job that has none. */

@@ -1,7 +1,7 @@
 package io.davit.builtin.batch;
 
 import io.davit.builtin.rules.Field;
-import io.davit.builtin.rules.Rules;
+import io.davit.builtin.rules.FieldValidator;
 import io.davit.model.name.Labels;
 import java.util.HashSet;
 import java.util.List;
@@ -23,14 +23,14 @@ final class JobPolicyRules {
 
     private JobPolicyRules() {}
 
-    static void failure(Field spec, Rules rules) {
+    static void failure(Field spec, FieldValidator fieldValidator) {
         Field policy = spec.get("podFailurePolicy");
         if (policy.isAbsent()) {
             return;
         }
         Field list = policy.get("rules");
         if (list.size() > RULES_MAX) {
-            rules.errors().tooMany(list.path(), list.size(), RULES_MAX);
+            fieldValidator.errors().tooMany(list.path(), list.size(), RULES_MAX);
         }
         Set<String> containers = new HashSet<>();
         Field template = spec.get("template").get("spec");
@@ -40,33 +40,37 @@ final class JobPolicyRules {
         template.get("initContainers")
                 .items()
                 .forEach(each -> containers.add(each.get("name").text()));
-        list.items().forEach(rule -> failureRule(spec, rule, containers, rules));
+        list.items().forEach(rule -> failureRule(spec, rule, containers, fieldValidator));
     }
 
-    private static void failureRule(Field spec, Field rule, Set<String> containers, Rules rules) {
+    private static void failureRule(Field spec, Field rule, Set<String> containers, FieldValidator fieldValidator) {
         Field action = rule.get("action");
         if (action.text().isEmpty()) {
-            rules.required(action, valid(ACTIONS));
+            fieldValidator.required(action, valid(ACTIONS));
         } else if (action.is("FailIndex")) {
             if (spec.get("backoffLimitPerIndex").isAbsent()) {
-                rules.invalid(action, "requires the backoffLimitPerIndex to be set");
+                fieldValidator.invalid(action, "requires the backoffLimitPerIndex to be set");
             }
         } else {
-            rules.oneOf(action, ACTIONS.toArray(String[]::new));
+            fieldValidator.oneOf(action, ACTIONS.toArray(String[]::new));
         }
         Field codes = rule.get("onExitCodes");
         Field conditions = rule.get("onPodConditions");
         if (codes.isPresent()) {
-            exitCodes(codes, containers, rules);
+            exitCodes(codes, containers, fieldValidator);
         }
         if (conditions.size() > 0) {
-            conditions(conditions, rules);
+            conditions(conditions, fieldValidator);
         }
         if (codes.isPresent() && conditions.size() > 0) {
-            rules.errors().invalid(rule.path(), "specifying both OnExitCodes and OnPodConditions is not supported");
+            fieldValidator
+                    .errors()
+                    .invalid(rule.path(), "specifying both OnExitCodes and OnPodConditions is not supported");
         }
         if (codes.isAbsent() && conditions.size() == 0) {
-            rules.errors().invalid(rule.path(), "specifying one of OnExitCodes and OnPodConditions is required");
+            fieldValidator
+                    .errors()
+                    .invalid(rule.path(), "specifying one of OnExitCodes and OnPodConditions is required");
         }
     }
 
@@ -76,92 +80,93 @@ final class JobPolicyRules {
                         " ", values.stream().map(each -> "\"" + each + "\"").toList()) + "]";
     }
 
-    private static void exitCodes(Field codes, Set<String> containers, Rules rules) {
+    private static void exitCodes(Field codes, Set<String> containers, FieldValidator fieldValidator) {
         Field operator = codes.get("operator");
         if (operator.text().isEmpty()) {
-            rules.required(operator, valid(List.of("In", "NotIn")));
+            fieldValidator.required(operator, valid(List.of("In", "NotIn")));
         } else {
-            rules.oneOf(operator, "In", "NotIn");
+            fieldValidator.oneOf(operator, "In", "NotIn");
         }
         Field container = codes.get("containerName");
         if (container.isPresent() && !containers.contains(container.text())) {
-            rules.invalid(container, "must be one of the container or initContainer names in the pod template");
+            fieldValidator.invalid(
+                    container, "must be one of the container or initContainer names in the pod template");
         }
         Field values = codes.get("values");
         if (values.size() == 0) {
-            rules.errors().invalid(values.path(), List.of(), "at least one value is required");
+            fieldValidator.errors().invalid(values.path(), List.of(), "at least one value is required");
         } else if (values.size() > EXIT_CODES_MAX) {
-            rules.errors().tooMany(values.path(), values.size(), EXIT_CODES_MAX);
+            fieldValidator.errors().tooMany(values.path(), values.size(), EXIT_CODES_MAX);
         }
         boolean ordered = true;
         long before = Long.MIN_VALUE;
         Set<Long> seen = new HashSet<>();
         for (Field value : values.items()) {
             if (operator.is("In") && value.number() == 0) {
-                rules.invalid(value, "must not be 0 for the In operator");
+                fieldValidator.invalid(value, "must not be 0 for the In operator");
             }
             if (!seen.add(value.number())) {
-                rules.errors().duplicate(value.path(), value.number());
+                fieldValidator.errors().duplicate(value.path(), value.number());
             }
             ordered &= before <= value.number();
             before = value.number();
         }
         if (!ordered) {
-            rules.invalid(values, "must be ordered");
+            fieldValidator.invalid(values, "must be ordered");
         }
     }
 
-    private static void conditions(Field conditions, Rules rules) {
+    private static void conditions(Field conditions, FieldValidator fieldValidator) {
         List<String> statuses = List.of("False", "True", "Unknown");
         if (conditions.size() > PATTERNS_MAX) {
-            rules.errors().tooMany(conditions.path(), conditions.size(), PATTERNS_MAX);
+            fieldValidator.errors().tooMany(conditions.path(), conditions.size(), PATTERNS_MAX);
         }
         for (Field pattern : conditions.items()) {
-            rules.text(pattern.get("type"), Labels::key);
+            fieldValidator.text(pattern.get("type"), Labels::key);
             Field status = pattern.get("status");
             if (status.text().isEmpty()) {
-                rules.required(status, valid(statuses));
+                fieldValidator.required(status, valid(statuses));
             } else {
-                rules.oneOf(status, statuses.toArray(String[]::new));
+                fieldValidator.oneOf(status, statuses.toArray(String[]::new));
             }
         }
     }
 
-    static void success(Field spec, Rules rules) {
+    static void success(Field spec, FieldValidator fieldValidator) {
         Field list = spec.get("successPolicy").get("rules");
         if (list.size() == 0) {
-            rules.required(list, "at least one rules must be specified when the successPolicy is specified");
+            fieldValidator.required(list, "at least one rules must be specified when the successPolicy is specified");
         }
         if (list.size() > RULES_MAX) {
-            rules.errors().tooMany(list.path(), list.size(), RULES_MAX);
+            fieldValidator.errors().tooMany(list.path(), list.size(), RULES_MAX);
         }
-        list.items().forEach(rule -> successRule(spec.get("completions").number(), rule, rules));
+        list.items().forEach(rule -> successRule(spec.get("completions").number(), rule, fieldValidator));
     }
 
-    private static void successRule(long completions, Field rule, Rules rules) {
+    private static void successRule(long completions, Field rule, FieldValidator fieldValidator) {
         Field indexes = rule.get("succeededIndexes");
         Field count = rule.get("succeededCount");
         if (indexes.isAbsent() && count.isAbsent()) {
-            rules.required(rule, "at least one of succeededCount or succeededIndexes must be specified");
+            fieldValidator.required(rule, "at least one of succeededCount or succeededIndexes must be specified");
         }
         long total = 0;
         if (indexes.isPresent()) {
-            rules.tooLong(indexes, INDEXES_MAX);
+            fieldValidator.tooLong(indexes, INDEXES_MAX);
             IndexRanges parsed = IndexRanges.parse(indexes.text(), completions);
             total = parsed.total();
             if (!parsed.problem().isEmpty()) {
-                rules.invalid(indexes, "error parsing succeededIndexes: " + parsed.problem());
+                fieldValidator.invalid(indexes, "error parsing succeededIndexes: " + parsed.problem());
             }
         }
         if (count.isPresent()) {
-            rules.notNegative(count);
+            fieldValidator.notNegative(count);
             if (count.number() > completions) {
-                rules.invalid(
+                fieldValidator.invalid(
                         count,
                         "must be less than or equal to " + completions + " (the number of specified completions)");
             }
             if (indexes.isPresent() && count.number() > total) {
-                rules.invalid(
+                fieldValidator.invalid(
                         count,
                         "must be less than or equal to " + total
                                 + " (the number of indexes in the specified succeededIndexes field)");

@@ -2,8 +2,8 @@ package io.davit.builtin.batch;
 
 import io.davit.builtin.pods.PodTemplateRules;
 import io.davit.builtin.rules.Field;
-import io.davit.builtin.rules.Rules;
-import io.davit.builtin.rules.Shown;
+import io.davit.builtin.rules.FieldValidator;
+import io.davit.builtin.rules.GoStructFormat;
 import io.davit.model.error.ApiException;
 import io.davit.model.name.Names;
 import io.davit.model.selector.LabelSelector;
@@ -28,20 +28,20 @@ final class JobSpecRules {
     private JobSpecRules() {}
 
     /** Validates the spec of a Job, which must have a selector that matches its template. */
-    static void check(Field spec, Rules rules) {
-        checkWithoutSelector(spec, rules);
+    static void check(Field spec, FieldValidator fieldValidator) {
+        checkWithoutSelector(spec, fieldValidator);
         Field selector = spec.get("selector");
         if (selector.isAbsent()) {
-            rules.required(selector);
+            fieldValidator.required(selector);
         } else {
-            rules.labelSelector(selector);
+            fieldValidator.labelSelector(selector);
         }
         Field labels = spec.get("template").get("metadata").get("labels");
         TreeMap<String, String> texts = new TreeMap<>();
         labels.entries().forEach(label -> texts.put(label.key(), label.value().text()));
         try {
             if (!LabelSelector.of(selector.value()).matches(texts)) {
-                rules.invalid(labels, "`selector` does not match template `labels`");
+                fieldValidator.invalid(labels, "`selector` does not match template `labels`");
             }
         } catch (ApiException notValid) {
             // The individual errors were reported above.
@@ -49,7 +49,7 @@ final class JobSpecRules {
         }
     }
 
-    static void checkWithoutSelector(Field spec, Rules rules) {
+    static void checkWithoutSelector(Field spec, FieldValidator fieldValidator) {
         for (String field : List.of(
                 "parallelism",
                 "completions",
@@ -58,123 +58,126 @@ final class JobSpecRules {
                 "ttlSecondsAfterFinished",
                 "backoffLimitPerIndex",
                 "maxFailedIndexes")) {
-            rules.notNegative(spec.get(field));
+            fieldValidator.notNegative(spec.get(field));
         }
         if (spec.get("maxFailedIndexes").isPresent()
                 && spec.get("backoffLimitPerIndex").isAbsent()) {
-            rules.required(spec.get("backoffLimitPerIndex"), "when maxFailedIndexes is specified");
+            fieldValidator.required(spec.get("backoffLimitPerIndex"), "when maxFailedIndexes is specified");
         }
-        managedBy(spec.get("managedBy"), rules);
-        completionMode(spec, rules);
-        JobPolicyRules.failure(spec, rules);
+        managedBy(spec.get("managedBy"), fieldValidator);
+        completionMode(spec, fieldValidator);
+        JobPolicyRules.failure(spec, fieldValidator);
         if (spec.get("successPolicy").isPresent()) {
             if (spec.get("completionMode").is("Indexed")) {
-                JobPolicyRules.success(spec, rules);
+                JobPolicyRules.success(spec, fieldValidator);
             } else {
-                rules.errors()
+                fieldValidator
+                        .errors()
                         .invalid(
                                 spec.get("successPolicy").path(),
-                                Shown.of(
+                                GoStructFormat.of(
                                         "SuccessPolicy",
                                         spec.get("successPolicy").value()),
                                 "requires indexed completion mode");
             }
         }
-        replacement(spec, rules);
-        PodTemplateRules.check(spec.get("template"), rules.errors());
-        restartPolicy(spec, rules);
+        replacement(spec, fieldValidator);
+        PodTemplateRules.check(spec.get("template"), fieldValidator.errors());
+        restartPolicy(spec, fieldValidator);
     }
 
-    private static void managedBy(Field managedBy, Rules rules) {
+    private static void managedBy(Field managedBy, FieldValidator fieldValidator) {
         if (managedBy.isAbsent()) {
             return;
         }
         String text = managedBy.text();
         int slash = text.indexOf('/');
         if (text.isEmpty()) {
-            rules.required(managedBy);
+            fieldValidator.required(managedBy);
         } else if (slash <= 0 || slash == text.length() - 1) {
-            rules.invalid(managedBy, "must be a domain-prefixed path (such as \"acme.io/foo\")");
+            fieldValidator.invalid(managedBy, "must be a domain-prefixed path (such as \"acme.io/foo\")");
         } else {
             String host = text.substring(0, slash);
             String path = text.substring(slash + 1);
-            Names.dns1123Subdomain(host).forEach(wrong -> rules.errors().invalid(managedBy.path(), host, wrong));
+            Names.dns1123Subdomain(host)
+                    .forEach(wrong -> fieldValidator.errors().invalid(managedBy.path(), host, wrong));
             if (!PATH.matcher(path).matches()) {
-                rules.errors()
+                fieldValidator
+                        .errors()
                         .invalid(
                                 managedBy.path(),
                                 path,
                                 "Invalid path (regex used for validation is '" + PATH.pattern() + "')");
             }
         }
-        rules.tooLong(managedBy, MANAGED_BY_MAX);
+        fieldValidator.tooLong(managedBy, MANAGED_BY_MAX);
     }
 
-    private static void completionMode(Field spec, Rules rules) {
+    private static void completionMode(Field spec, FieldValidator fieldValidator) {
         Field mode = spec.get("completionMode");
         if (mode.isPresent()) {
-            rules.oneOf(mode, "NonIndexed", "Indexed");
+            fieldValidator.oneOf(mode, "NonIndexed", "Indexed");
         }
         if (mode.is("Indexed")) {
-            indexed(spec, rules);
+            indexed(spec, fieldValidator);
         } else if (mode.isAbsent() || mode.is("NonIndexed")) {
             for (String field : List.of("backoffLimitPerIndex", "maxFailedIndexes")) {
                 if (spec.get(field).isPresent()) {
-                    rules.invalid(spec.get(field), "requires indexed completion mode");
+                    fieldValidator.invalid(spec.get(field), "requires indexed completion mode");
                 }
             }
         }
     }
 
-    private static void indexed(Field spec, Rules rules) {
+    private static void indexed(Field spec, FieldValidator fieldValidator) {
         Field completions = spec.get("completions");
         Field parallelism = spec.get("parallelism");
         Field failed = spec.get("maxFailedIndexes");
         if (completions.isAbsent()) {
-            rules.required(completions, "when completion mode is Indexed");
+            fieldValidator.required(completions, "when completion mode is Indexed");
         }
-        atMost(parallelism, PARALLELISM_MAX, " when completion mode is Indexed", rules);
+        atMost(parallelism, PARALLELISM_MAX, " when completion mode is Indexed", fieldValidator);
         if (completions.isPresent() && failed.isPresent() && failed.number() > completions.number()) {
-            rules.invalid(failed, "must be less than or equal to completions");
+            fieldValidator.invalid(failed, "must be less than or equal to completions");
         }
-        atMost(failed, FAILED_INDEXES_MAX, "", rules);
+        atMost(failed, FAILED_INDEXES_MAX, "", fieldValidator);
         if (completions.number() > MANY_COMPLETIONS
                 && spec.get("backoffLimitPerIndex").isPresent()) {
             String when = " when completions are above " + MANY_COMPLETIONS + " and used with backoff limit per index";
             if (failed.isAbsent()) {
-                rules.required(failed, "must be specified when completions is above " + MANY_COMPLETIONS);
+                fieldValidator.required(failed, "must be specified when completions is above " + MANY_COMPLETIONS);
             }
-            atMost(parallelism, WITH_MANY, when, rules);
-            atMost(failed, WITH_MANY, when, rules);
+            atMost(parallelism, WITH_MANY, when, fieldValidator);
+            atMost(failed, WITH_MANY, when, fieldValidator);
         }
     }
 
-    private static void atMost(Field number, int most, String when, Rules rules) {
+    private static void atMost(Field number, int most, String when, FieldValidator fieldValidator) {
         if (number.number() > most) {
-            rules.invalid(number, "must be less than or equal to " + most + when);
+            fieldValidator.invalid(number, "must be less than or equal to " + most + when);
         }
     }
 
-    private static void replacement(Field spec, Rules rules) {
+    private static void replacement(Field spec, FieldValidator fieldValidator) {
         Field policy = spec.get("podReplacementPolicy");
         if (policy.isAbsent()) {
             return;
         }
         if (spec.get("podFailurePolicy").isPresent()) {
-            rules.oneOf(policy, "Failed");
+            fieldValidator.oneOf(policy, "Failed");
         } else {
-            rules.oneOf(policy, "Failed", "TerminatingOrFailed");
+            fieldValidator.oneOf(policy, "Failed", "TerminatingOrFailed");
         }
     }
 
-    private static void restartPolicy(Field spec, Rules rules) {
+    private static void restartPolicy(Field spec, FieldValidator fieldValidator) {
         Field policy = spec.get("template").get("spec").get("restartPolicy");
         if (policy.text().isEmpty() || policy.is("Always")) {
-            rules.required(policy, "valid values: \"OnFailure\", \"Never\"");
+            fieldValidator.required(policy, "valid values: \"OnFailure\", \"Never\"");
         } else if (!policy.is("OnFailure") && !policy.is("Never")) {
-            rules.oneOf(policy, "OnFailure", "Never");
+            fieldValidator.oneOf(policy, "OnFailure", "Never");
         } else if (spec.get("podFailurePolicy").isPresent() && !policy.is("Never")) {
-            rules.invalid(policy, "only \"Never\" is supported when podFailurePolicy is specified");
+            fieldValidator.invalid(policy, "only \"Never\" is supported when podFailurePolicy is specified");
         }
     }
 }

@@ -1,8 +1,8 @@
 package io.davit.builtin.batch;
 
 import io.davit.builtin.rules.Field;
-import io.davit.builtin.rules.Rules;
-import io.davit.builtin.rules.Shown;
+import io.davit.builtin.rules.FieldValidator;
+import io.davit.builtin.rules.GoStructFormat;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.util.HashSet;
@@ -15,29 +15,29 @@ final class JobStatusRules {
 
     private JobStatusRules() {}
 
-    static void check(Field job, Field old, Rules rules) {
+    static void check(Field job, Field old, FieldValidator fieldValidator) {
         Field status = job.get("status");
         Field before = old.get("status");
         for (String count : List.of("active", "succeeded", "failed", "ready", "terminating")) {
-            rules.notNegative(status.get(count));
+            fieldValidator.notNegative(status.get(count));
         }
-        uncounted(status.get("uncountedTerminatedPods"), rules);
+        uncounted(status.get("uncountedTerminatedPods"), fieldValidator);
         if (changesOutcome(status, before)) {
-            finished(job, status, rules);
+            finished(job, status, fieldValidator);
         }
-        indexes(job.get("spec"), status, before, rules);
-        criteria(status, rules);
-        changes(job, status, before, rules);
+        indexes(job.get("spec"), status, before, fieldValidator);
+        criteria(status, fieldValidator);
+        changes(job, status, before, fieldValidator);
     }
 
-    private static void uncounted(Field pods, Rules rules) {
+    private static void uncounted(Field pods, FieldValidator fieldValidator) {
         Set<String> seen = new HashSet<>();
         for (String list : List.of("succeeded", "failed")) {
             for (Field uid : pods.get(list).items()) {
                 if (uid.text().isEmpty()) {
-                    rules.invalidText(uid, "must not be empty");
+                    fieldValidator.invalidText(uid, "must not be empty");
                 } else if (!seen.add(uid.text())) {
-                    rules.errors().duplicate(uid.path(), uid.text());
+                    fieldValidator.errors().duplicate(uid.path(), uid.text());
                 }
             }
         }
@@ -54,62 +54,66 @@ final class JobStatusRules {
         return Stream.of(fields).anyMatch(field -> !status.get(field).same(before.get(field)));
     }
 
-    private static void finished(Field job, Field status, Rules rules) {
+    private static void finished(Field job, Field status, FieldValidator fieldValidator) {
         boolean complete = isTrue(status, "Complete");
         boolean failed = isTrue(status, "Failed");
         Field conditions = status.get("conditions");
         Field completion = status.get("completionTime");
         Field start = status.get("startTime");
         if (complete && failed) {
-            condition(conditions, "cannot set Complete=True and Failed=true conditions", rules);
+            condition(conditions, "cannot set Complete=True and Failed=true conditions", fieldValidator);
         }
         if (complete && isTrue(status, "FailureTarget")) {
-            condition(conditions, "cannot set Complete=True and FailureTarget=true conditions", rules);
+            condition(conditions, "cannot set Complete=True and FailureTarget=true conditions", fieldValidator);
         }
         if (completion.isPresent() && !complete) {
-            rules.invalid(completion, "cannot set completionTime when there is no Complete=True condition");
+            fieldValidator.invalid(completion, "cannot set completionTime when there is no Complete=True condition");
         }
         if (completion.isAbsent() && complete) {
-            rules.required(completion, "completionTime is required for Complete jobs");
+            fieldValidator.required(completion, "completionTime is required for Complete jobs");
         }
         if (isBefore(completion, start)) {
-            rules.invalid(completion, "must be equal to or after `startTime`");
+            fieldValidator.invalid(completion, "must be equal to or after `startTime`");
         }
         if (failed && !isTrue(status, "FailureTarget")) {
-            condition(conditions, "cannot set Failed=True condition without the FailureTarget=true condition", rules);
+            condition(
+                    conditions,
+                    "cannot set Failed=True condition without the FailureTarget=true condition",
+                    fieldValidator);
         }
         if (complete && !isTrue(status, "SuccessCriteriaMet")) {
             condition(
                     conditions,
                     "cannot set Complete=True condition without the SuccessCriteriaMet=true condition",
-                    rules);
+                    fieldValidator);
         }
         if (complete || failed) {
-            nothingLeft(job, status, rules);
+            nothingLeft(job, status, fieldValidator);
         }
     }
 
-    private static void nothingLeft(Field job, Field status, Rules rules) {
+    private static void nothingLeft(Field job, Field status, FieldValidator fieldValidator) {
         if (status.get("active").number() > 0) {
-            rules.invalid(status.get("active"), "active>0 is invalid for finished job");
+            fieldValidator.invalid(status.get("active"), "active>0 is invalid for finished job");
         }
         boolean neverStarted = job.get("spec").get("completions").number() == 0
                 && job.get("spec").get("completions").isPresent()
                 && job.get("spec").get("suspend").isTrue();
         if (status.get("startTime").isAbsent() && !neverStarted) {
-            rules.required(status.get("startTime"), "startTime is required for finished job");
+            fieldValidator.required(status.get("startTime"), "startTime is required for finished job");
         }
         Field uncounted = status.get("uncountedTerminatedPods");
         if (uncounted.get("failed").size() + uncounted.get("succeeded").size() > 0) {
-            rules.errors()
+            fieldValidator
+                    .errors()
                     .invalid(
                             uncounted.path(),
-                            Shown.of("UncountedTerminatedPods", uncounted.value()),
+                            GoStructFormat.of("UncountedTerminatedPods", uncounted.value()),
                             "uncountedTerminatedPods needs to be empty for finished job");
         }
     }
 
-    private static void indexes(Field spec, Field status, Field before, Rules rules) {
+    private static void indexes(Field spec, Field status, Field before, FieldValidator fieldValidator) {
         Field completed = status.get("completedIndexes");
         Field failed = status.get("failedIndexes");
         boolean known = spec.get("completions").isPresent();
@@ -118,7 +122,7 @@ final class JobStatusRules {
         IndexRanges lost = IndexRanges.parse(failed.text(), completions);
         boolean indexed = spec.get("completionMode").is("Indexed");
         if (indexed && known && !done.problem().isEmpty() && !completed.same(before.get("completedIndexes"))) {
-            rules.invalid(completed, "error parsing completedIndexes: " + done.problem());
+            fieldValidator.invalid(completed, "error parsing completedIndexes: " + done.problem());
         }
         boolean perIndex = spec.get("backoffLimitPerIndex").isPresent();
         if (known
@@ -126,49 +130,51 @@ final class JobStatusRules {
                 && failed.isPresent()
                 && !lost.problem().isEmpty()
                 && !failed.same(before.get("failedIndexes"))) {
-            rules.invalid(failed, "error parsing failedIndexes: " + lost.problem());
+            fieldValidator.invalid(failed, "error parsing failedIndexes: " + lost.problem());
         }
         if (!completed.text().isEmpty() && !indexed) {
-            rules.invalid(completed, "cannot set non-empty completedIndexes when non-indexed completion mode");
+            fieldValidator.invalid(completed, "cannot set non-empty completedIndexes when non-indexed completion mode");
         }
         if (!perIndex && failed.isPresent()) {
-            rules.invalid(failed, "cannot set non-null failedIndexes when backoffLimitPerIndex is null");
+            fieldValidator.invalid(failed, "cannot set non-null failedIndexes when backoffLimitPerIndex is null");
         }
         if (known && failed.isPresent() && done.overlap(lost) >= 0) {
-            rules.invalid(failed, "failedIndexes and completedIndexes overlap at index: " + done.overlap(lost));
+            fieldValidator.invalid(
+                    failed, "failedIndexes and completedIndexes overlap at index: " + done.overlap(lost));
         }
         boolean finished = isTrue(status, "Complete") || isTrue(status, "Failed");
         if (status.get("terminating").number() > 0
                 && finished
                 && (differs(status, before, "terminating") || changesOutcome(status, before))) {
-            rules.invalid(status.get("terminating"), "terminating>0 is invalid for finished job");
+            fieldValidator.invalid(status.get("terminating"), "terminating>0 is invalid for finished job");
         }
         Field ready = status.get("ready");
         if (ready.isPresent()
                 && ready.number() > status.get("active").number()
                 && differs(status, before, "ready", "active")) {
-            rules.invalid(ready, "cannot set more ready pods than active");
+            fieldValidator.invalid(ready, "cannot set more ready pods than active");
         }
     }
 
-    private static void criteria(Field status, Rules rules) {
+    private static void criteria(Field status, FieldValidator fieldValidator) {
         Field conditions = status.get("conditions");
         if (!isTrue(status, "SuccessCriteriaMet")) {
             return;
         }
         if (isTrue(status, "Failed")) {
-            condition(conditions, "cannot set SuccessCriteriaMet=True and Failed=true conditions", rules);
+            condition(conditions, "cannot set SuccessCriteriaMet=True and Failed=true conditions", fieldValidator);
         }
         if (isTrue(status, "FailureTarget")) {
-            condition(conditions, "cannot set SuccessCriteriaMet=True and FailureTarget=true conditions", rules);
+            condition(
+                    conditions, "cannot set SuccessCriteriaMet=True and FailureTarget=true conditions", fieldValidator);
         }
     }
 
-    private static void changes(Field job, Field status, Field before, Rules rules) {
+    private static void changes(Field job, Field status, Field before, FieldValidator fieldValidator) {
         Field conditions = status.get("conditions");
         for (String type : List.of("Failed", "Complete", "FailureTarget")) {
             if (isTrue(before, type) && !isTrue(status, type)) {
-                condition(conditions, "cannot disable the terminal " + type + "=True condition", rules);
+                condition(conditions, "cannot disable the terminal " + type + "=True condition", fieldValidator);
             }
         }
         Field spec = job.get("spec");
@@ -178,14 +184,16 @@ final class JobStatusRules {
         for (String counter : elastic ? List.of("failed") : List.of("failed", "succeeded")) {
             Field now = status.get(counter);
             if (now.number() < before.get(counter).number() || now.number() < 0) {
-                rules.errors().invalid(now.path(), now.number(), "cannot decrease the " + counter + " counter");
+                fieldValidator
+                        .errors()
+                        .invalid(now.path(), now.number(), "cannot decrease the " + counter + " counter");
             }
         }
         Field completion = status.get("completionTime");
         if (completion.isPresent()
                 && before.get("completionTime").isPresent()
                 && !completion.same(before.get("completionTime"))) {
-            rules.invalid(completion, "field is immutable");
+            fieldValidator.invalid(completion, "field is immutable");
         }
         Field start = status.get("startTime");
         boolean resumed = isTrue(before, "Suspended") && hasCondition(status, "Suspended", "False");
@@ -193,10 +201,10 @@ final class JobStatusRules {
                 && !resumed
                 && !start.same(before.get("startTime"))
                 && !job.get("spec").get("suspend").isTrue()) {
-            rules.invalid(start, "field is immutable for unsuspended job once set");
+            fieldValidator.invalid(start, "field is immutable for unsuspended job once set");
         }
         if (isTrue(before, "SuccessCriteriaMet") && !isTrue(status, "SuccessCriteriaMet")) {
-            condition(conditions, "cannot disable the SuccessCriteriaMet=True condition", rules);
+            condition(conditions, "cannot disable the SuccessCriteriaMet=True condition", fieldValidator);
         }
         if (isTrue(before, "Complete")
                 && !isTrue(before, "SuccessCriteriaMet")
@@ -204,12 +212,12 @@ final class JobStatusRules {
             condition(
                     conditions,
                     "cannot set SuccessCriteriaMet=True for Job already has Complete=true conditions",
-                    rules);
+                    fieldValidator);
         }
     }
 
-    private static void condition(Field conditions, String detail, Rules rules) {
-        rules.errors().invalid(conditions.path(), detail);
+    private static void condition(Field conditions, String detail, FieldValidator fieldValidator) {
+        fieldValidator.errors().invalid(conditions.path(), detail);
     }
 
     private static boolean isTrue(Field status, String type) {

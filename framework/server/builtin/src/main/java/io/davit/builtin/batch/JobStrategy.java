@@ -2,13 +2,13 @@ package io.davit.builtin.batch;
 
 import io.davit.builtin.kind.KindStrategy;
 import io.davit.builtin.pods.AlphaFields;
+import io.davit.builtin.pods.PodSpecPrinter;
 import io.davit.builtin.pods.PodWarnings;
-import io.davit.builtin.pods.PrintedPodSpec;
+import io.davit.builtin.rules.Defaulting;
 import io.davit.builtin.rules.Field;
-import io.davit.builtin.rules.Fill;
-import io.davit.builtin.rules.Rules;
-import io.davit.builtin.rules.Same;
-import io.davit.builtin.rules.Shown;
+import io.davit.builtin.rules.FieldValidator;
+import io.davit.builtin.rules.GoStructFormat;
+import io.davit.builtin.rules.SemanticEquality;
 import io.davit.kinds.CompletedByUpdate;
 import io.davit.kinds.DeletionRules;
 import io.davit.model.error.FieldErrors;
@@ -52,15 +52,15 @@ final class JobStrategy extends KindStrategy implements CompletedByUpdate, Delet
 
     @Override
     protected void statusUpdated(ObjectNode job, ObjectNode old) {
-        JobDefaults.labels(job, Fill.object(job, "spec"));
+        JobDefaults.labels(job, Defaulting.object(job, "spec"));
     }
 
     @Override
     public void validate(ObjectNode object, FieldErrors errors) {
-        Rules rules = Rules.into(errors);
+        FieldValidator fieldValidator = FieldValidator.into(errors);
         Field spec = Field.of(object).get("spec");
-        GeneratedSelector.check(object, rules);
-        JobSpecRules.check(spec, rules);
+        GeneratedSelector.check(object, fieldValidator);
+        JobSpecRules.check(spec, fieldValidator);
         Field completions = spec.get("completions");
         if (spec.get("completionMode").is("Indexed") && completions.number() > 0) {
             String name = Meta.of(object).name();
@@ -77,39 +77,39 @@ final class JobStrategy extends KindStrategy implements CompletedByUpdate, Delet
     /** Validates the spec twice and reports its errors twice, as kube-apiserver does. */
     @Override
     public void validateUpdate(ObjectNode object, ObjectNode old, FieldErrors errors) {
-        Rules rules = Rules.into(errors);
+        FieldValidator fieldValidator = FieldValidator.into(errors);
         Field spec = Field.of(object).get("spec");
         Field before = Field.of(old).get("spec");
         validate(object, errors);
         FieldErrors again = new FieldErrors();
-        JobSpecRules.check(spec, Rules.into(again));
+        JobSpecRules.check(spec, FieldValidator.into(again));
         errors.addAll(again.causes());
-        completions(spec, before, rules);
-        rules.immutable(spec.get("selector"), before.get("selector"));
-        template(spec.get("template"), Field.of(old), rules);
-        rules.immutable(spec.get("completionMode"), before.get("completionMode"));
+        completions(spec, before, fieldValidator);
+        fieldValidator.immutable(spec.get("selector"), before.get("selector"));
+        template(spec.get("template"), Field.of(old), fieldValidator);
+        fieldValidator.immutable(spec.get("completionMode"), before.get("completionMode"));
         immutable(spec.get("podFailurePolicy"), before.get("podFailurePolicy"), "PodFailurePolicy", errors);
-        rules.immutable(spec.get("backoffLimitPerIndex"), before.get("backoffLimitPerIndex"));
-        rules.immutable(spec.get("managedBy"), before.get("managedBy"));
+        fieldValidator.immutable(spec.get("backoffLimitPerIndex"), before.get("backoffLimitPerIndex"));
+        fieldValidator.immutable(spec.get("managedBy"), before.get("managedBy"));
         immutable(spec.get("successPolicy"), before.get("successPolicy"), "SuccessPolicy", errors);
     }
 
     private static void immutable(Field now, Field before, String type, FieldErrors errors) {
         if (!now.same(before)) {
-            JsonNode shown = now.isAbsent() ? null : Shown.of(type, now.value());
+            JsonNode shown = now.isAbsent() ? null : GoStructFormat.of(type, now.value());
             errors.invalid(now.path(), shown, "field is immutable");
         }
     }
 
     /** Allows {@code completions} to change only for an Indexed Job, and only together with {@code parallelism}. */
-    private static void completions(Field spec, Field before, Rules rules) {
+    private static void completions(Field spec, Field before, FieldValidator fieldValidator) {
         Field now = spec.get("completions");
         if (!spec.get("completionMode").is("Indexed")) {
-            rules.immutable(now, before.get("completions"));
+            fieldValidator.immutable(now, before.get("completions"));
         } else if (!now.same(before.get("completions"))
                 && now.isPresent()
                 && now.number() != spec.get("parallelism").number()) {
-            rules.invalid(now, "can only be modified in tandem with spec.parallelism");
+            fieldValidator.invalid(now, "can only be modified in tandem with spec.parallelism");
         }
     }
 
@@ -117,40 +117,42 @@ final class JobStrategy extends KindStrategy implements CompletedByUpdate, Delet
      * Validates a template update. Scheduling directives and resources may change while the Job is suspended and has
      * not started.
      */
-    private static void template(Field template, Field old, Rules rules) {
+    private static void template(Field template, Field old, FieldValidator fieldValidator) {
         Field before = old.get("spec").get("template");
         boolean waits = old.get("spec").get("suspend").isTrue()
                 && old.get("status").get("startTime").isAbsent();
         if (!waits) {
             if (!template.same(before)) {
-                rules.errors()
-                        .invalid(template.path(), PrintedPodSpec.template(template.value()), "field is immutable");
+                fieldValidator
+                        .errors()
+                        .invalid(template.path(), PodSpecPrinter.template(template.value()), "field is immutable");
             }
             return;
         }
         ObjectNode allowed = before.get("spec").object() instanceof ObjectNode spec ? spec.deepCopy() : Json.object();
         ObjectNode now = template.get("spec").object();
         for (String field : List.of("nodeSelector", "tolerations", "schedulingGates")) {
-            Fill.keep(field, allowed, now);
+            Defaulting.keep(field, allowed, now);
         }
         nodeAffinity(allowed, template.get("spec").get("affinity"));
         resources(allowed, now);
-        if (!Same.same(allowed, now)) {
-            rules.errors()
+        if (!SemanticEquality.same(allowed, now)) {
+            fieldValidator
+                    .errors()
                     .invalid(
                             template.get("spec").path(),
-                            PrintedPodSpec.spec(template.get("spec").value()),
+                            PodSpecPrinter.spec(template.get("spec").value()),
                             "field is immutable");
         }
     }
 
     private static void nodeAffinity(ObjectNode allowed, Field affinity) {
-        ObjectNode old = Fill.existing(allowed, "affinity");
+        ObjectNode old = Defaulting.existing(allowed, "affinity");
         if (old == null && affinity.get("nodeAffinity").isAbsent()) {
             return;
         }
-        ObjectNode changed = Fill.object(allowed, "affinity");
-        Fill.keep("nodeAffinity", changed, affinity.object());
+        ObjectNode changed = Defaulting.object(allowed, "affinity");
+        Defaulting.keep("nodeAffinity", changed, affinity.object());
         if (changed.isEmpty() && affinity.isAbsent()) {
             allowed.remove("affinity");
         }
@@ -158,17 +160,17 @@ final class JobStrategy extends KindStrategy implements CompletedByUpdate, Delet
 
     private static void resources(ObjectNode allowed, @Nullable ObjectNode now) {
         for (String list : List.of("containers", "initContainers")) {
-            List<ObjectNode> mine = Fill.objects(allowed, list);
-            List<ObjectNode> theirs = Fill.objects(now, list);
+            List<ObjectNode> mine = Defaulting.objects(allowed, list);
+            List<ObjectNode> theirs = Defaulting.objects(now, list);
             for (int i = 0; i < Math.min(mine.size(), theirs.size()); i++) {
-                Fill.keep("resources", mine.get(i), theirs.get(i));
+                Defaulting.keep("resources", mine.get(i), theirs.get(i));
             }
         }
     }
 
     @Override
     protected void validateStatus(ObjectNode object, ObjectNode old, FieldErrors errors) {
-        JobStatusRules.check(Field.of(object), Field.of(old), Rules.into(errors));
+        JobStatusRules.check(Field.of(object), Field.of(old), FieldValidator.into(errors));
     }
 
     @Override

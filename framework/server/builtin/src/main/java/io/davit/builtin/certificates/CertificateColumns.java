@@ -1,9 +1,9 @@
 package io.davit.builtin.certificates;
 
 import io.davit.kinds.table.Ages;
-import io.davit.kinds.table.Columns;
-import io.davit.kinds.table.Read;
+import io.davit.kinds.table.Cells;
 import io.davit.kinds.table.TablePrinter;
+import io.davit.kinds.table.TablePrinterBuilder;
 import java.time.Duration;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -13,30 +13,36 @@ final class CertificateColumns {
     private CertificateColumns() {}
 
     static TablePrinter signingRequests() {
-        return Columns.named()
+        return TablePrinterBuilder.named()
                 .age()
-                .text("SignerName", "The requested signer.", r -> Read.textOr(Read.NONE, r, "spec", "signerName"))
-                .text("Requestor", "The user who created the request.", r -> Read.text(r, "spec", "username"))
-                .text("RequestedDuration", "The requested validity period of the certificate.", CertificateColumns::duration)
-                .text("Condition", "Whether the request is pending, approved, denied, failed or issued.", CertificateColumns::condition)
+                .text("SignerName", "The requested signer.", r -> Cells.textOr(Cells.NONE, r, "spec", "signerName"))
+                .text("Requestor", "The user who created the request.", r -> Cells.text(r, "spec", "username"))
+                .text(
+                        "RequestedDuration",
+                        "The requested validity period of the certificate.",
+                        CertificateColumns::duration)
+                .text(
+                        "Condition",
+                        "Whether the request is pending, approved, denied, failed or issued.",
+                        CertificateColumns::condition)
                 .build();
     }
 
     private static String duration(ObjectNode request) {
-        return Read.has(request, "spec", "expirationSeconds")
-                ? Ages.human(Duration.ofSeconds(Read.integer(request, "spec", "expirationSeconds")))
-                : Read.NONE;
+        return Cells.has(request, "spec", "expirationSeconds")
+                ? Ages.human(Duration.ofSeconds(Cells.integer(request, "spec", "expirationSeconds")))
+                : Cells.NONE;
     }
 
     private static String condition(ObjectNode request) {
         String decision = "Pending";
-        if (Read.condition(request, "Denied") != null) {
+        if (Cells.condition(request, "Denied") != null) {
             decision = "Denied";
-        } else if (Read.condition(request, "Approved") != null) {
+        } else if (Cells.condition(request, "Approved") != null) {
             decision = "Approved";
         }
-        String failed = Read.condition(request, "Failed") == null ? "" : ",Failed";
-        String issued = Read.text(request, "status", "certificate").isEmpty() ? "" : ",Issued";
+        String failed = Cells.condition(request, "Failed") == null ? "" : ",Failed";
+        String issued = Cells.text(request, "status", "certificate").isEmpty() ? "" : ",Issued";
         return decision + failed + issued;
     }
 }

@@ -1,8 +1,8 @@
 package io.davit.builtin.certificates;
 
+import io.davit.builtin.rules.Defaulting;
 import io.davit.builtin.rules.Field;
-import io.davit.builtin.rules.Fill;
-import io.davit.builtin.rules.Rules;
+import io.davit.builtin.rules.FieldValidator;
 import io.davit.model.error.FieldPath;
 import io.davit.model.json.Json;
 import java.util.HashSet;
@@ -25,8 +25,8 @@ final class CertificateConditions {
 
     /** Sets missing timestamps: to now where the status of a condition changed, else to the previous value. */
     static void stamp(ObjectNode status, @Nullable ObjectNode old, String now) {
-        for (ObjectNode condition : Fill.objects(status, "conditions")) {
-            Fill.text(condition, "lastUpdateTime", now);
+        for (ObjectNode condition : Defaulting.objects(status, "conditions")) {
+            Defaulting.text(condition, "lastUpdateTime", now);
             if (!condition.hasNonNull("lastTransitionTime")) {
                 Field same = of(
                                 Field.of(old, FieldPath.root()),
@@ -48,7 +48,7 @@ final class CertificateConditions {
     static void keepDecisions(ObjectNode status, @Nullable ObjectNode old) {
         ArrayNode next = Json.array();
         Set<String> written = new HashSet<>();
-        for (ObjectNode condition : Fill.objects(status, "conditions")) {
+        for (ObjectNode condition : Defaulting.objects(status, "conditions")) {
             String type = Field.of(condition).get("type").text();
             List<Field> before = of(Field.of(old, FieldPath.root()), type);
             boolean decided = DECISIONS.contains(type) && !before.isEmpty() && written.add(type);
@@ -59,24 +59,25 @@ final class CertificateConditions {
         }
     }
 
-    static void check(Field conditions, Rules rules) {
+    static void check(Field conditions, FieldValidator fieldValidator) {
         Set<String> seen = new HashSet<>();
         for (Field condition : conditions.items()) {
             Field type = condition.get("type");
-            rules.needed(type);
+            fieldValidator.requireNonEmpty(type);
             Field status = condition.get("status");
             if (status.isZero()) {
-                rules.required(status);
+                fieldValidator.required(status);
             } else if (KEPT.contains(type.text())) {
-                rules.oneOf(status, "True");
+                fieldValidator.oneOf(status, "True");
             } else {
-                rules.oneOf(status, "False", "True", "Unknown");
+                fieldValidator.oneOf(status, "False", "True", "Unknown");
             }
             if (!seen.add(type.text())) {
-                rules.errors().duplicate(type.path(), type.text());
+                fieldValidator.errors().duplicate(type.path(), type.text());
             }
             if (DECISIONS.contains(type.text()) && seen.containsAll(DECISIONS)) {
-                rules.errors()
+                fieldValidator
+                        .errors()
                         .invalid(
                                 conditions.path(),
                                 type.text(),
@@ -86,15 +87,15 @@ final class CertificateConditions {
     }
 
     /** Checks that Approved, Denied and Failed are never removed, and are added only where allowed. */
-    static void checkChange(Field now, Field old, boolean deciding, Rules rules) {
+    static void checkChange(Field now, Field old, boolean deciding, FieldValidator fieldValidator) {
         for (String type : KEPT) {
             int before = count(old, type);
             int after = count(now, type);
             String quoted = Json.quote(type);
             if (after < before) {
-                rules.forbidden(now, "updates may not remove a condition of type " + quoted);
+                fieldValidator.forbidden(now, "updates may not remove a condition of type " + quoted);
             } else if (after > before && !deciding && DECISIONS.contains(type)) {
-                rules.forbidden(now, "updates may not add a condition of type " + quoted);
+                fieldValidator.forbidden(now, "updates may not add a condition of type " + quoted);
             }
         }
     }

@@ -2,9 +2,9 @@ package io.davit.builtin.certificates;
 
 import io.davit.builtin.kind.KindStrategy;
 import io.davit.builtin.pods.SignerNames;
+import io.davit.builtin.rules.Defaulting;
 import io.davit.builtin.rules.Field;
-import io.davit.builtin.rules.Fill;
-import io.davit.builtin.rules.Rules;
+import io.davit.builtin.rules.FieldValidator;
 import io.davit.kinds.Strategy;
 import io.davit.model.error.FieldErrors;
 import io.davit.model.name.Names;
@@ -60,34 +60,34 @@ public final class CertificateRequestStrategy extends KindStrategy {
 
     @Override
     protected void updated(ObjectNode object, ObjectNode old) {
-        Fill.keep("spec", object, old);
+        Defaulting.keep("spec", object, old);
     }
 
     @Override
     public void validate(ObjectNode object, FieldErrors errors) {
         Field spec = Field.of(object).get("spec");
-        Rules rules = Rules.into(errors);
-        String wrong = CertificateRequest.problem(spec.get("request").text());
+        FieldValidator fieldValidator = FieldValidator.into(errors);
+        String wrong = CertificateRequestRules.problem(spec.get("request").text());
         if (!wrong.isEmpty()) {
-            rules.invalid(spec.get("request"), wrong);
+            fieldValidator.invalid(spec.get("request"), wrong);
         }
         Field usages = spec.get("usages");
         if (usages.size() == 0) {
-            rules.required(usages);
+            fieldValidator.required(usages);
         }
-        usages.items().forEach(usage -> rules.oneOf(usage, USAGES));
-        rules.noDuplicates(usages.items());
+        usages.items().forEach(usage -> fieldValidator.oneOf(usage, USAGES));
+        fieldValidator.noDuplicates(usages.items());
         Field signer = spec.get("signerName");
         if (signer.text().equals(LEGACY_SIGNER)) {
-            rules.invalid(signer, "the legacy signerName is not allowed via this API version");
+            fieldValidator.invalid(signer, "the legacy signerName is not allowed via this API version");
         } else {
-            SignerNames.check(signer, rules);
+            SignerNames.check(signer, fieldValidator);
         }
         Field seconds = spec.get("expirationSeconds");
         if (seconds.isPresent() && seconds.number() < SHORTEST) {
-            rules.invalid(seconds, "may not specify a duration less than 600 seconds (10 minutes)");
+            fieldValidator.invalid(seconds, "may not specify a duration less than 600 seconds (10 minutes)");
         }
-        CertificateConditions.check(Field.of(object).get("status", "conditions"), rules);
+        CertificateConditions.check(Field.of(object).get("status", "conditions"), fieldValidator);
     }
 
     @Override
@@ -97,22 +97,23 @@ public final class CertificateRequestStrategy extends KindStrategy {
 
     @Override
     protected void statusUpdated(ObjectNode object, ObjectNode old) {
-        ObjectNode status = Fill.object(object, "status");
-        CertificateConditions.keepDecisions(status, Fill.existing(old, "status"));
-        CertificateConditions.stamp(status, Fill.existing(old, "status"), now());
+        ObjectNode status = Defaulting.object(object, "status");
+        CertificateConditions.keepDecisions(status, Defaulting.existing(old, "status"));
+        CertificateConditions.stamp(status, Defaulting.existing(old, "status"), now());
     }
 
     @Override
     protected void validateStatus(ObjectNode object, ObjectNode old, FieldErrors errors) {
         Field now = Field.of(object).get("status", "conditions");
-        CertificateConditions.check(now, Rules.into(errors));
-        CertificateConditions.checkChange(now, Field.of(old).get("status", "conditions"), false, Rules.into(errors));
+        CertificateConditions.check(now, FieldValidator.into(errors));
+        CertificateConditions.checkChange(
+                now, Field.of(old).get("status", "conditions"), false, FieldValidator.into(errors));
         Field certificate = Field.of(object).get("status", "certificate");
         Field before = Field.of(old).get("status", "certificate");
         if (!before.isZero() && !before.same(certificate)) {
             errors.forbidden(certificate.path(), "updates may not set certificate content");
         } else if (before.isZero() && !certificate.isZero()) {
-            String wrong = CertificateRequest.certificateProblem(certificate.text());
+            String wrong = CertificateRequestRules.certificateProblem(certificate.text());
             if (!wrong.isEmpty()) {
                 errors.invalid(certificate.path(), "<certificate data>", wrong);
             }
@@ -125,6 +126,6 @@ public final class CertificateRequestStrategy extends KindStrategy {
 
     @Override
     public @Nullable Strategy subresource(String name) {
-        return name.equals("approval") ? new ApprovalPart(this) : super.subresource(name);
+        return name.equals("approval") ? new ApprovalStrategy(this) : super.subresource(name);
     }
 }

@@ -23,7 +23,7 @@ public final class CertificateSubject {
      */
     public static List<String> organizations(String request) {
         try {
-            return DistinguishedName.values(subject(CertificateRequest.der(request)), "O");
+            return DistinguishedName.values(subject(CertificateRequestRules.der(request)), "O");
         } catch (IllegalArgumentException | BufferUnderflowException unreadable) {
             return List.of();
         }

@@ -1,8 +1,8 @@
 package io.davit.builtin.components;
 
-import io.davit.kinds.table.Columns;
-import io.davit.kinds.table.Read;
+import io.davit.kinds.table.Cells;
 import io.davit.kinds.table.TablePrinter;
+import io.davit.kinds.table.TablePrinterBuilder;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -15,7 +15,7 @@ final class ComponentColumns {
     private ComponentColumns() {}
 
     static TablePrinter componentStatuses() {
-        return Columns.named()
+        return TablePrinterBuilder.named()
                 .text("Status", "Whether the component is healthy.", ComponentColumns::health)
                 .text("Message", "The message from the component's health check.", c -> ofHealthy(c, "message"))
                 .text("Error", "The error from the component's health check.", c -> ofHealthy(c, "error"))
@@ -27,18 +27,18 @@ final class ComponentColumns {
         if (healthy == null) {
             return "Unknown";
         }
-        return Read.text(healthy, "status").equals("True") ? "Healthy" : "Unhealthy";
+        return Cells.text(healthy, "status").equals("True") ? "Healthy" : "Unhealthy";
     }
 
     private static String ofHealthy(ObjectNode component, String field) {
         JsonNode healthy = healthy(component);
-        return healthy == null ? "" : Read.text(healthy, field);
+        return healthy == null ? "" : Cells.text(healthy, field);
     }
 
     private static @Nullable JsonNode healthy(ObjectNode component) {
         List<JsonNode> found = new ArrayList<>();
         for (JsonNode each : component.path("conditions")) {
-            if (Read.text(each, "type").equals("Healthy")) {
+            if (Cells.text(each, "type").equals("Healthy")) {
                 found.add(each);
             }
         }

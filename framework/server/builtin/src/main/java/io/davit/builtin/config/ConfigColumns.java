@@ -1,8 +1,8 @@
 package io.davit.builtin.config;
 
-import io.davit.kinds.table.Columns;
-import io.davit.kinds.table.Read;
+import io.davit.kinds.table.Cells;
 import io.davit.kinds.table.TablePrinter;
+import io.davit.kinds.table.TablePrinterBuilder;
 
 /** Table columns for ConfigMaps and Secrets. */
 final class ConfigColumns {
@@ -10,7 +10,7 @@ final class ConfigColumns {
     private ConfigColumns() {}
 
     static TablePrinter configMaps() {
-        return Columns.named()
+        return TablePrinterBuilder.named()
                 .number(
                         "Data",
                         "The number of data entries.",
@@ -20,9 +20,12 @@ final class ConfigColumns {
     }
 
     static TablePrinter secrets() {
-        return Columns.named()
-                .text("Type", "The type of the secret.", s -> Read.text(s, "type"))
-                .number("Data", "The number of data entries.", s -> s.path("data").size())
+        return TablePrinterBuilder.named()
+                .text("Type", "The type of the secret.", s -> Cells.text(s, "type"))
+                .number(
+                        "Data",
+                        "The number of data entries.",
+                        s -> s.path("data").size())
                 .age()
                 .build();
     }

@@ -2,7 +2,7 @@ package io.davit.builtin.config;
 
 import io.davit.builtin.kind.KindStrategy;
 import io.davit.builtin.rules.Field;
-import io.davit.builtin.rules.Rules;
+import io.davit.builtin.rules.FieldValidator;
 import io.davit.model.error.FieldErrors;
 import io.davit.model.error.FieldPath;
 import io.davit.model.name.Names;
@@ -19,14 +19,14 @@ final class ConfigMapStrategy extends KindStrategy {
     public void validate(ObjectNode object, FieldErrors errors) {
         Field data = Field.of(object).get("data");
         Field binary = Field.of(object).get("binaryData");
-        Rules rules = Rules.into(errors);
-        DataRules.keys(data, rules);
+        FieldValidator fieldValidator = FieldValidator.into(errors);
+        DataRules.keys(data, fieldValidator);
         for (Field.Entry entry : data.entries()) {
             if (binary.value().has(entry.key())) {
                 errors.invalid(entry.value().path(), entry.key(), "duplicate of key present in binaryData");
             }
         }
-        DataRules.keys(binary, rules);
+        DataRules.keys(binary, fieldValidator);
         if (DataRules.textBytes(data) + DataRules.binaryBytes(binary) > DataRules.MOST_BYTES) {
             errors.tooLong(FieldPath.root().key(""), DataRules.MOST_BYTES);
         }
@@ -34,7 +34,7 @@ final class ConfigMapStrategy extends KindStrategy {
 
     @Override
     public void validateUpdate(ObjectNode object, ObjectNode old, FieldErrors errors) {
-        ImmutableData.check(object, old, Rules.into(errors), "data", "binaryData");
+        ImmutableData.check(object, old, FieldValidator.into(errors), "data", "binaryData");
         validate(object, errors);
     }
 }

@@ -1,7 +1,7 @@
 package io.davit.builtin.config;
 
 import io.davit.builtin.rules.Field;
-import io.davit.builtin.rules.Rules;
+import io.davit.builtin.rules.FieldValidator;
 import io.davit.model.name.Names;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
@@ -14,10 +14,11 @@ final class DataRules {
 
     private DataRules() {}
 
-    static void keys(Field map, Rules rules) {
+    static void keys(Field map, FieldValidator fieldValidator) {
         for (Field.Entry entry : map.entries()) {
             Names.configMapKey(entry.key())
-                    .forEach(wrong -> rules.errors().invalid(entry.value().path(), entry.key(), wrong));
+                    .forEach(wrong ->
+                            fieldValidator.errors().invalid(entry.value().path(), entry.key(), wrong));
         }
     }
 

@@ -1,7 +1,7 @@
 package io.davit.builtin.config;
 
 import io.davit.builtin.rules.Field;
-import io.davit.builtin.rules.Rules;
+import io.davit.builtin.rules.FieldValidator;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Enforces {@code immutable} on ConfigMaps and Secrets: neither the data nor the flag may change. */
@@ -12,17 +12,17 @@ final class ImmutableData {
     private ImmutableData() {}
 
     /** Rejects changes to an object that is marked {@code immutable}. */
-    static void check(ObjectNode object, ObjectNode old, Rules rules, String... fields) {
+    static void check(ObjectNode object, ObjectNode old, FieldValidator fieldValidator, String... fields) {
         if (!Field.of(old).get("immutable").isTrue()) {
             return;
         }
         Field now = Field.of(object);
         if (!now.get("immutable").isTrue()) {
-            rules.forbidden(now.get("immutable"), IMMUTABLE);
+            fieldValidator.forbidden(now.get("immutable"), IMMUTABLE);
         }
         for (String field : fields) {
             if (!sameContent(now.get(field), Field.of(old).get(field))) {
-                rules.forbidden(now.get(field), IMMUTABLE);
+                fieldValidator.forbidden(now.get(field), IMMUTABLE);
             }
         }
     }

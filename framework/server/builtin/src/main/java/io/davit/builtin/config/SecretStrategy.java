@@ -1,10 +1,10 @@
 package io.davit.builtin.config;
 
 import io.davit.builtin.kind.KindStrategy;
+import io.davit.builtin.rules.Defaulting;
 import io.davit.builtin.rules.Field;
-import io.davit.builtin.rules.Fill;
+import io.davit.builtin.rules.FieldValidator;
 import io.davit.builtin.rules.GoJson;
-import io.davit.builtin.rules.Rules;
 import io.davit.model.error.FieldErrors;
 import io.davit.model.name.Names;
 import java.nio.charset.StandardCharsets;
@@ -28,62 +28,64 @@ final class SecretStrategy extends KindStrategy {
         Field plain = Field.of(object).get("stringData");
         for (Field.Entry entry : plain.entries()) {
             byte[] bytes = entry.value().text().getBytes(StandardCharsets.UTF_8);
-            Fill.object(object, "data").put(entry.key(), Base64.getEncoder().encodeToString(bytes));
+            Defaulting.object(object, "data")
+                    .put(entry.key(), Base64.getEncoder().encodeToString(bytes));
         }
         object.remove("stringData");
-        Fill.text(object, "type", "Opaque");
+        Defaulting.text(object, "type", "Opaque");
     }
 
     @Override
     public void validate(ObjectNode object, FieldErrors errors) {
         Field data = Field.of(object).get("data");
-        Rules rules = Rules.into(errors);
-        DataRules.keys(data, rules);
+        FieldValidator fieldValidator = FieldValidator.into(errors);
+        DataRules.keys(data, fieldValidator);
         if (DataRules.binaryBytes(data) > DataRules.MOST_BYTES) {
             errors.tooLong(data.path(), DataRules.MOST_BYTES);
         }
         switch (Field.of(object).get("type").text()) {
             case "kubernetes.io/service-account-token" ->
-                rules.needed(Field.of(object).get("metadata", "annotations").key(ACCOUNT));
-            case "kubernetes.io/dockercfg" -> json(data.key(".dockercfg"), rules);
-            case "kubernetes.io/dockerconfigjson" -> json(data.key(".dockerconfigjson"), rules);
+                fieldValidator.requireNonEmpty(
+                        Field.of(object).get("metadata", "annotations").key(ACCOUNT));
+            case "kubernetes.io/dockercfg" -> json(data.key(".dockercfg"), fieldValidator);
+            case "kubernetes.io/dockerconfigjson" -> json(data.key(".dockerconfigjson"), fieldValidator);
             case "kubernetes.io/basic-auth" -> {
                 if (data.key("username").isAbsent() && data.key("password").isAbsent()) {
-                    rules.required(data.key("username"));
-                    rules.required(data.key("password"));
+                    fieldValidator.required(data.key("username"));
+                    fieldValidator.required(data.key("password"));
                 }
             }
-            case "kubernetes.io/ssh-auth" -> rules.needed(data.key("ssh-privatekey"));
+            case "kubernetes.io/ssh-auth" -> fieldValidator.requireNonEmpty(data.key("ssh-privatekey"));
             case TLS -> {
-                present(data.key("tls.crt"), rules);
-                present(data.key("tls.key"), rules);
+                present(data.key("tls.crt"), fieldValidator);
+                present(data.key("tls.key"), fieldValidator);
             }
             default -> {}
         }
     }
 
-    private static void present(Field value, Rules rules) {
+    private static void present(Field value, FieldValidator fieldValidator) {
         if (value.isAbsent()) {
-            rules.required(value);
+            fieldValidator.required(value);
         }
     }
 
-    private static void json(Field value, Rules rules) {
+    private static void json(Field value, FieldValidator fieldValidator) {
         if (value.isAbsent()) {
-            rules.required(value);
+            fieldValidator.required(value);
             return;
         }
         String wrong = GoJson.objectProblem(new String(DataRules.decoded(value), StandardCharsets.UTF_8));
         if (!wrong.isEmpty()) {
-            rules.errors().invalid(value.path(), "<secret contents redacted>", wrong);
+            fieldValidator.errors().invalid(value.path(), "<secret contents redacted>", wrong);
         }
     }
 
     @Override
     public void validateUpdate(ObjectNode object, ObjectNode old, FieldErrors errors) {
-        Rules rules = Rules.into(errors);
-        rules.immutable(Field.of(object).get("type"), Field.of(old).get("type"));
-        ImmutableData.check(object, old, rules, "data");
+        FieldValidator fieldValidator = FieldValidator.into(errors);
+        fieldValidator.immutable(Field.of(object).get("type"), Field.of(old).get("type"));
+        ImmutableData.check(object, old, fieldValidator, "data");
         validate(object, errors);
     }
 

@@ -1,8 +1,8 @@
 package io.davit.builtin.coordination;
 
-import io.davit.kinds.table.Columns;
-import io.davit.kinds.table.Read;
+import io.davit.kinds.table.Cells;
 import io.davit.kinds.table.TablePrinter;
+import io.davit.kinds.table.TablePrinterBuilder;
 
 /** Table columns for Leases. */
 final class LeaseColumns {
@@ -10,8 +10,8 @@ final class LeaseColumns {
     private LeaseColumns() {}
 
     static TablePrinter leases() {
-        return Columns.named()
-                .text("Holder", "The identity of the current holder.", l -> Read.text(l, "spec", "holderIdentity"))
+        return TablePrinterBuilder.named()
+                .text("Holder", "The identity of the current holder.", l -> Cells.text(l, "spec", "holderIdentity"))
                 .age()
                 .build();
     }

@@ -1,9 +1,9 @@
 package io.davit.builtin.coordination;
 
 import io.davit.builtin.kind.KindStrategy;
+import io.davit.builtin.rules.Defaulting;
 import io.davit.builtin.rules.Field;
-import io.davit.builtin.rules.Fill;
-import io.davit.builtin.rules.Rules;
+import io.davit.builtin.rules.FieldValidator;
 import io.davit.model.error.FieldErrors;
 import io.davit.model.name.Names;
 import java.util.List;
@@ -28,16 +28,16 @@ public final class LeaseStrategy extends KindStrategy {
 
     /** Drops the fields of coordinated leader election, which is disabled. */
     private static void dropCoordinated(ObjectNode object) {
-        Fill.object(object, "spec").remove(List.of("strategy", "preferredHolder"));
+        Defaulting.object(object, "spec").remove(List.of("strategy", "preferredHolder"));
     }
 
     @Override
     public void validate(ObjectNode object, FieldErrors errors) {
-        Rules rules = Rules.into(errors);
+        FieldValidator fieldValidator = FieldValidator.into(errors);
         Field duration = Field.of(object).get("spec", "leaseDurationSeconds");
         if (duration.isPresent() && duration.number() <= 0) {
-            rules.invalid(duration, "must be greater than 0");
+            fieldValidator.invalid(duration, "must be greater than 0");
         }
-        rules.notNegative(Field.of(object).get("spec", "leaseTransitions"));
+        fieldValidator.notNegative(Field.of(object).get("spec", "leaseTransitions"));
     }
 }

@@ -1,7 +1,7 @@
 package io.davit.builtin.devices;
 
 import io.davit.builtin.rules.Field;
-import io.davit.builtin.rules.Rules;
+import io.davit.builtin.rules.FieldValidator;
 import io.davit.model.quantity.Quantity;
 import java.util.List;
 
@@ -12,12 +12,12 @@ final class CapacityRules {
 
     private final Quantity capacity;
     private final Field policy;
-    private final Rules rules;
+    private final FieldValidator fieldValidator;
 
-    CapacityRules(Quantity capacity, Field policy, Rules rules) {
+    CapacityRules(Quantity capacity, Field policy, FieldValidator fieldValidator) {
         this.capacity = capacity;
         this.policy = policy;
-        this.rules = rules;
+        this.fieldValidator = fieldValidator;
     }
 
     void check() {
@@ -25,19 +25,19 @@ final class CapacityRules {
         Field range = policy.get("validRange");
         Field usual = policy.get("default");
         if (values.size() > 0 && range.isPresent()) {
-            rules.forbidden(
+            fieldValidator.forbidden(
                     policy,
                     "exactly one policy can be specified, cannot specify \"validValues\" and \"validRange\" at the same"
                             + " time");
         } else if (values.size() > 0) {
             if (usual.isAbsent()) {
-                rules.required(usual, "required when validValues is defined");
+                fieldValidator.required(usual, "required when validValues is defined");
             } else {
                 values(values, usual.quantity());
             }
         } else if (range.isPresent()) {
             if (usual.isAbsent()) {
-                rules.required(usual, "required when validRange is defined");
+                fieldValidator.required(usual, "required when validRange is defined");
             } else {
                 range(range, usual.quantity());
             }
@@ -51,7 +51,7 @@ final class CapacityRules {
                 invalid(all.get(i), all.get(i).quantity(), "values must be sorted in ascending order");
             }
         }
-        ResourceSliceRules.set(values, MOST_VALUES, "", rules, value -> {
+        ResourceSliceRules.set(values, MOST_VALUES, "", fieldValidator, value -> {
             if (value.quantity().compareTo(capacity) > 0) {
                 invalid(value, value.quantity(), "option is larger than capacity value: " + capacity);
             }
@@ -67,7 +67,7 @@ final class CapacityRules {
         Field min = range.get("min");
         Field max = range.get("max");
         if (min.isAbsent()) {
-            rules.required(min, "required when validRange is defined");
+            fieldValidator.required(min, "required when validRange is defined");
             return;
         }
         Quantity least = min.quantity();
@@ -117,6 +117,6 @@ final class CapacityRules {
     }
 
     private void invalid(Field at, Quantity shown, String detail) {
-        rules.errors().invalid(at.path(), shown.toString(), detail);
+        fieldValidator.errors().invalid(at.path(), shown.toString(), detail);
     }
 }

@@ -3,7 +3,7 @@ package io.davit.builtin.devices;
 import io.davit.builtin.kind.KindStrategy;
 import io.davit.builtin.limits.ResourceNames;
 import io.davit.builtin.rules.Field;
-import io.davit.builtin.rules.Rules;
+import io.davit.builtin.rules.FieldValidator;
 import io.davit.model.error.FieldErrors;
 import io.davit.model.name.Names;
 import tools.jackson.databind.node.ObjectNode;
@@ -20,16 +20,16 @@ final class DeviceClassStrategy extends KindStrategy {
     @Override
     public void validate(ObjectNode object, FieldErrors errors) {
         Field spec = Field.of(object).get("spec");
-        Rules rules = Rules.into(errors);
-        DeviceRules.selectors(spec.get("selectors"), rules);
+        FieldValidator fieldValidator = FieldValidator.into(errors);
+        DeviceRules.selectors(spec.get("selectors"), fieldValidator);
         Field configurations = spec.get("config");
         if (configurations.size() > MOST_CONFIGURATIONS) {
             errors.tooMany(configurations.path(), configurations.size(), MOST_CONFIGURATIONS);
         }
-        configurations.items().forEach(each -> DeviceRules.configuration(each, rules));
+        configurations.items().forEach(each -> DeviceRules.configuration(each, fieldValidator));
         Field extended = spec.get("extendedResourceName");
         if (extended.isPresent() && !ResourceNames.isExtended(extended.text())) {
-            rules.invalid(extended, "must be a valid extended resource name");
+            fieldValidator.invalid(extended, "must be a valid extended resource name");
         }
     }
 }

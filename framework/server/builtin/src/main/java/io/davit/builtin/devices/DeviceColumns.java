@@ -1,8 +1,8 @@
 package io.davit.builtin.devices;
 
-import io.davit.kinds.table.Columns;
-import io.davit.kinds.table.Read;
+import io.davit.kinds.table.Cells;
 import io.davit.kinds.table.TablePrinter;
+import io.davit.kinds.table.TablePrinterBuilder;
 import java.util.ArrayList;
 import java.util.List;
 import tools.jackson.databind.node.ObjectNode;
@@ -13,7 +13,7 @@ final class DeviceColumns {
     private DeviceColumns() {}
 
     static TablePrinter claims() {
-        return Columns.named()
+        return TablePrinterBuilder.named()
                 .text("State", "The allocation state of the claim.", DeviceColumns::state)
                 .age()
                 .build();
@@ -21,13 +21,13 @@ final class DeviceColumns {
 
     private static String state(ObjectNode claim) {
         List<String> states = new ArrayList<>();
-        boolean deleted = Read.terminating(claim);
+        boolean deleted = Cells.terminating(claim);
         if (deleted) {
             states.add("deleted");
         }
-        if (Read.has(claim, "status", "allocation")) {
+        if (Cells.has(claim, "status", "allocation")) {
             states.add("allocated");
-            if (!Read.at(claim, "status", "reservedFor").isEmpty()) {
+            if (!Cells.at(claim, "status", "reservedFor").isEmpty()) {
                 states.add("reserved");
             }
         } else if (!deleted) {
@@ -37,10 +37,10 @@ final class DeviceColumns {
     }
 
     static TablePrinter slices() {
-        return Columns.named()
-                .text("Node", "The node that provides the devices.", s -> Read.text(s, "spec", "nodeName"))
-                .text("Driver", "The driver of the devices.", s -> Read.text(s, "spec", "driver"))
-                .text("Pool", "The pool that the devices belong to.", s -> Read.text(s, "spec", "pool", "name"))
+        return TablePrinterBuilder.named()
+                .text("Node", "The node that provides the devices.", s -> Cells.text(s, "spec", "nodeName"))
+                .text("Driver", "The driver of the devices.", s -> Cells.text(s, "spec", "driver"))
+                .text("Pool", "The pool that the devices belong to.", s -> Cells.text(s, "spec", "pool", "name"))
                 .age()
                 .build();
     }

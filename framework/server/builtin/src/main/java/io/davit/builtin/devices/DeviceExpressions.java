@@ -1,7 +1,7 @@
 package io.davit.builtin.devices;
 
 import io.davit.builtin.rules.Field;
-import io.davit.builtin.rules.Rules;
+import io.davit.builtin.rules.FieldValidator;
 import io.davit.cel.Compilation;
 import io.davit.cel.Compiler;
 import io.davit.cel.DeviceFacts;
@@ -19,16 +19,17 @@ final class DeviceExpressions {
     private DeviceExpressions() {}
 
     /** Checks that the expression has a boolean or dynamic type, and stays within the cost limit. */
-    static void check(Field expression, Rules rules) {
+    static void check(Field expression, FieldValidator fieldValidator) {
         switch (Compiler.compile(expression.text(), DeviceFacts.DECLARATIONS, DeviceFacts.RESULTS)) {
             case Compilation.Compiled compiled -> {
                 if (compiled.estimate().max() > MOST_COST) {
-                    rules.forbidden(expression, "too complex, exceeds cost limit");
+                    fieldValidator.forbidden(expression, "too complex, exceeds cost limit");
                 }
             }
-            case Compilation.Rejected rejected -> rules.invalidText(expression, rejected.message());
+            case Compilation.Rejected rejected -> fieldValidator.invalidText(expression, rejected.message());
             case Compilation.Mistyped mistyped ->
-                rules.invalidText(expression, "must evaluate to bool or the unknown type, not " + mistyped.found());
+                fieldValidator.invalidText(
+                        expression, "must evaluate to bool or the unknown type, not " + mistyped.found());
         }
     }
 }

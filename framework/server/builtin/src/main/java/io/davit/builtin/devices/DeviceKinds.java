@@ -14,26 +14,26 @@ public final class DeviceKinds {
         return List.of(
                 BuiltInKind.of("resource.k8s.io/v1", "DeviceClass", "deviceclasses")
                         .columns(TablePrinters::age)
-                        .answersWithDeleted()
+                        .returnsDeletedObject()
                         .metadataChecks(2, 1, 2)
                         .rules(new DeviceClassStrategy()),
                 BuiltInKind.of("resource.k8s.io/v1", "ResourceClaim", "resourceclaims")
                         .namespaced()
                         .part("status")
                         .columns(DeviceColumns::claims)
-                        .answersWithDeleted()
+                        .returnsDeletedObject()
                         .metadataChecks(2, 1, 2)
                         .rules(new ResourceClaimStrategy()),
                 BuiltInKind.of("resource.k8s.io/v1", "ResourceClaimTemplate", "resourceclaimtemplates")
                         .namespaced()
                         .columns(TablePrinters::age)
-                        .answersWithDeleted()
+                        .returnsDeletedObject()
                         .metadataChecks(2, 1, 2)
                         .rules(new ResourceClaimTemplateStrategy()),
                 BuiltInKind.of("resource.k8s.io/v1", "ResourceSlice", "resourceslices")
                         .selectable("spec.nodeName", "spec.driver")
                         .columns(DeviceColumns::slices)
-                        .answersWithDeleted()
+                        .returnsDeletedObject()
                         .rules(new ResourceSliceStrategy(Clock.systemUTC())));
     }
 }

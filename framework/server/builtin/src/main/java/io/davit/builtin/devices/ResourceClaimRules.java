@@ -1,7 +1,7 @@
 package io.davit.builtin.devices;
 
 import io.davit.builtin.rules.Field;
-import io.davit.builtin.rules.Rules;
+import io.davit.builtin.rules.FieldValidator;
 import io.davit.model.name.Labels;
 import io.davit.model.name.Names;
 import java.util.HashSet;
@@ -18,27 +18,27 @@ final class ResourceClaimRules {
     private static final int MOST = 32;
     private static final int MOST_ALTERNATIVES = 8;
 
-    private final Rules rules;
+    private final FieldValidator fieldValidator;
     private final Set<String> names = new HashSet<>();
 
-    ResourceClaimRules(Field spec, Rules rules) {
-        this.rules = rules;
+    ResourceClaimRules(Field spec, FieldValidator fieldValidator) {
+        this.fieldValidator = fieldValidator;
         spec.get("devices", "requests").items().forEach(this::gather);
     }
 
-    static void check(Field spec, Rules rules) {
-        new ResourceClaimRules(spec, rules).devices(spec.get("devices"));
+    static void check(Field spec, FieldValidator fieldValidator) {
+        new ResourceClaimRules(spec, fieldValidator).devices(spec.get("devices"));
     }
 
     private void devices(Field devices) {
         Field requests = devices.get("requests");
-        ResourceSliceRules.set(requests, MOST, "name", rules, this::request);
+        ResourceSliceRules.set(requests, MOST, "name", fieldValidator, this::request);
         constraints(devices.get("constraints"));
         Field configurations = devices.get("config");
         atMost(configurations, MOST);
         for (Field configuration : configurations.items()) {
             requestNames(configuration.get("requests"));
-            DeviceRules.configuration(configuration, rules);
+            DeviceRules.configuration(configuration, fieldValidator);
         }
     }
 
@@ -51,16 +51,16 @@ final class ResourceClaimRules {
     }
 
     private void request(Field request) {
-        rules.text(request.get("name"), Names::dns1123Label);
+        fieldValidator.text(request.get("name"), Names::dns1123Label);
         Field exactly = request.get("exactly");
         Field alternatives = request.get("firstAvailable");
         boolean several = alternatives.size() > 0;
         if (exactly.isPresent() == several) {
             String detail = "exactly one of `exactly` or `firstAvailable` is required";
             if (several) {
-                rules.errors().invalid(request.path(), null, detail + ", but multiple fields are set");
+                fieldValidator.errors().invalid(request.path(), null, detail + ", but multiple fields are set");
             } else {
-                rules.required(request, detail);
+                fieldValidator.required(request, detail);
             }
             return;
         }
@@ -68,28 +68,28 @@ final class ResourceClaimRules {
             content(exactly);
             return;
         }
-        ResourceSliceRules.set(alternatives, MOST_ALTERNATIVES, "name", rules, alternative -> {
-            rules.text(alternative.get("name"), Names::dns1123Label);
+        ResourceSliceRules.set(alternatives, MOST_ALTERNATIVES, "name", fieldValidator, alternative -> {
+            fieldValidator.text(alternative.get("name"), Names::dns1123Label);
             content(alternative);
         });
     }
 
     private void content(Field request) {
-        rules.neededText(request.get("deviceClassName"), Names::dns1123Subdomain);
-        DeviceRules.selectors(request.get("selectors"), rules);
+        fieldValidator.neededText(request.get("deviceClassName"), Names::dns1123Subdomain);
+        DeviceRules.selectors(request.get("selectors"), fieldValidator);
         Field count = request.get("count");
         switch (request.get("allocationMode").text()) {
             case "All" -> {
                 if (count.number() != 0) {
-                    rules.invalid(count, "must not be specified when allocationMode is 'All'");
+                    fieldValidator.invalid(count, "must not be specified when allocationMode is 'All'");
                 }
             }
             case "ExactCount" -> {
                 if (count.number() <= 0) {
-                    rules.invalid(count, "must be greater than zero");
+                    fieldValidator.invalid(count, "must be greater than zero");
                 }
             }
-            default -> rules.oneOf(request.get("allocationMode"), "All", "ExactCount");
+            default -> fieldValidator.oneOf(request.get("allocationMode"), "All", "ExactCount");
         }
         for (Field toleration : request.get("tolerations").items()) {
             toleration(toleration);
@@ -100,16 +100,16 @@ final class ResourceClaimRules {
         Field key = toleration.get("key");
         Field operator = toleration.get("operator");
         if (!key.isZero()) {
-            rules.qualifiedName(key);
+            fieldValidator.qualifiedName(key);
         }
-        if (rules.needed(operator) && rules.oneOf(operator, "Equal", "Exists")) {
+        if (fieldValidator.requireNonEmpty(operator) && fieldValidator.oneOf(operator, "Equal", "Exists")) {
             if (operator.is("Exists") && !toleration.get("value").isZero()) {
-                rules.invalidText(toleration.get("value"), "must be empty for operator `Exists`");
+                fieldValidator.invalidText(toleration.get("value"), "must be empty for operator `Exists`");
             } else if (operator.is("Equal")) {
-                rules.text(toleration.get("value"), Labels::value);
+                fieldValidator.text(toleration.get("value"), Labels::value);
             }
         }
-        DeviceRules.effect(toleration.get("effect"), false, rules);
+        DeviceRules.effect(toleration.get("effect"), false, fieldValidator);
     }
 
     private void constraints(Field constraints) {
@@ -119,11 +119,11 @@ final class ResourceClaimRules {
             Field match = constraint.get("matchAttribute");
             Field distinct = constraint.get("distinctAttribute");
             if (match.isPresent()) {
-                DeviceRules.fullName(match, rules);
+                DeviceRules.fullName(match, fieldValidator);
             } else if (distinct.isPresent()) {
-                DeviceRules.fullName(distinct, rules);
+                DeviceRules.fullName(distinct, fieldValidator);
             } else {
-                rules.required(
+                fieldValidator.required(
                         constraint,
                         "exactly one of \"matchAttribute\" or \"distinctAttribute\" is required, but multiple fields are"
                                 + " set");
@@ -132,18 +132,19 @@ final class ResourceClaimRules {
     }
 
     void requestNames(Field requests) {
-        ResourceSliceRules.set(requests, MOST, "", rules, this::requestName);
+        ResourceSliceRules.set(requests, MOST, "", fieldValidator, this::requestName);
     }
 
     void requestName(Field request) {
         String[] parts = request.text().split("/", -1);
         if (parts.length <= 2) {
             for (String part : parts) {
-                Names.dns1123Label(part).forEach(wrong -> rules.errors().invalid(request.path(), part, wrong));
+                Names.dns1123Label(part)
+                        .forEach(wrong -> fieldValidator.errors().invalid(request.path(), part, wrong));
             }
         }
         if (parts.length > 2 || !names.contains(request.text())) {
-            rules.invalidText(
+            fieldValidator.invalidText(
                     request,
                     "must be the name of a request in the claim or the name of a request and a subrequest separated by"
                             + " '/'");
@@ -152,7 +153,7 @@ final class ResourceClaimRules {
 
     private void atMost(Field list, int most) {
         if (list.size() > most) {
-            rules.errors().tooMany(list.path(), list.size(), most);
+            fieldValidator.errors().tooMany(list.path(), list.size(), most);
         }
     }
 }

@@ -1,9 +1,9 @@
 package io.davit.builtin.devices;
 
 import io.davit.builtin.pods.SchedulingRules;
-import io.davit.builtin.rules.Addresses;
 import io.davit.builtin.rules.Field;
-import io.davit.builtin.rules.Rules;
+import io.davit.builtin.rules.FieldValidator;
+import io.davit.builtin.rules.IpValidation;
 import io.davit.model.name.Names;
 import java.util.HashSet;
 import java.util.List;
@@ -31,14 +31,14 @@ final class ResourceClaimStatusRules {
     private final Field status;
     private final Field oldStatus;
     private final ResourceClaimRules requests;
-    private final Rules rules;
+    private final FieldValidator fieldValidator;
 
-    ResourceClaimStatusRules(Field claim, Field old, Rules rules) {
+    ResourceClaimStatusRules(Field claim, Field old, FieldValidator fieldValidator) {
         this.claim = claim;
         this.status = claim.get("status");
         this.oldStatus = old.get("status");
-        this.requests = new ResourceClaimRules(claim.get("spec"), rules);
-        this.rules = rules;
+        this.requests = new ResourceClaimRules(claim.get("spec"), fieldValidator);
+        this.fieldValidator = fieldValidator;
     }
 
     static Set<List<String>> allocatedDevices(Field claim) {
@@ -61,14 +61,14 @@ final class ResourceClaimStatusRules {
         boolean consumerAdded = consumers(reservedFor);
         deviceStatuses(status.get("devices"));
         if (reservedFor.size() > 0 && allocation.isAbsent()) {
-            rules.forbidden(reservedFor, "may not be specified when `allocated` is not set");
+            fieldValidator.forbidden(reservedFor, "may not be specified when `allocated` is not set");
         } else if (consumerAdded && claim.get("metadata", "deletionTimestamp").isPresent()) {
-            rules.forbidden(
+            fieldValidator.forbidden(
                     reservedFor,
                     "new entries may not be added while `deallocationRequested` or `deletionTimestamp` are set");
         }
         if (allocation.isPresent() && oldStatus.get("allocation").isPresent()) {
-            rules.immutable(allocation, oldStatus.get("allocation"));
+            fieldValidator.immutable(allocation, oldStatus.get("allocation"));
         } else if (allocation.isPresent()) {
             allocation(allocation);
         }
@@ -81,9 +81,10 @@ final class ResourceClaimStatusRules {
         if (added.isEmpty() && reservedFor.size() <= stored.size()) {
             return false;
         }
-        ResourceSliceRules.set(reservedFor, MAX_CONSUMERS, "uid", rules, consumer -> {
+        ResourceSliceRules.set(reservedFor, MAX_CONSUMERS, "uid", fieldValidator, consumer -> {
             if (added.stream().anyMatch(consumer::same)) {
-                List.of("resource", "name", "uid").forEach(field -> rules.needed(consumer.get(field)));
+                List.of("resource", "name", "uid")
+                        .forEach(field -> fieldValidator.requireNonEmpty(consumer.get(field)));
             }
         });
         return !added.isEmpty();
@@ -107,7 +108,7 @@ final class ResourceClaimStatusRules {
         Set<List<String>> seen = new HashSet<>();
         for (Field device : devices.items()) {
             if (!seen.add(deviceId(device))) {
-                rules.errors().duplicate(device.path(), shownId(device));
+                fieldValidator.errors().duplicate(device.path(), shownId(device));
             }
         }
     }
@@ -115,19 +116,23 @@ final class ResourceClaimStatusRules {
     private void deviceStatus(Field device, Set<List<String>> allocated) {
         device(device);
         if (!allocated.contains(deviceId(device))) {
-            rules.errors().invalid(device.path(), shownId(device), "must be an allocated device in the claim");
+            fieldValidator.errors().invalid(device.path(), shownId(device), "must be an allocated device in the claim");
         }
         Field conditions = device.get("conditions");
         atMost(conditions, MAX_CONDITIONS);
-        rules.conditions(conditions);
+        fieldValidator.conditions(conditions);
         if (device.get("data").isPresent()) {
-            DeviceRules.rawObject(device.get("data"), rules);
+            DeviceRules.rawObject(device.get("data"), fieldValidator);
         }
         Field network = device.get("networkData");
-        rules.tooLong(network.get("interfaceName"), MAX_INTERFACE_NAME_LENGTH);
-        rules.tooLong(network.get("hardwareAddress"), MAX_HARDWARE_ADDRESS_LENGTH);
+        fieldValidator.tooLong(network.get("interfaceName"), MAX_INTERFACE_NAME_LENGTH);
+        fieldValidator.tooLong(network.get("hardwareAddress"), MAX_HARDWARE_ADDRESS_LENGTH);
         ResourceSliceRules.set(
-                network.get("ips"), MAX_IPS, "", rules, ip -> rules.text(ip, Addresses::interfaceAddress));
+                network.get("ips"),
+                MAX_IPS,
+                "",
+                fieldValidator,
+                ip -> fieldValidator.text(ip, IpValidation::interfaceAddress));
     }
 
     private static String shownId(Field device) {
@@ -141,7 +146,7 @@ final class ResourceClaimStatusRules {
             for (Field result : results.items()) {
                 requests.requestName(result.get("request"));
                 device(result);
-                DeviceRules.bindingConditions(result, rules);
+                DeviceRules.bindingConditions(result, fieldValidator);
             }
         }
         Field configurations = allocation.get("devices", "config");
@@ -149,25 +154,25 @@ final class ResourceClaimStatusRules {
             configurations.items().forEach(this::configuration);
         }
         if (allocation.get("nodeSelector").isPresent()) {
-            SchedulingRules.nodeSelector(allocation.get("nodeSelector"), rules);
+            SchedulingRules.nodeSelector(allocation.get("nodeSelector"), fieldValidator);
         }
     }
 
     private void configuration(Field configuration) {
-        if (rules.needed(configuration.get("source"))) {
-            rules.oneOf(configuration.get("source"), "FromClaim", "FromClass");
+        if (fieldValidator.requireNonEmpty(configuration.get("source"))) {
+            fieldValidator.oneOf(configuration.get("source"), "FromClaim", "FromClass");
         }
         requests.requestNames(configuration.get("requests"));
-        DeviceRules.configuration(configuration, rules);
+        DeviceRules.configuration(configuration, fieldValidator);
     }
 
     private void device(Field device) {
-        DeviceRules.driver(device.get("driver"), rules);
-        DeviceRules.poolName(device.get("pool"), rules);
-        rules.text(device.get("device"), Names::dns1123Label);
+        DeviceRules.driver(device.get("driver"), fieldValidator);
+        DeviceRules.poolName(device.get("pool"), fieldValidator);
+        fieldValidator.text(device.get("device"), Names::dns1123Label);
         Field share = device.get("shareID");
         if (share.isPresent() && !UUID.matcher(share.text()).matches()) {
-            rules.invalidText(
+            fieldValidator.invalidText(
                     share,
                     "uid must be in RFC 4122 normalized form, `xxxxxxxx-xxxx-xxxx-xxxx-xxxxxxxxxxxx` with lowercase hexadecimal characters");
         }
@@ -175,7 +180,7 @@ final class ResourceClaimStatusRules {
 
     private boolean atMost(Field list, int max) {
         if (list.size() > max) {
-            rules.errors().tooMany(list.path(), list.size(), max);
+            fieldValidator.errors().tooMany(list.path(), list.size(), max);
         }
         return list.size() <= max;
     }

@@ -1,10 +1,10 @@
 package io.davit.builtin.devices;
 
 import io.davit.builtin.kind.KindStrategy;
+import io.davit.builtin.rules.Defaulting;
 import io.davit.builtin.rules.Field;
-import io.davit.builtin.rules.Fill;
-import io.davit.builtin.rules.Rules;
-import io.davit.builtin.rules.Shown;
+import io.davit.builtin.rules.FieldValidator;
+import io.davit.builtin.rules.GoStructFormat;
 import io.davit.model.error.FieldErrors;
 import io.davit.model.name.Names;
 import java.util.List;
@@ -21,20 +21,20 @@ final class ResourceClaimStrategy extends KindStrategy {
 
     @Override
     public void defaults(ObjectNode object) {
-        ResourceClaimDefaults.apply(Fill.object(object, "spec"));
+        ResourceClaimDefaults.apply(Defaulting.object(object, "spec"));
         ResourceClaimDefaults.applyToStatus(object);
     }
 
     @Override
     public void validate(ObjectNode object, FieldErrors errors) {
-        ResourceClaimRules.check(Field.of(object).get("spec"), Rules.into(errors));
+        ResourceClaimRules.check(Field.of(object).get("spec"), FieldValidator.into(errors));
     }
 
     @Override
     public void validateUpdate(ObjectNode object, ObjectNode old, FieldErrors errors) {
         Field now = Field.of(object).get("spec");
         if (!now.same(Field.of(old).get("spec"))) {
-            errors.invalid(now.path(), Shown.of("ResourceClaimSpec", now.value()), "field is immutable");
+            errors.invalid(now.path(), GoStructFormat.of("ResourceClaimSpec", now.value()), "field is immutable");
         }
     }
 
@@ -53,6 +53,6 @@ final class ResourceClaimStrategy extends KindStrategy {
         // Earlier releases stored allocations without defaults.
         ObjectNode stored = old.deepCopy();
         ResourceClaimDefaults.applyToStatus(stored);
-        new ResourceClaimStatusRules(Field.of(object), Field.of(stored), Rules.into(errors)).check();
+        new ResourceClaimStatusRules(Field.of(object), Field.of(stored), FieldValidator.into(errors)).check();
     }
 }

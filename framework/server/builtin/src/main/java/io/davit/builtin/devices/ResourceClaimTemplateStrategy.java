@@ -1,10 +1,10 @@
 package io.davit.builtin.devices;
 
 import io.davit.builtin.kind.KindStrategy;
+import io.davit.builtin.rules.Defaulting;
 import io.davit.builtin.rules.Field;
-import io.davit.builtin.rules.Fill;
-import io.davit.builtin.rules.Rules;
-import io.davit.builtin.rules.Shown;
+import io.davit.builtin.rules.FieldValidator;
+import io.davit.builtin.rules.GoStructFormat;
 import io.davit.model.error.FieldErrors;
 import io.davit.model.name.Names;
 import tools.jackson.databind.node.ObjectNode;
@@ -18,15 +18,15 @@ final class ResourceClaimTemplateStrategy extends KindStrategy {
 
     @Override
     public void defaults(ObjectNode object) {
-        ResourceClaimDefaults.apply(Fill.object(Fill.object(object, "spec"), "spec"));
+        ResourceClaimDefaults.apply(Defaulting.object(Defaulting.object(object, "spec"), "spec"));
     }
 
     @Override
     public void validate(ObjectNode object, FieldErrors errors) {
         Field template = Field.of(object).get("spec");
-        Rules rules = Rules.into(errors);
-        rules.labels(template.get("metadata", "labels"));
-        ResourceClaimRules.check(template.get("spec"), rules);
+        FieldValidator fieldValidator = FieldValidator.into(errors);
+        fieldValidator.labels(template.get("metadata", "labels"));
+        ResourceClaimRules.check(template.get("spec"), fieldValidator);
     }
 
     @Override
@@ -34,7 +34,8 @@ final class ResourceClaimTemplateStrategy extends KindStrategy {
         validate(object, errors);
         Field now = Field.of(object).get("spec");
         if (!now.same(Field.of(old).get("spec"))) {
-            errors.invalid(now.path(), Shown.of("ResourceClaimTemplateSpec", now.value()), "field is immutable");
+            errors.invalid(
+                    now.path(), GoStructFormat.of("ResourceClaimTemplateSpec", now.value()), "field is immutable");
         }
     }
 }

@@ -2,7 +2,7 @@ package io.davit.builtin.devices;
 
 import io.davit.builtin.pods.SchedulingRules;
 import io.davit.builtin.rules.Field;
-import io.davit.builtin.rules.Rules;
+import io.davit.builtin.rules.FieldValidator;
 import io.davit.model.name.Names;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -28,26 +28,26 @@ final class ResourceSliceRules {
 
     private final Field spec;
     private final @Nullable Field old;
-    private final Rules rules;
+    private final FieldValidator fieldValidator;
 
-    ResourceSliceRules(Field spec, @Nullable Field old, Rules rules) {
+    ResourceSliceRules(Field spec, @Nullable Field old, FieldValidator fieldValidator) {
         this.spec = spec;
         this.old = old;
-        this.rules = rules;
+        this.fieldValidator = fieldValidator;
     }
 
     void check() {
-        DeviceRules.driver(spec.get("driver"), rules);
+        DeviceRules.driver(spec.get("driver"), fieldValidator);
         pool(spec.get("pool"));
         if (old != null) {
-            rules.immutableText(spec.get("pool", "name"), old.get("pool", "name"));
-            rules.immutableText(spec.get("driver"), old.get("driver"));
-            rules.immutable(spec.get("nodeName"), old.get("nodeName"));
+            fieldValidator.immutableText(spec.get("pool", "name"), old.get("pool", "name"));
+            fieldValidator.immutableText(spec.get("driver"), old.get("driver"));
+            fieldValidator.immutable(spec.get("nodeName"), old.get("nodeName"));
         }
         place();
         Field devices = spec.get("devices");
         if (spec.get("sharedCounters").isPresent() && devices.isPresent()) {
-            rules.errors().invalid(spec.path(), "", "only one of `sharedCounters` or `devices` is allowed");
+            fieldValidator.errors().invalid(spec.path(), "", "only one of `sharedCounters` or `devices` is allowed");
         }
         boolean perDevice = spec.get("perDeviceNodeSelection").isTrue();
         int most = devices.items().stream().anyMatch(ResourceSliceRules::isAdvanced)
@@ -57,17 +57,17 @@ final class ResourceSliceRules {
                 devices,
                 most,
                 "name",
-                rules,
-                device -> new SliceDeviceRules(device, before(device), perDevice, rules).check());
-        set(spec.get("sharedCounters"), MOST_COUNTER_SETS, "name", rules, this::counterSet);
+                fieldValidator,
+                device -> new SliceDeviceRules(device, before(device), perDevice, fieldValidator).check());
+        set(spec.get("sharedCounters"), MOST_COUNTER_SETS, "name", fieldValidator, this::counterSet);
     }
 
     /**
      * Validates each element of a list, and that their names are unique. The elements of an oversized list are skipped.
      */
-    static void set(Field list, int most, String key, Rules rules, Consumer<Field> check) {
+    static void set(Field list, int most, String key, FieldValidator fieldValidator, Consumer<Field> check) {
         if (list.size() > most) {
-            rules.errors().tooMany(list.path(), list.size(), most);
+            fieldValidator.errors().tooMany(list.path(), list.size(), most);
             return;
         }
         list.items().forEach(check);
@@ -75,7 +75,7 @@ final class ResourceSliceRules {
         for (Field item : list.items()) {
             String name = key.isEmpty() ? item.text() : item.get(key).text();
             if (!seen.add(name)) {
-                rules.errors().duplicate(item.path(), name);
+                fieldValidator.errors().duplicate(item.path(), name);
             }
         }
     }
@@ -96,13 +96,13 @@ final class ResourceSliceRules {
     }
 
     private void pool(Field pool) {
-        DeviceRules.poolName(pool.get("name"), rules);
+        DeviceRules.poolName(pool.get("name"), fieldValidator);
         Field count = pool.get("resourceSliceCount");
         if (count.number() <= 0) {
-            rules.errors().invalid(count.path(), count.number(), "must be greater than zero");
+            fieldValidator.errors().invalid(count.path(), count.number(), "must be greater than zero");
         }
         if (pool.get("generation").number() < 0) {
-            rules.invalid(pool.get("generation"), "must be greater than or equal to zero");
+            fieldValidator.invalid(pool.get("generation"), "must be greater than or equal to zero");
         }
     }
 
@@ -110,18 +110,19 @@ final class ResourceSliceRules {
         List<String> given = new ArrayList<>();
         Field node = spec.get("nodeName");
         if (node.isPresent() && node.isZero()) {
-            rules.invalidText(node, "must be either unset or set to a non-empty string");
+            fieldValidator.invalidText(node, "must be either unset or set to a non-empty string");
         } else if (node.isPresent()) {
             given.add("`nodeName`");
-            rules.text(node, Names::dns1123Subdomain);
+            fieldValidator.text(node, Names::dns1123Subdomain);
         }
         Field selector = spec.get("nodeSelector");
         if (selector.isPresent()) {
             given.add("`nodeSelector`");
-            SchedulingRules.nodeSelector(selector, rules);
+            SchedulingRules.nodeSelector(selector, fieldValidator);
             Field terms = selector.get("nodeSelectorTerms");
             if (terms.size() != 1) {
-                rules.errors()
+                fieldValidator
+                        .errors()
                         .invalid(terms.path(), DeviceRules.terms(terms), "must have exactly one node selector term");
             }
         }
@@ -129,13 +130,14 @@ final class ResourceSliceRules {
             if (spec.get(flag).isTrue()) {
                 given.add("`" + flag + "`");
             } else if (spec.get(flag).isPresent()) {
-                rules.invalid(spec.get(flag), "must be either unset or set to true");
+                fieldValidator.invalid(spec.get(flag), "must be either unset or set to true");
             }
         }
         if (given.isEmpty()) {
-            rules.required(spec, ONE_PLACE);
+            fieldValidator.required(spec, ONE_PLACE);
         } else if (given.size() > 1) {
-            rules.errors()
+            fieldValidator
+                    .errors()
                     .invalid(
                             spec.path(),
                             "{" + String.join(", ", given) + "}",
@@ -144,19 +146,19 @@ final class ResourceSliceRules {
     }
 
     private void counterSet(Field set) {
-        rules.neededText(set.get("name"), Names::dns1123Label);
-        counters(set.get("counters"), MOST_COUNTERS, rules);
+        fieldValidator.neededText(set.get("name"), Names::dns1123Label);
+        counters(set.get("counters"), MOST_COUNTERS, fieldValidator);
     }
 
-    static void counters(Field counters, int most, Rules rules) {
+    static void counters(Field counters, int most, FieldValidator fieldValidator) {
         if (counters.size() == 0) {
-            rules.required(counters);
+            fieldValidator.required(counters);
         } else if (counters.size() > most) {
-            rules.errors().tooMany(counters.path(), counters.size(), most);
+            fieldValidator.errors().tooMany(counters.path(), counters.size(), most);
         } else {
             counters.entries()
                     .forEach(entry -> Names.dns1123Label(entry.key())
-                            .forEach(wrong -> rules.errors().invalid(counters.path(), entry.key(), wrong)));
+                            .forEach(wrong -> fieldValidator.errors().invalid(counters.path(), entry.key(), wrong)));
         }
     }
 }

@@ -1,9 +1,9 @@
 package io.davit.builtin.devices;
 
 import io.davit.builtin.kind.KindStrategy;
+import io.davit.builtin.rules.Defaulting;
 import io.davit.builtin.rules.Field;
-import io.davit.builtin.rules.Fill;
-import io.davit.builtin.rules.Rules;
+import io.davit.builtin.rules.FieldValidator;
 import io.davit.model.error.FieldErrors;
 import io.davit.model.name.Names;
 import java.time.Clock;
@@ -25,13 +25,13 @@ final class ResourceSliceStrategy extends KindStrategy {
 
     @Override
     public void defaults(ObjectNode object) {
-        ObjectNode spec = Fill.object(object, "spec");
-        for (ObjectNode device : Fill.objects(spec, "devices")) {
-            for (ObjectNode taint : Fill.objects(device, "taints")) {
+        ObjectNode spec = Defaulting.object(object, "spec");
+        for (ObjectNode device : Defaulting.objects(spec, "devices")) {
+            for (ObjectNode taint : Defaulting.objects(device, "taints")) {
                 if (Field.of(taint).get("effect").isZero()) {
                     taint.remove("effect");
                 }
-                Fill.pointer(
+                Defaulting.pointer(
                         taint,
                         "timeAdded",
                         clock.instant().truncatedTo(ChronoUnit.SECONDS).toString());
@@ -48,7 +48,7 @@ final class ResourceSliceStrategy extends KindStrategy {
     protected void updated(ObjectNode object, ObjectNode old) {
         dropUnready(object);
         // An empty map is not stored, so it must not advance the generation.
-        for (ObjectNode device : Fill.objects(object.get("spec"), "devices")) {
+        for (ObjectNode device : Defaulting.objects(object.get("spec"), "devices")) {
             if (device.path("capacity").isEmpty()) {
                 device.remove("capacity");
             }
@@ -57,7 +57,7 @@ final class ResourceSliceStrategy extends KindStrategy {
 
     /** Drops the fields of disabled features: list-valued attributes, and devices that map to node resources. */
     private static void dropUnready(ObjectNode object) {
-        for (ObjectNode device : Fill.objects(Fill.existing(object, "spec"), "devices")) {
+        for (ObjectNode device : Defaulting.objects(Defaulting.existing(object, "spec"), "devices")) {
             device.remove("nodeAllocatableResourceMappings");
             if (device.get("attributes") instanceof ObjectNode attributes) {
                 attributes.values().forEach(attribute -> {
@@ -71,11 +71,12 @@ final class ResourceSliceStrategy extends KindStrategy {
 
     @Override
     public void validate(ObjectNode object, FieldErrors errors) {
-        new ResourceSliceRules(Field.of(object).get("spec"), null, Rules.into(errors)).check();
+        new ResourceSliceRules(Field.of(object).get("spec"), null, FieldValidator.into(errors)).check();
     }
 
     @Override
     public void validateUpdate(ObjectNode object, ObjectNode old, FieldErrors errors) {
-        new ResourceSliceRules(Field.of(object).get("spec"), Field.of(old).get("spec"), Rules.into(errors)).check();
+        new ResourceSliceRules(Field.of(object).get("spec"), Field.of(old).get("spec"), FieldValidator.into(errors))
+                .check();
     }
 }

@@ -2,8 +2,8 @@ package io.davit.builtin.devices;
 
 import io.davit.builtin.pods.SchedulingRules;
 import io.davit.builtin.rules.Field;
-import io.davit.builtin.rules.Rules;
-import io.davit.builtin.rules.Shown;
+import io.davit.builtin.rules.FieldValidator;
+import io.davit.builtin.rules.GoStructFormat;
 import io.davit.model.name.Labels;
 import io.davit.model.name.Names;
 import java.util.ArrayList;
@@ -30,20 +30,20 @@ final class SliceDeviceRules {
     private final Field device;
     private final @Nullable Field old;
     private final boolean placed;
-    private final Rules rules;
+    private final FieldValidator fieldValidator;
 
     /**
      * @param placed whether nodes are selected per device instead of for the slice
      */
-    SliceDeviceRules(Field device, @Nullable Field old, boolean placed, Rules rules) {
+    SliceDeviceRules(Field device, @Nullable Field old, boolean placed, FieldValidator fieldValidator) {
         this.device = device;
         this.old = old;
         this.placed = placed;
-        this.rules = rules;
+        this.fieldValidator = fieldValidator;
     }
 
     void check() {
-        rules.text(device.get("name"), Names::dns1123Label);
+        fieldValidator.text(device.get("name"), Names::dns1123Label);
         Field attributes = device.get("attributes");
         int facts = attributes.size() + device.get("capacity").size();
         if (facts > MOST_FACTS) {
@@ -53,23 +53,24 @@ final class SliceDeviceRules {
             invalidCount(attributes.size(), "the total number of attribute values must not exceed " + MOST_VALUES);
         }
         for (Field.Entry attribute : attributes.entries()) {
-            DeviceRules.qualifiedName(attribute.key(), attributes.path(), rules);
+            DeviceRules.qualifiedName(attribute.key(), attributes.path(), fieldValidator);
             attribute(attribute.value().as(attributes.path().key(shortened(attribute.key()))));
         }
         capacities(device.get("capacity"));
         if (old == null || !old.get("taints").same(device.get("taints"))) {
             taints(device.get("taints"));
         }
-        ResourceSliceRules.set(device.get("consumesCounters"), MOST_CONSUMPTIONS, "counterSet", rules, consumption -> {
-            rules.neededText(consumption.get("counterSet"), Names::dns1123Label);
-            ResourceSliceRules.counters(consumption.get("counters"), MOST_COUNTERS, rules);
-        });
+        ResourceSliceRules.set(
+                device.get("consumesCounters"), MOST_CONSUMPTIONS, "counterSet", fieldValidator, consumption -> {
+                    fieldValidator.neededText(consumption.get("counterSet"), Names::dns1123Label);
+                    ResourceSliceRules.counters(consumption.get("counters"), MOST_COUNTERS, fieldValidator);
+                });
         place();
-        DeviceRules.bindingConditions(device, rules);
+        DeviceRules.bindingConditions(device, fieldValidator);
     }
 
     private void invalidCount(int count, String detail) {
-        rules.errors().invalid(device.path(), count, detail);
+        fieldValidator.errors().invalid(device.path(), count, detail);
     }
 
     /** Abbreviates a long key for error messages by omitting its middle. */
@@ -84,46 +85,46 @@ final class SliceDeviceRules {
         Field text = attribute.get("string");
         Field version = attribute.get("version");
         if (text.isPresent()) {
-            rules.tooLong(text, LONGEST_VALUE);
+            fieldValidator.tooLong(text, LONGEST_VALUE);
         }
         if (version.isPresent()) {
             if (!VERSION.matcher(version.text()).matches()) {
-                rules.invalidText(version, "must be a string compatible with semver.org spec 2.0.0");
+                fieldValidator.invalidText(version, "must be a string compatible with semver.org spec 2.0.0");
             }
-            rules.tooLong(version, LONGEST_VALUE);
+            fieldValidator.tooLong(version, LONGEST_VALUE);
         }
         long values = List.of("int", "bool", "string", "version").stream()
                 .filter(kind -> attribute.get(kind).isPresent())
                 .count();
         if (values != 1) {
-            Object shown = values == 0 ? "" : Shown.of("DeviceAttribute", attribute.value());
-            rules.errors().invalid(attribute.path(), shown, "exactly one value must be specified");
+            Object shown = values == 0 ? "" : GoStructFormat.of("DeviceAttribute", attribute.value());
+            fieldValidator.errors().invalid(attribute.path(), shown, "exactly one value must be specified");
         }
     }
 
     private void capacities(Field capacities) {
         boolean shared = device.get("allowMultipleAllocations").isTrue();
         for (Field.Entry entry : capacities.entries()) {
-            DeviceRules.qualifiedName(entry.key(), capacities.path(), rules);
+            DeviceRules.qualifiedName(entry.key(), capacities.path(), fieldValidator);
             Field capacity = entry.value().as(capacities.path().key(shortened(entry.key())));
             Field policy = capacity.get("requestPolicy");
             if (policy.isPresent() && shared) {
-                new CapacityRules(capacity.get("value").quantity(), policy, rules).check();
+                new CapacityRules(capacity.get("value").quantity(), policy, fieldValidator).check();
             } else if (policy.isPresent()) {
-                rules.forbidden(policy, "allowMultipleAllocations must be true");
+                fieldValidator.forbidden(policy, "allowMultipleAllocations must be true");
             }
         }
     }
 
     private void taints(Field taints) {
         if (taints.size() > MOST_TAINTS) {
-            rules.errors().tooMany(taints.path(), taints.size(), MOST_TAINTS);
+            fieldValidator.errors().tooMany(taints.path(), taints.size(), MOST_TAINTS);
             return;
         }
         for (Field taint : taints.items()) {
-            rules.text(taint.get("key"), Labels::key);
-            rules.text(taint.get("value"), Labels::value);
-            DeviceRules.effect(taint.get("effect"), true, rules);
+            fieldValidator.text(taint.get("key"), Labels::key);
+            fieldValidator.text(taint.get("value"), Labels::value);
+            DeviceRules.effect(taint.get("effect"), true, fieldValidator);
         }
     }
 
@@ -133,7 +134,8 @@ final class SliceDeviceRules {
         Field all = device.get("allNodes");
         if (!placed) {
             if (node.isPresent() || selector.isPresent() || all.isPresent()) {
-                rules.errors()
+                fieldValidator
+                        .errors()
                         .invalid(
                                 device.path(),
                                 null,
@@ -144,24 +146,24 @@ final class SliceDeviceRules {
         }
         List<String> given = new ArrayList<>();
         if (node.isPresent() && node.isZero()) {
-            rules.invalidText(node, "must not be empty");
+            fieldValidator.invalidText(node, "must not be empty");
         } else if (node.isPresent()) {
             given.add("`nodeName`");
-            rules.text(node, Names::dns1123Subdomain);
+            fieldValidator.text(node, Names::dns1123Subdomain);
         }
         if (selector.isPresent()) {
             given.add("`nodeSelector`");
-            SchedulingRules.nodeSelector(selector, rules);
+            SchedulingRules.nodeSelector(selector, fieldValidator);
         }
         if (all.isTrue()) {
             given.add("`allNodes`");
         } else if (all.isPresent()) {
-            rules.invalid(all, "must be either unset or set to true");
+            fieldValidator.invalid(all, "must be either unset or set to true");
         }
         if (given.isEmpty()) {
-            rules.required(device, ONE_PLACE);
+            fieldValidator.required(device, ONE_PLACE);
         } else if (given.size() > 1) {
-            rules.errors().invalid(device.path(), "{" + String.join(", ", given) + "}", ONE_PLACE);
+            fieldValidator.errors().invalid(device.path(), "{" + String.join(", ", given) + "}", ONE_PLACE);
         }
     }
 }

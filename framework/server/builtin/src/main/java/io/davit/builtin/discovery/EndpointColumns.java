@@ -1,8 +1,8 @@
 package io.davit.builtin.discovery;
 
-import io.davit.kinds.table.Columns;
-import io.davit.kinds.table.Read;
+import io.davit.kinds.table.Cells;
 import io.davit.kinds.table.TablePrinter;
+import io.davit.kinds.table.TablePrinterBuilder;
 import java.util.ArrayList;
 import java.util.List;
 import tools.jackson.databind.JsonNode;
@@ -14,7 +14,7 @@ final class EndpointColumns {
     private EndpointColumns() {}
 
     static TablePrinter endpoints() {
-        return Columns.named()
+        return TablePrinterBuilder.named()
                 .text("Endpoints", "The first few addresses, with their ports.", EndpointColumns::addresses)
                 .age()
                 .build();
@@ -25,15 +25,15 @@ final class EndpointColumns {
         List<String> all = new ArrayList<>();
         for (JsonNode subset : subsets) {
             List<String> hosts = new ArrayList<>();
-            subset.path("addresses").forEach(each -> hosts.add(Read.text(each, "ip")));
+            subset.path("addresses").forEach(each -> hosts.add(Cells.text(each, "ip")));
             if (subset.path("ports").isEmpty()) {
                 all.addAll(hosts);
             }
             for (JsonNode port : subset.path("ports")) {
-                hosts.forEach(host -> all.add(withPort(host, Read.integer(port, "port"))));
+                hosts.forEach(host -> all.add(withPort(host, Cells.integer(port, "port"))));
             }
         }
-        return subsets.isEmpty() ? Read.NONE : Read.some(all, 3, ",");
+        return subsets.isEmpty() ? Cells.NONE : Cells.some(all, 3, ",");
     }
 
     private static String withPort(String host, long port) {
@@ -41,8 +41,11 @@ final class EndpointColumns {
     }
 
     static TablePrinter endpointSlices() {
-        return Columns.named()
-                .text("AddressType", "The type of the addresses: IPv4, IPv6 or FQDN.", s -> Read.text(s, "addressType"))
+        return TablePrinterBuilder.named()
+                .text(
+                        "AddressType",
+                        "The type of the addresses: IPv4, IPv6 or FQDN.",
+                        s -> Cells.text(s, "addressType"))
                 .text("Ports", "The first few ports.", EndpointColumns::slicePorts)
                 .text("Endpoints", "The first few addresses.", EndpointColumns::sliceAddresses)
                 .age()
@@ -51,21 +54,21 @@ final class EndpointColumns {
 
     private static String slicePorts(ObjectNode slice) {
         List<String> all = new ArrayList<>();
-        slice.path("ports").forEach(port -> all.add(Read.textOr(slicePort(port), port, "port")));
-        return unsetIfEmpty(Read.some(all, 3, ","));
+        slice.path("ports").forEach(port -> all.add(Cells.textOr(slicePort(port), port, "port")));
+        return unsetIfEmpty(Cells.some(all, 3, ","));
     }
 
     private static String slicePort(JsonNode port) {
-        return Read.has(port, "name") ? Read.text(port, "name") : "*";
+        return Cells.has(port, "name") ? Cells.text(port, "name") : "*";
     }
 
     private static String sliceAddresses(ObjectNode slice) {
         List<String> all = new ArrayList<>();
-        slice.path("endpoints").forEach(each -> all.addAll(Read.texts(each.path("addresses"))));
-        return unsetIfEmpty(Read.some(all, 3, ","));
+        slice.path("endpoints").forEach(each -> all.addAll(Cells.texts(each.path("addresses"))));
+        return unsetIfEmpty(Cells.some(all, 3, ","));
     }
 
     private static String unsetIfEmpty(String text) {
-        return text.isEmpty() ? Read.UNSET : text;
+        return text.isEmpty() ? Cells.UNSET : text;
     }
 }

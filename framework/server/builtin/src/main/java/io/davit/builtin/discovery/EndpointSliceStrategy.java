@@ -1,11 +1,11 @@
 package io.davit.builtin.discovery;
 
 import io.davit.builtin.kind.KindStrategy;
-import io.davit.builtin.rules.Addresses;
+import io.davit.builtin.rules.Defaulting;
 import io.davit.builtin.rules.Field;
-import io.davit.builtin.rules.Fill;
-import io.davit.builtin.rules.Rules;
-import io.davit.builtin.rules.Same;
+import io.davit.builtin.rules.FieldValidator;
+import io.davit.builtin.rules.IpValidation;
+import io.davit.builtin.rules.SemanticEquality;
 import io.davit.model.error.FieldErrors;
 import io.davit.model.meta.Meta;
 import io.davit.model.name.Ip;
@@ -34,11 +34,11 @@ final class EndpointSliceStrategy extends KindStrategy {
 
     @Override
     public void defaults(ObjectNode object) {
-        for (ObjectNode port : Fill.objects(object, "ports")) {
+        for (ObjectNode port : Defaulting.objects(object, "ports")) {
             if (Field.of(port).get("name").isAbsent()) {
                 port.put("name", "");
             }
-            Fill.pointer(port, "protocol", "TCP");
+            Defaulting.pointer(port, "protocol", "TCP");
         }
     }
 
@@ -58,14 +58,14 @@ final class EndpointSliceStrategy extends KindStrategy {
 
     /** Drops {@code deprecatedTopology}, which v1 replaces with dedicated fields. */
     private static void dropTopology(ObjectNode object) {
-        Fill.objects(object, "endpoints").forEach(endpoint -> endpoint.remove("deprecatedTopology"));
+        Defaulting.objects(object, "endpoints").forEach(endpoint -> endpoint.remove("deprecatedTopology"));
     }
 
     @Override
     protected boolean contentChanged(ObjectNode object, ObjectNode old) {
         return !Meta.of(object).labels().equals(Meta.of(old).labels())
                 || List.of("addressType", "endpoints", "ports").stream()
-                        .anyMatch(field -> !Same.same(object.get(field), old.get(field)));
+                        .anyMatch(field -> !SemanticEquality.same(object.get(field), old.get(field)));
     }
 
     @Override
@@ -87,81 +87,83 @@ final class EndpointSliceStrategy extends KindStrategy {
      */
     private static void check(ObjectNode object, Set<String> known, FieldErrors errors) {
         Field slice = Field.of(object);
-        Rules rules = Rules.into(errors);
+        FieldValidator fieldValidator = FieldValidator.into(errors);
         Field type = slice.get("addressType");
-        if (rules.needed(type)) {
-            rules.oneOf(type, "FQDN", "IPv4", "IPv6");
+        if (fieldValidator.requireNonEmpty(type)) {
+            fieldValidator.oneOf(type, "FQDN", "IPv4", "IPv6");
         }
-        ports(slice.get("ports"), rules);
+        ports(slice.get("ports"), fieldValidator);
         Field endpoints = slice.get("endpoints");
         if (endpoints.size() > MOST_ENDPOINTS) {
             errors.tooMany(endpoints.path(), endpoints.size(), MOST_ENDPOINTS);
             return;
         }
-        endpoints.items().forEach(endpoint -> endpoint(endpoint, type.text(), known, rules));
+        endpoints.items().forEach(endpoint -> endpoint(endpoint, type.text(), known, fieldValidator));
     }
 
-    private static void ports(Field ports, Rules rules) {
+    private static void ports(Field ports, FieldValidator fieldValidator) {
         if (ports.size() > MOST_PORTS) {
-            rules.errors().tooMany(ports.path(), ports.size(), MOST_PORTS);
+            fieldValidator.errors().tooMany(ports.path(), ports.size(), MOST_PORTS);
             return;
         }
         Set<String> names = new HashSet<>();
         for (Field port : ports.items()) {
             Field name = port.get("name");
             if (!name.isZero()) {
-                rules.text(name, Names::dns1123Label);
+                fieldValidator.text(name, Names::dns1123Label);
             }
             if (!names.add(name.text())) {
-                rules.errors().duplicate(name.path(), name.text());
+                fieldValidator.errors().duplicate(name.path(), name.text());
             }
-            rules.oneOf(port.get("protocol"), "SCTP", "TCP", "UDP");
+            fieldValidator.oneOf(port.get("protocol"), "SCTP", "TCP", "UDP");
             if (port.get("appProtocol").isPresent()) {
-                rules.qualifiedName(port.get("appProtocol"));
+                fieldValidator.qualifiedName(port.get("appProtocol"));
             }
         }
     }
 
-    private static void endpoint(Field endpoint, String type, Set<String> known, Rules rules) {
+    private static void endpoint(Field endpoint, String type, Set<String> known, FieldValidator fieldValidator) {
         Field addresses = endpoint.get("addresses");
         if (addresses.size() == 0) {
-            rules.required(addresses, "must contain at least 1 address");
+            fieldValidator.required(addresses, "must contain at least 1 address");
         } else if (addresses.size() > MOST_ADDRESSES) {
-            rules.errors().tooMany(addresses.path(), addresses.size(), MOST_ADDRESSES);
+            fieldValidator.errors().tooMany(addresses.path(), addresses.size(), MOST_ADDRESSES);
         }
         addresses.items().stream()
                 .filter(address -> !known.contains(address.text()))
-                .forEach(address -> address(addresses, address, type, rules));
+                .forEach(address -> address(addresses, address, type, fieldValidator));
         if (endpoint.get("hostname").isPresent()) {
-            rules.text(endpoint.get("hostname"), Names::dns1123Label);
+            fieldValidator.text(endpoint.get("hostname"), Names::dns1123Label);
         }
         if (endpoint.get("nodeName").isPresent()) {
-            rules.text(endpoint.get("nodeName"), Names::dns1123Subdomain);
+            fieldValidator.text(endpoint.get("nodeName"), Names::dns1123Subdomain);
         }
         Field topology = endpoint.get("deprecatedTopology");
         if (topology.size() > MOST_TOPOLOGY) {
-            rules.errors().tooMany(topology.path(), topology.size(), MOST_TOPOLOGY);
+            fieldValidator.errors().tooMany(topology.path(), topology.size(), MOST_TOPOLOGY);
         }
-        rules.labels(topology);
-        hints(endpoint.get("hints", "forZones"), Labels::value, rules);
-        hints(endpoint.get("hints", "forNodes"), Names::dns1123Subdomain, rules);
+        fieldValidator.labels(topology);
+        hints(endpoint.get("hints", "forZones"), Labels::value, fieldValidator);
+        hints(endpoint.get("hints", "forNodes"), Names::dns1123Subdomain, fieldValidator);
     }
 
-    private static void address(Field addresses, Field address, String type, Rules rules) {
+    private static void address(Field addresses, Field address, String type, FieldValidator fieldValidator) {
         switch (type) {
             case "IPv4", "IPv6" -> {
-                if (!rules.text(address, Addresses::address)) {
+                if (!fieldValidator.text(address, IpValidation::address)) {
                     return;
                 }
                 Ip parsed = Ip.lenient(address.text());
-                if (parsed != null && !Addresses.family(parsed).equals(type)) {
-                    rules.errors().invalid(addresses.path(), address.text(), "must be an " + type + " address");
+                if (parsed != null && !IpValidation.family(parsed).equals(type)) {
+                    fieldValidator
+                            .errors()
+                            .invalid(addresses.path(), address.text(), "must be an " + type + " address");
                 }
-                rules.text(address, Addresses::special);
+                fieldValidator.text(address, IpValidation::special);
             }
             case "FQDN" -> {
-                if (rules.needed(address)) {
-                    rules.text(address, EndpointSliceStrategy::domainName);
+                if (fieldValidator.requireNonEmpty(address)) {
+                    fieldValidator.text(address, EndpointSliceStrategy::domainName);
                 }
             }
             default -> {}
@@ -180,25 +182,25 @@ final class EndpointSliceStrategy extends KindStrategy {
                 : List.of();
     }
 
-    private static void hints(Field hints, Function<String, List<String>> rule, Rules rules) {
+    private static void hints(Field hints, Function<String, List<String>> rule, FieldValidator fieldValidator) {
         if (hints.size() > MOST_HINTS) {
-            rules.errors().tooMany(hints.path(), hints.size(), MOST_HINTS);
+            fieldValidator.errors().tooMany(hints.path(), hints.size(), MOST_HINTS);
             return;
         }
         Set<String> names = new HashSet<>();
         for (Field hint : hints.items()) {
             Field name = hint.get("name");
             if (!names.add(name.text())) {
-                rules.errors().duplicate(name.path(), name.text());
+                fieldValidator.errors().duplicate(name.path(), name.text());
             }
-            rules.text(name, rule);
+            fieldValidator.text(name, rule);
         }
     }
 
     @Override
     public void validateUpdate(ObjectNode object, ObjectNode old, FieldErrors errors) {
         check(object, addresses(old), errors);
-        Rules.into(errors)
+        FieldValidator.into(errors)
                 .immutable(Field.of(object).get("addressType"), Field.of(old).get("addressType"));
     }
 
@@ -213,7 +215,7 @@ final class EndpointSliceStrategy extends KindStrategy {
         }
         for (Field endpoint : slice.get("endpoints").items()) {
             for (Field address : endpoint.get("addresses").items()) {
-                Addresses.addressWarning(address.path().toString(), address.text())
+                IpValidation.addressWarning(address.path().toString(), address.text())
                         .forEach(warn);
             }
         }

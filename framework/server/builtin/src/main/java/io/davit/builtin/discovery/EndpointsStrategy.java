@@ -1,10 +1,10 @@
 package io.davit.builtin.discovery;
 
 import io.davit.builtin.kind.KindStrategy;
-import io.davit.builtin.rules.Addresses;
+import io.davit.builtin.rules.Defaulting;
 import io.davit.builtin.rules.Field;
-import io.davit.builtin.rules.Fill;
-import io.davit.builtin.rules.Rules;
+import io.davit.builtin.rules.FieldValidator;
+import io.davit.builtin.rules.IpValidation;
 import io.davit.model.error.FieldErrors;
 import io.davit.model.name.Names;
 import java.util.List;
@@ -21,51 +21,51 @@ final class EndpointsStrategy extends KindStrategy {
 
     @Override
     public void defaults(ObjectNode object) {
-        for (ObjectNode subset : Fill.objects(object, "subsets")) {
-            Fill.objects(subset, "ports").forEach(port -> Fill.text(port, "protocol", "TCP"));
+        for (ObjectNode subset : Defaulting.objects(object, "subsets")) {
+            Defaulting.objects(subset, "ports").forEach(port -> Defaulting.text(port, "protocol", "TCP"));
         }
     }
 
     @Override
     public void validate(ObjectNode object, FieldErrors errors) {
-        Rules rules = Rules.into(errors);
+        FieldValidator fieldValidator = FieldValidator.into(errors);
         for (Field subset : Field.of(object).get("subsets").items()) {
             Field ready = subset.get("addresses");
             Field notReady = subset.get("notReadyAddresses");
             if (ready.size() == 0 && notReady.size() == 0) {
-                rules.required(subset, "must specify `addresses` or `notReadyAddresses`");
+                fieldValidator.required(subset, "must specify `addresses` or `notReadyAddresses`");
             }
-            ready.items().forEach(address -> address(address, rules));
-            notReady.items().forEach(address -> address(address, rules));
+            ready.items().forEach(address -> address(address, fieldValidator));
+            notReady.items().forEach(address -> address(address, fieldValidator));
             Field ports = subset.get("ports");
-            ports.items().forEach(port -> port(port, ports.size() > 1, rules));
+            ports.items().forEach(port -> port(port, ports.size() > 1, fieldValidator));
         }
     }
 
-    private static void address(Field address, Rules rules) {
-        rules.text(address.get("ip"), Addresses::address);
+    private static void address(Field address, FieldValidator fieldValidator) {
+        fieldValidator.text(address.get("ip"), IpValidation::address);
         if (!address.get("hostname").isZero()) {
-            rules.text(address.get("hostname"), Names::dns1123Label);
+            fieldValidator.text(address.get("hostname"), Names::dns1123Label);
         }
         if (address.get("nodeName").isPresent()) {
-            rules.text(address.get("nodeName"), Names::dns1123Subdomain);
+            fieldValidator.text(address.get("nodeName"), Names::dns1123Subdomain);
         }
-        rules.text(address.get("ip"), Addresses::special);
+        fieldValidator.text(address.get("ip"), IpValidation::special);
     }
 
-    private static void port(Field port, boolean named, Rules rules) {
+    private static void port(Field port, boolean named, FieldValidator fieldValidator) {
         Field name = port.get("name");
         if (!name.isZero()) {
-            rules.text(name, Names::dns1123Label);
+            fieldValidator.text(name, Names::dns1123Label);
         } else if (named) {
-            rules.required(name);
+            fieldValidator.required(name);
         }
-        rules.port(port.get("port"));
-        if (rules.needed(port.get("protocol"))) {
-            rules.oneOf(port.get("protocol"), "SCTP", "TCP", "UDP");
+        fieldValidator.port(port.get("port"));
+        if (fieldValidator.requireNonEmpty(port.get("protocol"))) {
+            fieldValidator.oneOf(port.get("protocol"), "SCTP", "TCP", "UDP");
         }
         if (port.get("appProtocol").isPresent()) {
-            rules.qualifiedName(port.get("appProtocol"));
+            fieldValidator.qualifiedName(port.get("appProtocol"));
         }
     }
 
@@ -75,7 +75,7 @@ final class EndpointsStrategy extends KindStrategy {
             for (String list : List.of("addresses", "notReadyAddresses")) {
                 for (Field address : subset.get(list).items()) {
                     Field ip = address.get("ip");
-                    Addresses.addressWarning(ip.path().toString(), ip.text()).forEach(warn);
+                    IpValidation.addressWarning(ip.path().toString(), ip.text()).forEach(warn);
                 }
             }
         }

@@ -1,9 +1,9 @@
 package io.davit.builtin.events;
 
 import io.davit.kinds.table.Ages;
-import io.davit.kinds.table.Columns;
-import io.davit.kinds.table.Read;
+import io.davit.kinds.table.Cells;
 import io.davit.kinds.table.TablePrinter;
+import io.davit.kinds.table.TablePrinterBuilder;
 import java.time.Instant;
 import java.util.Locale;
 import tools.jackson.databind.JsonNode;
@@ -16,23 +16,26 @@ final class EventColumns {
 
     /** Returns the printer for Events of both API groups, which name the same fields differently. */
     static TablePrinter events() {
-        return Columns.empty()
+        return TablePrinterBuilder.empty()
                 .timed("Last Seen", "The time since the event last occurred.", EventColumns::lastSeen)
-                .text("Type", "The type of the event: Normal or Warning.", e -> Read.text(e, "type"))
-                .text("Reason", "The machine-readable reason for the event.", e -> Read.text(e, "reason"))
+                .text("Type", "The type of the event: Normal or Warning.", e -> Cells.text(e, "type"))
+                .text("Reason", "The machine-readable reason for the event.", e -> Cells.text(e, "reason"))
                 .text("Object", "The object that the event is about.", EventColumns::about)
                 .wide()
-                .text("Subobject", "The part of the object that the event is about, such as a container.", e -> Read.text(subject(e), "fieldPath"))
+                .text(
+                        "Subobject",
+                        "The part of the object that the event is about, such as a container.",
+                        e -> Cells.text(subject(e), "fieldPath"))
                 .text("Source", "The component and host that reported the event.", EventColumns::source)
                 .normal()
                 .text(
                         "Message",
                         "The human-readable description of the event.",
-                        e -> Read.textOr(Read.text(e, "note"), e, "message").strip())
+                        e -> Cells.textOr(Cells.text(e, "note"), e, "message").strip())
                 .wide()
                 .timed("First Seen", "The time since the event first occurred.", EventColumns::firstSeen)
                 .number("Count", "The number of times the event has occurred.", EventColumns::count)
-                .name(Read::name)
+                .name(Cells::name)
                 .build();
     }
 
@@ -41,23 +44,23 @@ final class EventColumns {
     }
 
     private static String about(ObjectNode event) {
-        String kind = Read.text(subject(event), "kind").toLowerCase(Locale.ROOT);
-        String name = Read.text(subject(event), "name");
+        String kind = Cells.text(subject(event), "kind").toLowerCase(Locale.ROOT);
+        String name = Cells.text(subject(event), "name");
         return name.isEmpty() ? kind : kind + "/" + name;
     }
 
     private static String source(ObjectNode event) {
         JsonNode source = event.path(event.has("deprecatedSource") ? "deprecatedSource" : "source");
-        String reporter = Read.textOr(Read.text(event, "reportingController"), event, "reportingComponent");
-        String component = Read.textOr(reporter, source, "component");
-        String instance = Read.textOr(Read.text(event, "reportingInstance"), source, "host");
+        String reporter = Cells.textOr(Cells.text(event, "reportingController"), event, "reportingComponent");
+        String component = Cells.textOr(reporter, source, "component");
+        String instance = Cells.textOr(Cells.text(event, "reportingInstance"), source, "host");
         return instance.isEmpty() ? component : component + ", " + instance;
     }
 
     private static String firstSeen(ObjectNode event, Instant now) {
         return Ages.since(
-                Read.textOr(
-                        Read.textOr(Read.text(event, "eventTime"), event, "deprecatedFirstTimestamp"),
+                Cells.textOr(
+                        Cells.textOr(Cells.text(event, "eventTime"), event, "deprecatedFirstTimestamp"),
                         event,
                         "firstTimestamp"),
                 now);
@@ -65,17 +68,17 @@ final class EventColumns {
 
     private static String lastSeen(ObjectNode event, Instant now) {
         if (event.path("series").isObject()) {
-            return Ages.since(Read.text(event, "series", "lastObservedTime"), now);
+            return Ages.since(Cells.text(event, "series", "lastObservedTime"), now);
         }
-        String last = Read.textOr(Read.text(event, "deprecatedLastTimestamp"), event, "lastTimestamp");
+        String last = Cells.textOr(Cells.text(event, "deprecatedLastTimestamp"), event, "lastTimestamp");
         return last.isEmpty() ? firstSeen(event, now) : Ages.since(last, now);
     }
 
     private static long count(ObjectNode event) {
         if (event.path("series").isObject()) {
-            return Read.integer(event, "series", "count");
+            return Cells.integer(event, "series", "count");
         }
-        long count = Math.max(Read.integer(event, "count"), Read.integer(event, "deprecatedCount"));
+        long count = Math.max(Cells.integer(event, "count"), Cells.integer(event, "deprecatedCount"));
         return count == 0 ? 1 : count;
     }
 }

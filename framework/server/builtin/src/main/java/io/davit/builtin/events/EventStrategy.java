@@ -2,8 +2,8 @@ package io.davit.builtin.events;
 
 import io.davit.builtin.kind.KindStrategy;
 import io.davit.builtin.rules.Field;
-import io.davit.builtin.rules.Rules;
-import io.davit.builtin.rules.Shown;
+import io.davit.builtin.rules.FieldValidator;
+import io.davit.builtin.rules.GoStructFormat;
 import io.davit.kinds.DeletionRules;
 import io.davit.model.error.FieldErrors;
 import io.davit.model.error.FieldPath;
@@ -56,14 +56,14 @@ final class EventStrategy extends KindStrategy implements DeletionRules {
     @Override
     public void validate(ObjectNode object, FieldErrors errors) {
         Field event = Field.of(object);
-        Rules rules = Rules.into(errors);
-        loose(event, rules);
+        FieldValidator fieldValidator = FieldValidator.into(errors);
+        loose(event, fieldValidator);
         if (!strict) {
             return;
         }
-        series(event.get("series"), rules);
+        series(event.get("series"), fieldValidator);
         if (event.get("eventTime").isZero()) {
-            rules.required(event.get("eventTime"));
+            fieldValidator.required(event.get("eventTime"));
         }
         if (!event.get("type").is("Normal") && !event.get("type").is("Warning")) {
             errors.invalid(
@@ -87,69 +87,70 @@ final class EventStrategy extends KindStrategy implements DeletionRules {
             return value.text();
         }
         return switch (field) {
-            case "involvedObject" -> Shown.of("ObjectReference", value.isAbsent() ? Json.object() : value.value());
-            case "related" -> Shown.of("ObjectReference", value.object());
-            case "source" -> Shown.of("EventSource", value.isAbsent() ? Json.object() : value.value());
+            case "involvedObject" ->
+                GoStructFormat.of("ObjectReference", value.isAbsent() ? Json.object() : value.value());
+            case "related" -> GoStructFormat.of("ObjectReference", value.object());
+            case "source" -> GoStructFormat.of("EventSource", value.isAbsent() ? Json.object() : value.value());
             default -> value.shown();
         };
     }
 
-    private void loose(Field event, Rules rules) {
+    private void loose(Field event, FieldValidator fieldValidator) {
         Field about = event.get("involvedObject", "namespace");
         String namespace = event.get("metadata", "namespace").text();
         boolean timed = !event.get("eventTime").isZero();
         boolean clusterWide = namespace.equals("default") || (timed && namespace.equals("kube-system"));
         boolean fits = about.text().isEmpty() ? clusterWide : timed || about.is(namespace);
         if (!fits) {
-            rules.invalidText(about, "does not match event.namespace");
+            fieldValidator.invalidText(about, "does not match event.namespace");
         }
         if (timed) {
-            timed(event, rules);
+            timed(event, fieldValidator);
         }
-        rules.text(event.get("metadata", "namespace").as(FieldPath.of("namespace")), Names::dns1123Subdomain);
+        fieldValidator.text(event.get("metadata", "namespace").as(FieldPath.of("namespace")), Names::dns1123Subdomain);
     }
 
-    private void timed(Field event, Rules rules) {
+    private void timed(Field event, FieldValidator fieldValidator) {
         Field reporter =
                 event.get("reportingComponent").as(FieldPath.of(strict ? "reportingController" : "reportingComponent"));
-        rules.needed(reporter);
-        rules.qualifiedName(reporter);
+        fieldValidator.requireNonEmpty(reporter);
+        fieldValidator.qualifiedName(reporter);
         for (String text : List.of("reportingInstance", "action", "reason")) {
-            rules.needed(event.get(text));
-            tooLong(event.get(text), LONGEST_TEXT, rules);
+            fieldValidator.requireNonEmpty(event.get(text));
+            tooLong(event.get(text), LONGEST_TEXT, fieldValidator);
         }
-        tooLong(event.get("message"), LONGEST_NOTE, rules);
+        tooLong(event.get("message"), LONGEST_NOTE, fieldValidator);
     }
 
-    private static void tooLong(Field text, int most, Rules rules) {
+    private static void tooLong(Field text, int most, FieldValidator fieldValidator) {
         if (text.text().getBytes(StandardCharsets.UTF_8).length > most) {
-            rules.errors().invalid(text.path(), "", "can have at most " + most + " characters");
+            fieldValidator.errors().invalid(text.path(), "", "can have at most " + most + " characters");
         }
     }
 
-    private static void series(Field series, Rules rules) {
+    private static void series(Field series, FieldValidator fieldValidator) {
         if (series.isAbsent()) {
             return;
         }
         if (series.get("count").number() < 2) {
-            rules.errors().invalid(series.get("count").path(), "", "should be at least 2");
+            fieldValidator.errors().invalid(series.get("count").path(), "", "should be at least 2");
         }
         if (series.get("lastObservedTime").isZero()) {
-            rules.required(series.get("lastObservedTime"));
+            fieldValidator.required(series.get("lastObservedTime"));
         }
     }
 
     @Override
     public void validateUpdate(ObjectNode object, ObjectNode old, FieldErrors errors) {
-        Rules rules = Rules.into(errors);
+        FieldValidator fieldValidator = FieldValidator.into(errors);
         Field now = Field.of(object);
         Field before = Field.of(old);
-        loose(now, rules);
+        loose(now, fieldValidator);
         if (!strict) {
             return;
         }
         if (!now.get("series").same(before.get("series"))) {
-            series(now.get("series"), rules);
+            series(now.get("series"), fieldValidator);
         }
         for (String field : FIXED) {
             Field each = now.get(field);

@@ -1,8 +1,8 @@
 package io.davit.builtin.flowcontrol;
 
-import io.davit.kinds.table.Columns;
-import io.davit.kinds.table.Read;
+import io.davit.kinds.table.Cells;
 import io.davit.kinds.table.TablePrinter;
+import io.davit.kinds.table.TablePrinterBuilder;
 import java.util.Comparator;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -19,37 +19,37 @@ final class FlowControlColumns {
     private FlowControlColumns() {}
 
     static TablePrinter flowSchemas() {
-        return Columns.named()
+        return TablePrinterBuilder.named()
                 .text(
                         "PriorityLevel",
                         "The priority level of matching requests.",
-                        f -> Read.text(f, "spec", "priorityLevelConfiguration", "name"))
+                        f -> Cells.text(f, "spec", "priorityLevelConfiguration", "name"))
                 .number(
                         "MatchingPrecedence",
                         "The matching order; lower values take precedence.",
-                        f -> Read.integer(f, "spec", "matchingPrecedence"))
+                        f -> Cells.integer(f, "spec", "matchingPrecedence"))
                 .text(
                         "DistinguisherMethod",
                         "How matching requests are divided into flows.",
-                        f -> Read.textOr(Read.NONE, f, "spec", "distinguisherMethod", "type"))
+                        f -> Cells.textOr(Cells.NONE, f, "spec", "distinguisherMethod", "type"))
                 .age()
                 .text("MissingPL", "Whether the referenced priority level is missing.", f -> {
-                    JsonNode dangling = Read.condition(f, "Dangling");
-                    return dangling == null ? "?" : Read.text(dangling, "status");
+                    JsonNode dangling = Cells.condition(f, "Dangling");
+                    return dangling == null ? "?" : Cells.text(dangling, "status");
                 })
                 .sortedBy(BY_PRECEDENCE)
                 .build();
     }
 
     static TablePrinter priorityLevels() {
-        return Columns.named()
-                .text("Type", "Whether the priority level is Limited or Exempt.", p -> Read.text(p, "spec", "type"))
+        return TablePrinterBuilder.named()
+                .text("Type", "Whether the priority level is Limited or Exempt.", p -> Cells.text(p, "spec", "type"))
                 .column(
                         "NominalConcurrencyShares",
                         "string",
                         "",
                         "The priority level's share of the server's concurrency limit.",
-                        (p, now) -> orNone(Read.at(p, "spec", "limited", "nominalConcurrencyShares")))
+                        (p, now) -> orNone(Cells.at(p, "spec", "limited", "nominalConcurrencyShares")))
                 .column("Queues", "string", "", "The number of queues.", (p, now) -> orNone(queuing(p, "queues")))
                 .column(
                         "HandSize",
@@ -68,10 +68,10 @@ final class FlowControlColumns {
     }
 
     private static JsonNode queuing(ObjectNode level, String field) {
-        return Read.at(level, "spec", "limited", "limitResponse", "queuing", field);
+        return Cells.at(level, "spec", "limited", "limitResponse", "queuing", field);
     }
 
     private static JsonNode orNone(JsonNode value) {
-        return value.isNumber() ? value : StringNode.valueOf(Read.NONE);
+        return value.isNumber() ? value : StringNode.valueOf(Cells.NONE);
     }
 }

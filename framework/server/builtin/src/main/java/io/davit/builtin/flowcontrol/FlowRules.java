@@ -1,7 +1,7 @@
 package io.davit.builtin.flowcontrol;
 
 import io.davit.builtin.rules.Field;
-import io.davit.builtin.rules.Rules;
+import io.davit.builtin.rules.FieldValidator;
 import io.davit.model.error.FieldErrors;
 import io.davit.model.name.Names;
 import java.util.HashSet;
@@ -18,17 +18,17 @@ final class FlowRules {
 
     private FlowRules() {}
 
-    static void check(Field rule, Rules rules) {
+    static void check(Field rule, FieldValidator fieldValidator) {
         Field subjects = rule.get("subjects");
         if (subjects.size() == 0) {
-            rules.required(subjects, "subjects must contain at least one value");
+            fieldValidator.required(subjects, "subjects must contain at least one value");
         }
-        subjects.items().forEach(subject -> subject(subject, rules));
+        subjects.items().forEach(subject -> subject(subject, fieldValidator));
         if (rule.get("resourceRules").size() + rule.get("nonResourceRules").size() == 0) {
-            rules.required(rule, "at least one of resourceRules and nonResourceRules has to be non-empty");
+            fieldValidator.required(rule, "at least one of resourceRules and nonResourceRules has to be non-empty");
         }
-        rule.get("resourceRules").items().forEach(each -> resources(each, rules));
-        rule.get("nonResourceRules").items().forEach(each -> paths(each, rules));
+        rule.get("resourceRules").items().forEach(each -> resources(each, fieldValidator));
+        rule.get("nonResourceRules").items().forEach(each -> paths(each, fieldValidator));
     }
 
     static void conditions(ObjectNode object, FieldErrors errors) {
@@ -38,25 +38,26 @@ final class FlowRules {
             if (!types.add(type.text())) {
                 errors.duplicate(type.path(), type.text());
             }
-            Rules.into(errors).needed(type);
+            FieldValidator.into(errors).requireNonEmpty(type);
         }
     }
 
-    private static void subject(Field subject, Rules rules) {
+    private static void subject(Field subject, FieldValidator fieldValidator) {
         String kind = subject.get("kind").text();
-        if (!rules.oneOf(subject.get("kind"), "Group", "ServiceAccount", "User")) {
+        if (!fieldValidator.oneOf(subject.get("kind"), "Group", "ServiceAccount", "User")) {
             return;
         }
         String own = lower(kind);
         if (subject.get(own).isAbsent()) {
-            rules.required(subject.get(own), own + " is required when subject kind is '" + kind + "'");
+            fieldValidator.required(subject.get(own), own + " is required when subject kind is '" + kind + "'");
         } else {
-            named(subject.get(own), kind, rules);
+            named(subject.get(own), kind, fieldValidator);
         }
         for (String other : List.of("ServiceAccount", "User", "Group")) {
             Field field = subject.get(lower(other));
             if (!other.equals(kind) && field.isPresent()) {
-                rules.forbidden(field, lower(other) + " is forbidden when subject kind is not '" + other + "'");
+                fieldValidator.forbidden(
+                        field, lower(other) + " is forbidden when subject kind is not '" + other + "'");
             }
         }
     }
@@ -65,98 +66,100 @@ final class FlowRules {
         return kind.substring(0, 1).toLowerCase(Locale.ROOT) + kind.substring(1);
     }
 
-    private static void named(Field subject, String kind, Rules rules) {
+    private static void named(Field subject, String kind, FieldValidator fieldValidator) {
         Field name = subject.get("name");
-        boolean there = rules.needed(name);
+        boolean there = fieldValidator.requireNonEmpty(name);
         if (!kind.equals("ServiceAccount")) {
             return;
         }
         if (there && !name.is("*")) {
-            rules.text(name, Names::dns1123Subdomain);
+            fieldValidator.text(name, Names::dns1123Subdomain);
         }
         Field namespace = subject.get("namespace");
         if (namespace.isZero()) {
-            rules.required(namespace, "must specify namespace for service account");
+            fieldValidator.required(namespace, "must specify namespace for service account");
         } else {
-            rules.text(namespace, Names::dns1123Label);
+            fieldValidator.text(namespace, Names::dns1123Label);
         }
     }
 
-    private static void verbs(Field verbs, Rules rules) {
+    private static void verbs(Field verbs, FieldValidator fieldValidator) {
         if (verbs.size() == 0) {
-            rules.required(verbs, "verbs must contain at least one value");
-        } else if (alone(verbs, "verbs", rules)
+            fieldValidator.required(verbs, "verbs must contain at least one value");
+        } else if (alone(verbs, "verbs", fieldValidator)
                 && !verbs.texts().equals(List.of("*"))
                 && !VERBS.containsAll(verbs.texts())) {
-            rules.errors().notSupported(verbs.path(), verbs.value(), VERBS);
+            fieldValidator.errors().notSupported(verbs.path(), verbs.value(), VERBS);
         }
     }
 
-    private static boolean alone(Field list, String what, Rules rules) {
+    private static boolean alone(Field list, String what, FieldValidator fieldValidator) {
         boolean mixed = list.size() > 1 && list.texts().contains("*");
         if (mixed) {
-            rules.invalid(list, "if '*' is present, must not specify other " + what);
+            fieldValidator.invalid(list, "if '*' is present, must not specify other " + what);
         }
         return !mixed;
     }
 
-    private static void resources(Field rule, Rules rules) {
-        verbs(rule.get("verbs"), rules);
+    private static void resources(Field rule, FieldValidator fieldValidator) {
+        verbs(rule.get("verbs"), fieldValidator);
         if (rule.get("apiGroups").size() == 0) {
-            rules.required(rule.get("apiGroups"), "resource rules must supply at least one api group");
+            fieldValidator.required(rule.get("apiGroups"), "resource rules must supply at least one api group");
         }
-        alone(rule.get("apiGroups"), "api groups", rules);
+        alone(rule.get("apiGroups"), "api groups", fieldValidator);
         if (rule.get("resources").size() == 0) {
-            rules.required(rule.get("resources"), "resource rules must supply at least one resource");
+            fieldValidator.required(rule.get("resources"), "resource rules must supply at least one resource");
         }
-        alone(rule.get("resources"), "resources", rules);
+        alone(rule.get("resources"), "resources", fieldValidator);
         Field namespaces = rule.get("namespaces");
         if (namespaces.size() == 0 && !rule.get("clusterScope").isTrue()) {
-            rules.required(namespaces, "resource rules that are not cluster scoped must supply at least one namespace");
-        } else if (alone(namespaces, "namespaces", rules)) {
+            fieldValidator.required(
+                    namespaces, "resource rules that are not cluster scoped must supply at least one namespace");
+        } else if (alone(namespaces, "namespaces", fieldValidator)) {
             namespaces.items().stream()
                     .filter(namespace -> !namespace.is("*"))
-                    .forEach(namespace -> namespace(namespace, rules));
+                    .forEach(namespace -> namespace(namespace, fieldValidator));
         }
     }
 
-    private static void namespace(Field namespace, Rules rules) {
+    private static void namespace(Field namespace, FieldValidator fieldValidator) {
         Names.dns1123Label(namespace.text())
-                .forEach(wrong -> rules.invalidText(
+                .forEach(wrong -> fieldValidator.invalidText(
                         namespace, "each member of this list must be '*' or a DNS-1123 label; " + wrong));
     }
 
-    private static void paths(Field rule, Rules rules) {
-        verbs(rule.get("verbs"), rules);
+    private static void paths(Field rule, FieldValidator fieldValidator) {
+        verbs(rule.get("verbs"), fieldValidator);
         Field urls = rule.get("nonResourceURLs");
         if (urls.size() == 0) {
-            rules.required(urls, "nonResourceURLs must contain at least one value");
-        } else if (alone(urls, "non-resource URLs", rules) && !urls.texts().equals(List.of("*"))) {
-            urls.items().forEach(url -> path(url, rules));
+            fieldValidator.required(urls, "nonResourceURLs must contain at least one value");
+        } else if (alone(urls, "non-resource URLs", fieldValidator)
+                && !urls.texts().equals(List.of("*"))) {
+            urls.items().forEach(url -> path(url, fieldValidator));
         }
     }
 
-    private static void path(Field url, Rules rules) {
+    private static void path(Field url, FieldValidator fieldValidator) {
         String text = url.text();
         if (text.isEmpty()) {
-            rules.invalidText(url, "must not be empty");
+            fieldValidator.invalidText(url, "must not be empty");
             return;
         }
         if (text.equals("/")) {
             return;
         }
         if (!text.startsWith("/")) {
-            rules.invalidText(url, "must start with slash");
+            fieldValidator.invalidText(url, "must start with slash");
         }
         if (text.contains(" ")) {
-            rules.invalidText(url, "must not contain white-space");
+            fieldValidator.invalidText(url, "must not contain white-space");
         }
         if (text.contains("//")) {
-            rules.invalidText(url, "must not contain double slash");
+            fieldValidator.invalidText(url, "must not contain double slash");
         }
         int star = text.indexOf('*');
         if (star >= 0 && (star != text.length() - 1 || !text.endsWith("/*"))) {
-            rules.invalidText(url, "wildcard can only do suffix matching");
+            fieldValidator.invalidText(url, "wildcard can only do suffix matching");
         }
     }
 }

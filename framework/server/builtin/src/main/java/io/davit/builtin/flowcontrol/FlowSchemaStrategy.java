@@ -1,10 +1,10 @@
 package io.davit.builtin.flowcontrol;
 
 import io.davit.builtin.kind.KindStrategy;
+import io.davit.builtin.rules.Defaulting;
 import io.davit.builtin.rules.Field;
-import io.davit.builtin.rules.Fill;
-import io.davit.builtin.rules.Rules;
-import io.davit.builtin.rules.Shown;
+import io.davit.builtin.rules.FieldValidator;
+import io.davit.builtin.rules.GoStructFormat;
 import io.davit.model.error.FieldErrors;
 import io.davit.model.meta.Meta;
 import io.davit.model.name.Names;
@@ -22,40 +22,40 @@ final class FlowSchemaStrategy extends KindStrategy {
 
     @Override
     public void defaults(ObjectNode object) {
-        Fill.positive(Fill.object(object, "spec"), "matchingPrecedence", 1000);
+        Defaulting.positive(Defaulting.object(object, "spec"), "matchingPrecedence", 1000);
     }
 
     @Override
     public void validate(ObjectNode object, FieldErrors errors) {
         Field spec = Field.of(object).get("spec");
-        Rules rules = Rules.into(errors);
-        precedence(spec.get("matchingPrecedence"), Meta.of(object).name(), rules);
+        FieldValidator fieldValidator = FieldValidator.into(errors);
+        precedence(spec.get("matchingPrecedence"), Meta.of(object).name(), fieldValidator);
         Field method = spec.get("distinguisherMethod");
         if (method.isPresent()
                 && !List.of("ByNamespace", "ByUser").contains(method.get("type").text())) {
             errors.notSupported(
                     method.get("type").path(),
-                    Shown.of("FlowDistinguisherMethod", method.value()),
+                    GoStructFormat.of("FlowDistinguisherMethod", method.value()),
                     List.of("ByNamespace", "ByUser"));
         }
         Field level = spec.get("priorityLevelConfiguration", "name");
         if (level.isZero()) {
-            rules.required(level, "must reference a priority level");
+            fieldValidator.required(level, "must reference a priority level");
         } else {
-            rules.text(level, Names::dns1123Subdomain);
+            fieldValidator.text(level, Names::dns1123Subdomain);
         }
-        spec.get("rules").items().forEach(rule -> FlowRules.check(rule, rules));
+        spec.get("rules").items().forEach(rule -> FlowRules.check(rule, fieldValidator));
     }
 
-    private static void precedence(Field precedence, String name, Rules rules) {
+    private static void precedence(Field precedence, String name, FieldValidator fieldValidator) {
         if (precedence.number() <= 0) {
-            rules.invalid(precedence, "must be a positive value");
+            fieldValidator.invalid(precedence, "must be a positive value");
         }
         if (precedence.number() > HIGHEST) {
-            rules.invalid(precedence, "must not be greater than " + HIGHEST);
+            fieldValidator.invalid(precedence, "must not be greater than " + HIGHEST);
         }
         if (precedence.number() == 1 && !name.equals("exempt")) {
-            rules.invalid(precedence, "only the schema named 'exempt' may have matchingPrecedence 1");
+            fieldValidator.invalid(precedence, "only the schema named 'exempt' may have matchingPrecedence 1");
         }
     }
 

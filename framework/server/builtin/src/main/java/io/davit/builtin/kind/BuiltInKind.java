@@ -138,8 +138,8 @@ public record BuiltInKind(
         }
 
         /** Makes a DELETE that removes the object return it instead of a Status. */
-        public Declaration answersWithDeleted() {
-            definition.answersWithDeleted(true).documentsDeleted(true);
+        public Declaration returnsDeletedObject() {
+            definition.returnsDeletedObject(true).documentsDeleted(true);
             return this;
         }
 
@@ -156,8 +156,8 @@ public record BuiltInKind(
         }
 
         /** Sets when the metadata of a new object is validated. */
-        public Declaration metadataTurn(MetadataChecks.Turn turn) {
-            checks = new MetadataChecks(turn, checks.changes(), checks.wholes(), checks.finalizers());
+        public Declaration metadataTurn(MetadataChecks.Timing timing) {
+            checks = new MetadataChecks(timing, checks.changes(), checks.wholes(), checks.finalizers());
             return this;
         }
 

@@ -1,6 +1,6 @@
 package io.davit.builtin.kind;
 
-import io.davit.builtin.rules.Fill;
+import io.davit.builtin.rules.Defaulting;
 import io.davit.kinds.ResourceDefinition;
 import io.davit.kinds.Strategy;
 import io.davit.model.error.FieldErrors;
@@ -34,7 +34,7 @@ final class GenericStrategy implements Strategy {
     @Override
     public void prepareForUpdate(ObjectNode object, ObjectNode old) {
         if (status) {
-            Fill.keep("status", object, old);
+            Defaulting.keep("status", object, old);
         }
     }
 
@@ -53,7 +53,7 @@ final class GenericStrategy implements Strategy {
 
         @Override
         public void prepareForUpdate(ObjectNode object, ObjectNode old) {
-            Fill.keep("spec", object, old);
+            Defaulting.keep("spec", object, old);
         }
 
         @Override

@@ -1,7 +1,7 @@
 package io.davit.builtin.kind;
 
-import io.davit.builtin.rules.Fill;
-import io.davit.builtin.rules.Same;
+import io.davit.builtin.rules.Defaulting;
+import io.davit.builtin.rules.SemanticEquality;
 import io.davit.kinds.Strategy;
 import io.davit.model.error.FieldErrors;
 import io.davit.model.json.Json;
@@ -65,7 +65,7 @@ public abstract class KindStrategy implements Strategy {
     @Override
     public final void prepareForUpdate(ObjectNode object, ObjectNode old) {
         if (hasStatus()) {
-            Fill.keep("status", object, old);
+            Defaulting.keep("status", object, old);
         }
         updated(object, old);
         if (traits.contains(Trait.GENERATION)) {
@@ -92,7 +92,7 @@ public abstract class KindStrategy implements Strategy {
 
     /** Returns whether an update increments the generation. */
     protected boolean contentChanged(ObjectNode object, ObjectNode old) {
-        return !Same.same(object.get("spec"), old.get("spec"));
+        return !SemanticEquality.same(object.get("spec"), old.get("spec"));
     }
 
     @Override
@@ -129,20 +129,21 @@ public abstract class KindStrategy implements Strategy {
         public void prepareForUpdate(ObjectNode object, ObjectNode old) {
             for (String field : List.copyOf(object.propertyNames())) {
                 if (!field.equals("status") && !field.equals("metadata")) {
-                    Fill.keep(field, object, old);
+                    Defaulting.keep(field, object, old);
                 }
             }
             old.propertyNames().stream()
                     .filter(field -> !field.equals("status") && !object.has(field))
                     .toList()
-                    .forEach(field -> Fill.keep(field, object, old));
+                    .forEach(field -> Defaulting.keep(field, object, old));
             if (kind.traits.contains(Trait.STATUS_ONLY)) {
                 ObjectNode metadata = Meta.of(object).node();
                 METADATA_KEPT.forEach(
-                        field -> Fill.keep(field, metadata, Meta.of(old).node()));
+                        field -> Defaulting.keep(field, metadata, Meta.of(old).node()));
             }
             if (kind.traits.contains(Trait.GENERATION)) {
-                Fill.keep("generation", Meta.of(object).node(), Meta.of(old).node());
+                Defaulting.keep(
+                        "generation", Meta.of(object).node(), Meta.of(old).node());
             }
             kind.statusUpdated(object, old);
         }

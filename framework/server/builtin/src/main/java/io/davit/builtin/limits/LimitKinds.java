@@ -21,7 +21,7 @@ public final class LimitKinds {
                         .shortNames("quota")
                         .part("status")
                         .columns(QuotaColumns::quotas)
-                        .answersWithDeleted()
+                        .returnsDeletedObject()
                         .rules(new ResourceQuotaStrategy()));
     }
 }

@@ -1,9 +1,9 @@
 package io.davit.builtin.limits;
 
 import io.davit.builtin.kind.KindStrategy;
+import io.davit.builtin.rules.Defaulting;
 import io.davit.builtin.rules.Field;
-import io.davit.builtin.rules.Fill;
-import io.davit.builtin.rules.Rules;
+import io.davit.builtin.rules.FieldValidator;
 import io.davit.model.error.FieldErrors;
 import io.davit.model.meta.Meta;
 import io.davit.model.name.Labels;
@@ -24,8 +24,8 @@ final class LimitRangeStrategy extends KindStrategy {
 
     @Override
     public void defaults(ObjectNode object) {
-        ObjectNode spec = Fill.object(object, "spec");
-        for (ObjectNode limit : Fill.objects(spec, "limits")) {
+        ObjectNode spec = Defaulting.object(object, "spec");
+        for (ObjectNode limit : Defaulting.objects(spec, "limits")) {
             if (Field.of(limit).get("type").is("Container")) {
                 copy(limit, "max", "default");
                 copy(limit, "default", "defaultRequest");
@@ -51,7 +51,7 @@ final class LimitRangeStrategy extends KindStrategy {
     /** Copies the quantities that {@code to} does not have yet. */
     private static void copy(ObjectNode limit, String from, String to) {
         if (limit.get(from) instanceof ObjectNode amounts && !amounts.isEmpty()) {
-            ObjectNode target = Fill.object(limit, to);
+            ObjectNode target = Defaulting.object(limit, to);
             amounts.properties().forEach(amount -> {
                 if (!target.has(amount.getKey())) {
                     target.set(amount.getKey(), amount.getValue());
@@ -62,22 +62,22 @@ final class LimitRangeStrategy extends KindStrategy {
 
     @Override
     public void validate(ObjectNode object, FieldErrors errors) {
-        Rules rules = Rules.into(errors);
+        FieldValidator fieldValidator = FieldValidator.into(errors);
         Set<String> types = new HashSet<>();
         for (Field limit : Field.of(object).get("spec", "limits").items()) {
             Field type = limit.get("type");
-            type(type, rules);
+            type(type, fieldValidator);
             if (!types.add(type.text())) {
                 errors.duplicate(type.path(), type.text());
             }
-            new LimitRules(limit, rules).check();
+            new LimitRules(limit, fieldValidator).check();
         }
     }
 
-    private static void type(Field type, Rules rules) {
+    private static void type(Field type, FieldValidator fieldValidator) {
         boolean standard = List.of("Pod", "Container", "PersistentVolumeClaim").contains(type.text());
-        if (rules.text(type, Labels::key) && !type.text().contains("/") && !standard) {
-            rules.invalidText(type, "must be a standard limit type or fully qualified");
+        if (fieldValidator.text(type, Labels::key) && !type.text().contains("/") && !standard) {
+            fieldValidator.invalidText(type, "must be a standard limit type or fully qualified");
         }
     }
 }

@@ -1,7 +1,7 @@
 package io.davit.builtin.limits;
 
 import io.davit.builtin.rules.Field;
-import io.davit.builtin.rules.Rules;
+import io.davit.builtin.rules.FieldValidator;
 import io.davit.model.quantity.Quantity;
 import java.util.Locale;
 import java.util.Set;
@@ -11,11 +11,11 @@ import java.util.TreeSet;
 final class LimitRules {
 
     private final Field limit;
-    private final Rules rules;
+    private final FieldValidator fieldValidator;
 
-    LimitRules(Field limit, Rules rules) {
+    LimitRules(Field limit, FieldValidator fieldValidator) {
         this.limit = limit;
-        this.rules = rules;
+        this.fieldValidator = fieldValidator;
     }
 
     void check() {
@@ -33,7 +33,7 @@ final class LimitRules {
         if (claim
                 && amount("min", "storage").isAbsent()
                 && amount("max", "storage").isAbsent()) {
-            rules.required(
+            fieldValidator.required(
                     limit.get("limits"),
                     "either minimum or maximum storage value is required, but neither was provided");
         }
@@ -44,9 +44,9 @@ final class LimitRules {
     private void names(String list, Set<String> into) {
         for (Field.Entry entry : limit.get(list).entries()) {
             if (limit.get("type").is("Pod") || limit.get("type").is("Container")) {
-                ResourceNames.checkOfContainer(entry.value().path(), entry.key(), rules);
+                ResourceNames.checkOfContainer(entry.value().path(), entry.key(), fieldValidator);
             } else {
-                ResourceNames.check(entry.value().path(), entry.key(), rules);
+                ResourceNames.check(entry.value().path(), entry.key(), fieldValidator);
             }
             into.add(entry.key());
         }
@@ -54,7 +54,7 @@ final class LimitRules {
 
     private void notForPods(String list) {
         if (limit.get(list).size() > 0) {
-            rules.forbidden(limit.get(list), "may not be specified when `type` is 'Pod'");
+            fieldValidator.forbidden(limit.get(list), "may not be specified when `type` is 'Pod'");
         }
     }
 
@@ -110,6 +110,6 @@ final class LimitRules {
     }
 
     private void wrong(Field at, Field shown, String message) {
-        rules.errors().invalid(at.path(), shown.quantity().toString(), message);
+        fieldValidator.errors().invalid(at.path(), shown.quantity().toString(), message);
     }
 }

@@ -1,8 +1,8 @@
 package io.davit.builtin.limits;
 
-import io.davit.kinds.table.Columns;
-import io.davit.kinds.table.Read;
+import io.davit.kinds.table.Cells;
 import io.davit.kinds.table.TablePrinter;
+import io.davit.kinds.table.TablePrinterBuilder;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeSet;
@@ -14,7 +14,7 @@ final class QuotaColumns {
     private QuotaColumns() {}
 
     static TablePrinter quotas() {
-        return Columns.named()
+        return TablePrinterBuilder.named()
                 .text("Request", "The used and allowed amounts of requests and objects.", q -> used(q, false))
                 .text("Limit", "The used and allowed amounts of limits.", q -> used(q, true))
                 .age()
@@ -24,11 +24,11 @@ final class QuotaColumns {
     private static String used(ObjectNode quota, boolean limits) {
         List<String> all = new ArrayList<>();
         TreeSet<String> names = new TreeSet<>();
-        Read.at(quota, "status", "hard").propertyNames().forEach(names::add);
+        Cells.at(quota, "status", "hard").propertyNames().forEach(names::add);
         for (String name : names) {
             if (name.startsWith("limits.") == limits) {
-                String used = Read.textOr("0", quota, "status", "used", name);
-                all.add(name + ": " + used + "/" + Read.textOr("0", quota, "status", "hard", name));
+                String used = Cells.textOr("0", quota, "status", "used", name);
+                all.add(name + ": " + used + "/" + Cells.textOr("0", quota, "status", "hard", name));
             }
         }
         return String.join(", ", all);

@@ -1,8 +1,8 @@
 package io.davit.builtin.limits;
 
 import io.davit.builtin.rules.Field;
-import io.davit.builtin.rules.Rules;
-import io.davit.builtin.rules.Shown;
+import io.davit.builtin.rules.FieldValidator;
+import io.davit.builtin.rules.GoStructFormat;
 import io.davit.model.error.FieldPath;
 import java.util.List;
 import java.util.Map;
@@ -38,63 +38,67 @@ final class QuotaScopes {
 
     private QuotaScopes() {}
 
-    static void check(Field spec, Rules rules) {
+    static void check(Field spec, FieldValidator fieldValidator) {
         Field scopes = spec.get("scopes");
         for (String scope : scopes.texts()) {
             if (!SUPPORTED.containsKey(scope)) {
-                rules.invalid(scopes, "unsupported scope");
+                fieldValidator.invalid(scopes, "unsupported scope");
             }
-            unfit(scope, spec.get("hard")).forEach(each -> rules.invalid(scopes, UNFIT));
+            unfit(scope, spec.get("hard")).forEach(each -> fieldValidator.invalid(scopes, UNFIT));
         }
-        conflicts(scopes.texts()).forEach(each -> rules.invalid(scopes, "conflicting scopes"));
-        selector(spec, rules);
+        conflicts(scopes.texts()).forEach(each -> fieldValidator.invalid(scopes, "conflicting scopes"));
+        selector(spec, fieldValidator);
     }
 
-    private static void selector(Field spec, Rules rules) {
+    private static void selector(Field spec, FieldValidator fieldValidator) {
         Field selector = spec.get("scopeSelector");
         Field expressions = selector.get("matchExpressions");
         for (Field expression : expressions.items()) {
             Field scope = expression.get("scopeName").as(expressions.path().child("scopeName"));
             if (!SUPPORTED.containsKey(scope.text())) {
-                rules.invalidText(scope, "unsupported scope");
+                fieldValidator.invalidText(scope, "unsupported scope");
             }
             unfit(scope.text(), spec.get("hard"))
-                    .forEach(each -> rules.errors()
-                            .invalid(expressions.path(), Shown.of("ScopeSelector", selector.value()), UNFIT));
-            operator(expression, expressions.path(), rules);
+                    .forEach(each -> fieldValidator
+                            .errors()
+                            .invalid(expressions.path(), GoStructFormat.of("ScopeSelector", selector.value()), UNFIT));
+            operator(expression, expressions.path(), fieldValidator);
         }
         List<String> scopes = expressions.items().stream()
                 .map(expression -> expression.get("scopeName").text())
                 .toList();
         conflicts(scopes)
-                .forEach(each -> rules.errors()
+                .forEach(each -> fieldValidator
+                        .errors()
                         .invalid(
-                                expressions.path(), Shown.of("ScopeSelector", selector.value()), "conflicting scopes"));
+                                expressions.path(),
+                                GoStructFormat.of("ScopeSelector", selector.value()),
+                                "conflicting scopes"));
     }
 
-    private static void operator(Field expression, FieldPath path, Rules rules) {
+    private static void operator(Field expression, FieldPath path, FieldValidator fieldValidator) {
         Field operator = expression.get("operator").as(path.child("operator"));
         Field values = expression.get("values").as(path.child("values"));
         boolean chosen = List.of("PriorityClass", "VolumeAttributesClass")
                 .contains(expression.get("scopeName").text());
         boolean known = SUPPORTED.containsKey(expression.get("scopeName").text());
         if (known && !chosen && !operator.is("Exists")) {
-            rules.invalidText(operator, EXISTS_ONLY);
+            fieldValidator.invalidText(operator, EXISTS_ONLY);
         }
         switch (operator.text()) {
             case "In", "NotIn" -> {
                 if (values.size() == 0) {
-                    rules.required(
+                    fieldValidator.required(
                             values, "must be at least one value when `operator` is 'In' or 'NotIn' for scope selector");
                 }
             }
             case "Exists", "DoesNotExist" -> {
                 if (values.size() > 0) {
-                    rules.invalid(
+                    fieldValidator.invalid(
                             values, "must be no value when `operator` is 'Exist' or 'DoesNotExist' for scope selector");
                 }
             }
-            default -> rules.invalidText(operator, "not a valid selector operator");
+            default -> fieldValidator.invalidText(operator, "not a valid selector operator");
         }
     }
 

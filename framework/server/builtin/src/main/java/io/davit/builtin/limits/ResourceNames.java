@@ -1,7 +1,7 @@
 package io.davit.builtin.limits;
 
 import io.davit.builtin.rules.Field;
-import io.davit.builtin.rules.Rules;
+import io.davit.builtin.rules.FieldValidator;
 import io.davit.model.error.FieldPath;
 import io.davit.model.name.Labels;
 import java.util.List;
@@ -72,43 +72,43 @@ public final class ResourceNames {
     }
 
     /** Validates the name of a container resource. */
-    public static void checkOfContainer(FieldPath path, String name, Rules rules) {
-        check(path, name, rules);
+    public static void checkOfContainer(FieldPath path, String name, FieldValidator fieldValidator) {
+        check(path, name, fieldValidator);
         if (!name.contains("/")) {
             if (!OF_CONTAINERS.contains(name) && !isHugePages(name)) {
-                rules.errors().invalid(path, name, "must be a standard resource for containers");
+                fieldValidator.errors().invalid(path, name, "must be a standard resource for containers");
             }
         } else if (!isNative(name) && !isExtended(name)) {
-            rules.errors().invalid(path, name, "doesn't follow extended resource name standard");
+            fieldValidator.errors().invalid(path, name, "doesn't follow extended resource name standard");
         }
     }
 
-    static void checkOfQuota(FieldPath path, String name, Rules rules) {
-        check(path, name, rules);
+    static void checkOfQuota(FieldPath path, String name, FieldValidator fieldValidator) {
+        check(path, name, fieldValidator);
         if (!name.contains("/") && !isOfQuota(name)) {
-            rules.errors().invalid(path, name, "must be a standard resource for quota");
+            fieldValidator.errors().invalid(path, name, "must be a standard resource for quota");
         }
     }
 
     /** Validates a resource name, and returns whether it is valid. */
-    public static boolean check(FieldPath path, String name, Rules rules) {
+    public static boolean check(FieldPath path, String name, FieldValidator fieldValidator) {
         List<String> wrong = Labels.key(name);
-        wrong.forEach(each -> rules.errors().invalid(path, name, each));
+        wrong.forEach(each -> fieldValidator.errors().invalid(path, name, each));
         if (!wrong.isEmpty()) {
             return false;
         }
         if (!name.contains("/") && !isOfQuota(name) && !name.equals("storage")) {
-            rules.errors().invalid(path, name, "must be a standard resource type or fully qualified");
+            fieldValidator.errors().invalid(path, name, "must be a standard resource type or fully qualified");
             return false;
         }
         return true;
     }
 
     /** Checks that a quantity is not negative, and is an integer if the resource is indivisible. */
-    public static void checkAmount(String name, Field amount, Rules rules) {
-        rules.notNegativeQuantity(amount);
+    public static void checkAmount(String name, Field amount, FieldValidator fieldValidator) {
+        fieldValidator.notNegativeQuantity(amount);
         if (isWhole(name) && !amount.quantity().isWhole()) {
-            rules.errors().invalid(amount.path(), amount.quantity().toString(), "must be an integer");
+            fieldValidator.errors().invalid(amount.path(), amount.quantity().toString(), "must be an integer");
         }
     }
 }

@@ -2,7 +2,7 @@ package io.davit.builtin.limits;
 
 import io.davit.builtin.kind.KindStrategy;
 import io.davit.builtin.rules.Field;
-import io.davit.builtin.rules.Rules;
+import io.davit.builtin.rules.FieldValidator;
 import io.davit.model.error.FieldErrors;
 import io.davit.model.name.Names;
 import java.util.List;
@@ -21,14 +21,14 @@ final class ResourceQuotaStrategy extends KindStrategy {
     @Override
     public void validate(ObjectNode object, FieldErrors errors) {
         Field spec = Field.of(object).get("spec");
-        amounts(spec.get("hard"), Rules.into(errors));
-        QuotaScopes.check(spec, Rules.into(errors));
+        amounts(spec.get("hard"), FieldValidator.into(errors));
+        QuotaScopes.check(spec, FieldValidator.into(errors));
     }
 
-    private static void amounts(Field amounts, Rules rules) {
+    private static void amounts(Field amounts, FieldValidator fieldValidator) {
         for (Field.Entry amount : amounts.entries()) {
-            ResourceNames.checkOfQuota(amount.value().path(), amount.key(), rules);
-            ResourceNames.checkAmount(amount.key(), amount.value(), rules);
+            ResourceNames.checkOfQuota(amount.value().path(), amount.key(), fieldValidator);
+            ResourceNames.checkAmount(amount.key(), amount.value(), fieldValidator);
         }
     }
 
@@ -45,8 +45,8 @@ final class ResourceQuotaStrategy extends KindStrategy {
     @Override
     protected void validateStatus(ObjectNode object, ObjectNode old, FieldErrors errors) {
         Field status = Field.of(object).get("status");
-        amounts(status.get("hard"), Rules.into(errors));
-        amounts(status.get("used"), Rules.into(errors));
+        amounts(status.get("hard"), FieldValidator.into(errors));
+        amounts(status.get("used"), FieldValidator.into(errors));
     }
 
     @Override

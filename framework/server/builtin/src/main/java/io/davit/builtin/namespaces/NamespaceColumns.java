@@ -1,8 +1,8 @@
 package io.davit.builtin.namespaces;
 
-import io.davit.kinds.table.Columns;
-import io.davit.kinds.table.Read;
+import io.davit.kinds.table.Cells;
 import io.davit.kinds.table.TablePrinter;
+import io.davit.kinds.table.TablePrinterBuilder;
 
 /** Table columns for Namespaces. */
 final class NamespaceColumns {
@@ -10,8 +10,11 @@ final class NamespaceColumns {
     private NamespaceColumns() {}
 
     static TablePrinter namespaces() {
-        return Columns.named()
-                .text("Status", "The phase of the namespace: Active or Terminating.", n -> Read.text(n, "status", "phase"))
+        return TablePrinterBuilder.named()
+                .text(
+                        "Status",
+                        "The phase of the namespace: Active or Terminating.",
+                        n -> Cells.text(n, "status", "phase"))
                 .age()
                 .build();
     }

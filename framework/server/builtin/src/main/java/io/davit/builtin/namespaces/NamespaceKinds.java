@@ -18,7 +18,7 @@ public final class NamespaceKinds {
                         .part("status")
                         .selectable("status.phase")
                         .columns(NamespaceColumns::namespaces)
-                        .answersWithDeleted()
+                        .returnsDeletedObject()
                         .documentsStatusOfDeletion()
                         .metadataChecks(2, 1, 2)
                         .rules(new NamespaceStrategy()),
@@ -27,7 +27,7 @@ public final class NamespaceKinds {
                         .shortNames("sa")
                         .part("token", "authentication.k8s.io/v1", "TokenRequest", "create")
                         .columns(TablePrinters::age)
-                        .answersWithDeleted()
+                        .returnsDeletedObject()
                         .metadataChecks(2, 1, 2)
                         .rules(new ServiceAccountStrategy()));
     }

@@ -1,9 +1,9 @@
 package io.davit.builtin.namespaces;
 
 import io.davit.builtin.kind.KindStrategy;
+import io.davit.builtin.rules.Defaulting;
 import io.davit.builtin.rules.Field;
-import io.davit.builtin.rules.Fill;
-import io.davit.builtin.rules.Rules;
+import io.davit.builtin.rules.FieldValidator;
 import io.davit.kinds.DeletionRules;
 import io.davit.kinds.Strategy;
 import io.davit.model.error.FieldErrors;
@@ -38,7 +38,7 @@ final class NamespaceStrategy extends KindStrategy implements DeletionRules {
         if (!meta.name().isEmpty()) {
             meta.label(NAME_LABEL, meta.name());
         }
-        Fill.text(Fill.object(object, "status"), "phase", "Active");
+        Defaulting.text(Defaulting.object(object, "status"), "phase", "Active");
     }
 
     @Override
@@ -48,7 +48,7 @@ final class NamespaceStrategy extends KindStrategy implements DeletionRules {
 
     @Override
     protected void created(ObjectNode object) {
-        ObjectNode spec = Fill.object(object, "spec");
+        ObjectNode spec = Defaulting.object(object, "spec");
         List<String> finalizers = Field.of(spec).get("finalizers").texts();
         if (!finalizers.contains(CONTENT)) {
             ArrayNode all = Json.array();
@@ -59,7 +59,7 @@ final class NamespaceStrategy extends KindStrategy implements DeletionRules {
 
     @Override
     protected void updated(ObjectNode object, ObjectNode old) {
-        Fill.keep("spec", object, old);
+        Defaulting.keep("spec", object, old);
     }
 
     @Override
@@ -69,11 +69,12 @@ final class NamespaceStrategy extends KindStrategy implements DeletionRules {
     }
 
     static void finalizer(Field finalizer, FieldErrors errors) {
-        Rules rules = Rules.into(errors);
+        FieldValidator fieldValidator = FieldValidator.into(errors);
         boolean known = List.of(CONTENT, "orphan", "foregroundDeletion").contains(finalizer.text());
-        rules.text(finalizer, Labels::key);
+        fieldValidator.text(finalizer, Labels::key);
         if (!finalizer.text().contains("/") && !known) {
-            rules.invalidText(finalizer, "name is neither a standard finalizer name nor is it fully qualified");
+            fieldValidator.invalidText(
+                    finalizer, "name is neither a standard finalizer name nor is it fully qualified");
         }
     }
 
@@ -106,11 +107,11 @@ final class NamespaceStrategy extends KindStrategy implements DeletionRules {
 
     @Override
     public void markDeleted(ObjectNode object) {
-        Fill.object(object, "status").put("phase", "Terminating");
+        Defaulting.object(object, "status").put("phase", "Terminating");
     }
 
     @Override
     public @Nullable Strategy subresource(String name) {
-        return name.equals("finalize") ? new FinalizePart(this) : super.subresource(name);
+        return name.equals("finalize") ? new NamespaceFinalizeStrategy(this) : super.subresource(name);
     }
 }

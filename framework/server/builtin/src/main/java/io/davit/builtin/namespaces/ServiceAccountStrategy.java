@@ -1,7 +1,7 @@
 package io.davit.builtin.namespaces;
 
 import io.davit.builtin.kind.KindStrategy;
-import io.davit.builtin.rules.Fill;
+import io.davit.builtin.rules.Defaulting;
 import io.davit.model.meta.Meta;
 import io.davit.model.name.Names;
 import java.util.function.Consumer;
@@ -37,6 +37,6 @@ final class ServiceAccountStrategy extends KindStrategy {
     }
 
     private static void namesOnly(ObjectNode account) {
-        Fill.objects(account, "secrets").forEach(secret -> secret.retain("name"));
+        Defaulting.objects(account, "secrets").forEach(secret -> secret.retain("name"));
     }
 }

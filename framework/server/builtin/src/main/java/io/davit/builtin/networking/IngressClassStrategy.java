@@ -1,9 +1,9 @@
 package io.davit.builtin.networking;
 
 import io.davit.builtin.kind.KindStrategy;
+import io.davit.builtin.rules.Defaulting;
 import io.davit.builtin.rules.Field;
-import io.davit.builtin.rules.Fill;
-import io.davit.builtin.rules.Rules;
+import io.davit.builtin.rules.FieldValidator;
 import io.davit.model.error.FieldErrors;
 import io.davit.model.name.Names;
 import tools.jackson.databind.node.ObjectNode;
@@ -20,64 +20,66 @@ final class IngressClassStrategy extends KindStrategy {
 
     @Override
     public void defaults(ObjectNode object) {
-        ObjectNode parameters = Fill.existing(Fill.existing(object, "spec"), "parameters");
+        ObjectNode parameters = Defaulting.existing(Defaulting.existing(object, "spec"), "parameters");
         if (parameters != null) {
-            Fill.pointer(parameters, "scope", "Cluster");
+            Defaulting.pointer(parameters, "scope", "Cluster");
         }
     }
 
     @Override
     public void validate(ObjectNode object, FieldErrors errors) {
         Field spec = Field.of(object).get("spec");
-        Rules rules = Rules.into(errors);
-        rules.tooLong(spec.get("controller"), LONGEST);
-        controller(spec.get("controller"), rules);
+        FieldValidator fieldValidator = FieldValidator.into(errors);
+        fieldValidator.tooLong(spec.get("controller"), LONGEST);
+        controller(spec.get("controller"), fieldValidator);
         Field parameters = spec.get("parameters");
         if (parameters.isPresent()) {
-            parameters(parameters, rules);
+            parameters(parameters, fieldValidator);
         }
     }
 
-    private static void controller(Field controller, Rules rules) {
-        if (!rules.needed(controller)) {
+    private static void controller(Field controller, FieldValidator fieldValidator) {
+        if (!fieldValidator.requireNonEmpty(controller)) {
             return;
         }
         String[] parts = controller.text().split("/", 2);
         if (parts.length < 2 || parts[0].isEmpty() || parts[1].isEmpty()) {
-            rules.invalid(controller, "must be a domain-prefixed path (such as \"acme.io/foo\")");
+            fieldValidator.invalid(controller, "must be a domain-prefixed path (such as \"acme.io/foo\")");
             return;
         }
-        Names.dns1123Subdomain(parts[0]).forEach(wrong -> rules.errors().invalid(controller.path(), parts[0], wrong));
+        Names.dns1123Subdomain(parts[0])
+                .forEach(wrong -> fieldValidator.errors().invalid(controller.path(), parts[0], wrong));
         if (!parts[1].matches(PATH)) {
-            rules.errors()
+            fieldValidator
+                    .errors()
                     .invalid(controller.path(), parts[1], "Invalid path (regex used for validation is '" + PATH + "')");
         }
     }
 
-    private static void parameters(Field parameters, Rules rules) {
-        ReferenceRules.typed(parameters, rules);
+    private static void parameters(Field parameters, FieldValidator fieldValidator) {
+        ReferenceRules.typed(parameters, fieldValidator);
         Field scope = parameters.get("scope");
         Field namespace = parameters.get("namespace");
         if (scope.isAbsent()) {
-            rules.required(scope);
+            fieldValidator.required(scope);
             return;
         }
-        rules.oneOf(scope, "Cluster", "Namespace");
+        fieldValidator.oneOf(scope, "Cluster", "Namespace");
         if (scope.is("Namespace")) {
             if (namespace.isAbsent()) {
-                rules.required(namespace, "`parameters.scope` is set to 'Namespace'");
+                fieldValidator.required(namespace, "`parameters.scope` is set to 'Namespace'");
             } else {
-                rules.text(namespace, Names::dns1123Label);
+                fieldValidator.text(namespace, Names::dns1123Label);
             }
         }
         if (scope.is("Cluster") && namespace.isPresent()) {
-            rules.forbidden(namespace, "`parameters.scope` is set to 'Cluster'");
+            fieldValidator.forbidden(namespace, "`parameters.scope` is set to 'Cluster'");
         }
     }
 
     @Override
     public void validateUpdate(ObjectNode object, ObjectNode old, FieldErrors errors) {
-        Rules.into(errors)
+        FieldValidator.into(errors)
                 .immutableText(
                         Field.of(object).get("spec", "controller"),
                         Field.of(old).get("spec", "controller"));

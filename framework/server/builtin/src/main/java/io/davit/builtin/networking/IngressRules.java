@@ -1,8 +1,8 @@
 package io.davit.builtin.networking;
 
-import io.davit.builtin.rules.Addresses;
 import io.davit.builtin.rules.Field;
-import io.davit.builtin.rules.Rules;
+import io.davit.builtin.rules.FieldValidator;
+import io.davit.builtin.rules.IpValidation;
 import io.davit.model.error.FieldErrors;
 import io.davit.model.error.FieldPath;
 import io.davit.model.name.Ip;
@@ -20,18 +20,18 @@ final class IngressRules {
 
     private final ObjectNode ingress;
     private final Field spec;
-    private final Rules rules;
+    private final FieldValidator fieldValidator;
 
     IngressRules(ObjectNode ingress, FieldErrors errors) {
         this.ingress = ingress;
         this.spec = Field.of(ingress).get("spec");
-        this.rules = Rules.into(errors);
+        this.fieldValidator = FieldValidator.into(errors);
     }
 
     void check() {
         Field backend = spec.get("defaultBackend");
         if (spec.get("rules").size() == 0 && backend.isAbsent()) {
-            rules.errors().invalid(spec.path(), null, "either `defaultBackend` or `rules` must be specified");
+            fieldValidator.errors().invalid(spec.path(), null, "either `defaultBackend` or `rules` must be specified");
         }
         if (backend.isPresent()) {
             backend(backend);
@@ -40,11 +40,11 @@ final class IngressRules {
         for (Field tls : spec.get("tls").items()) {
             tls.get("hosts").items().forEach(this::host);
             if (!tls.get("secretName").isZero()) {
-                rules.text(tls.get("secretName"), Names::dns1123Subdomain);
+                fieldValidator.text(tls.get("secretName"), Names::dns1123Subdomain);
             }
         }
         if (spec.get("ingressClassName").isPresent()) {
-            rules.text(spec.get("ingressClassName"), Names::dns1123Subdomain);
+            fieldValidator.text(spec.get("ingressClassName"), Names::dns1123Subdomain);
         }
     }
 
@@ -53,7 +53,8 @@ final class IngressRules {
         Field annotation = Field.of(ingress).get("metadata", "annotations").get(CLASS_ANNOTATION);
         Field name = spec.get("ingressClassName");
         if (annotation.isPresent() && name.isPresent() && !annotation.text().equals(name.text())) {
-            rules.errors()
+            fieldValidator
+                    .errors()
                     .invalid(
                             FieldPath.of("annotations", CLASS_ANNOTATION),
                             annotation.text(),
@@ -65,28 +66,28 @@ final class IngressRules {
         Field host = rule.get("host");
         if (!host.isZero()) {
             if (Ip.lenient(host.text()) != null) {
-                rules.invalid(host, "must be a DNS name, not an IP address");
+                fieldValidator.invalid(host, "must be a DNS name, not an IP address");
             }
             host(host);
         }
         Field http = rule.get("http");
         if (http.isPresent()) {
             if (http.get("paths").size() == 0) {
-                rules.required(http.get("paths"));
+                fieldValidator.required(http.get("paths"));
             }
             http.get("paths").items().forEach(this::path);
         }
     }
 
     private void host(Field host) {
-        rules.text(host, host.text().contains("*") ? Names::wildcardSubdomain : Names::dns1123Subdomain);
+        fieldValidator.text(host, host.text().contains("*") ? Names::wildcardSubdomain : Names::dns1123Subdomain);
     }
 
     private void path(Field path) {
         Field type = path.get("pathType");
         Field text = path.get("path");
         if (type.isAbsent()) {
-            rules.required(type, "pathType must be specified");
+            fieldValidator.required(type, "pathType must be specified");
             return;
         }
         switch (type.text()) {
@@ -94,12 +95,12 @@ final class IngressRules {
                 absolute(text);
                 for (String bad : BAD_SEQUENCES) {
                     if (text.text().contains(bad)) {
-                        rules.invalid(text, "must not contain '" + bad + "'");
+                        fieldValidator.invalid(text, "must not contain '" + bad + "'");
                     }
                 }
                 for (String bad : BAD_ENDS) {
                     if (text.text().endsWith(bad)) {
-                        rules.invalid(text, "cannot end with '" + bad + "'");
+                        fieldValidator.invalid(text, "cannot end with '" + bad + "'");
                     }
                 }
             }
@@ -108,14 +109,14 @@ final class IngressRules {
                     absolute(text);
                 }
             }
-            default -> rules.oneOf(type, "Exact", "ImplementationSpecific", "Prefix");
+            default -> fieldValidator.oneOf(type, "Exact", "ImplementationSpecific", "Prefix");
         }
         backend(path.get("backend"));
     }
 
     private void absolute(Field path) {
         if (!path.text().startsWith("/")) {
-            rules.invalidText(path, "must be an absolute path");
+            fieldValidator.invalidText(path, "must be an absolute path");
         }
     }
 
@@ -123,28 +124,28 @@ final class IngressRules {
         Field resource = backend.get("resource");
         Field service = backend.get("service");
         if (resource.isPresent() && service.isPresent()) {
-            rules.errors().invalid(backend.path(), "", "cannot set both resource and service backends");
+            fieldValidator.errors().invalid(backend.path(), "", "cannot set both resource and service backends");
         } else if (resource.isPresent()) {
-            ReferenceRules.typed(resource, rules);
+            ReferenceRules.typed(resource, fieldValidator);
         } else if (service.isPresent()) {
             service(backend, service);
         } else {
-            rules.errors().invalid(backend.path(), "", "resource or service backend is required");
+            fieldValidator.errors().invalid(backend.path(), "", "resource or service backend is required");
         }
     }
 
     private void service(Field backend, Field service) {
-        rules.neededText(service.get("name"), Names::dns1123Label);
+        fieldValidator.neededText(service.get("name"), Names::dns1123Label);
         Field name = service.get("port", "name");
         Field number = service.get("port", "number");
         if (!name.isZero() && !number.isZero()) {
-            rules.errors().invalid(backend.path(), "", "cannot set both port name & port number");
+            fieldValidator.errors().invalid(backend.path(), "", "cannot set both port name & port number");
         } else if (!name.isZero()) {
-            rules.text(name, Names::portName);
+            fieldValidator.text(name, Names::portName);
         } else if (!number.isZero()) {
-            rules.port(number);
+            fieldValidator.port(number);
         } else {
-            rules.required(backend, "port name or number is required");
+            fieldValidator.required(backend, "port name or number is required");
         }
     }
 
@@ -152,13 +153,13 @@ final class IngressRules {
         for (Field each :
                 Field.of(ingress).get("status", "loadBalancer", "ingress").items()) {
             if (!each.get("ip").isZero()) {
-                rules.text(each.get("ip"), Addresses::address);
+                fieldValidator.text(each.get("ip"), IpValidation::address);
             }
             Field host = each.get("hostname");
             if (!host.isZero()) {
-                rules.text(host, Names::dns1123Subdomain);
+                fieldValidator.text(host, Names::dns1123Subdomain);
                 if (Ip.lenient(host.text()) != null) {
-                    rules.invalid(host, "must be a DNS name, not an IP address");
+                    fieldValidator.invalid(host, "must be a DNS name, not an IP address");
                 }
             }
         }

@@ -1,10 +1,10 @@
 package io.davit.builtin.networking;
 
 import io.davit.builtin.kind.KindStrategy;
-import io.davit.builtin.rules.Addresses;
 import io.davit.builtin.rules.Field;
-import io.davit.builtin.rules.Rules;
-import io.davit.builtin.rules.Shown;
+import io.davit.builtin.rules.FieldValidator;
+import io.davit.builtin.rules.GoStructFormat;
+import io.davit.builtin.rules.IpValidation;
 import io.davit.model.error.FieldErrors;
 import io.davit.model.name.Names;
 import tools.jackson.databind.node.ObjectNode;
@@ -13,24 +13,24 @@ import tools.jackson.databind.node.ObjectNode;
 final class IpAddressStrategy extends KindStrategy {
 
     IpAddressStrategy() {
-        super(Addresses::canonicalAddress);
+        super(IpValidation::canonicalAddress);
     }
 
     @Override
     public void validate(ObjectNode object, FieldErrors errors) {
         Field parent = Field.of(object).get("spec", "parentRef");
-        Rules rules = Rules.into(errors);
+        FieldValidator fieldValidator = FieldValidator.into(errors);
         if (parent.isAbsent()) {
-            rules.required(parent);
+            fieldValidator.required(parent);
             return;
         }
         if (!parent.get("group").isZero()) {
-            rules.text(parent.get("group"), Names::dns1123Subdomain);
+            fieldValidator.text(parent.get("group"), Names::dns1123Subdomain);
         }
-        rules.neededText(parent.get("resource"), Names::pathSegment);
-        rules.neededText(parent.get("name"), Names::pathSegment);
+        fieldValidator.neededText(parent.get("resource"), Names::pathSegment);
+        fieldValidator.neededText(parent.get("name"), Names::pathSegment);
         if (!parent.get("namespace").isZero()) {
-            rules.text(parent.get("namespace"), Names::pathSegment);
+            fieldValidator.text(parent.get("namespace"), Names::pathSegment);
         }
     }
 
@@ -39,7 +39,7 @@ final class IpAddressStrategy extends KindStrategy {
         Field now = Field.of(object).get("spec", "parentRef");
         if (!now.same(Field.of(old).get("spec", "parentRef"))) {
             validate(object, errors);
-            Object shown = now.isAbsent() ? null : Shown.of("ParentReference", now.value());
+            Object shown = now.isAbsent() ? null : GoStructFormat.of("ParentReference", now.value());
             errors.invalid(now.path(), shown, "field is immutable");
         }
     }

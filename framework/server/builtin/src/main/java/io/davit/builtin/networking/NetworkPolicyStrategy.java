@@ -1,10 +1,10 @@
 package io.davit.builtin.networking;
 
 import io.davit.builtin.kind.KindStrategy;
-import io.davit.builtin.rules.Addresses;
+import io.davit.builtin.rules.Defaulting;
 import io.davit.builtin.rules.Field;
-import io.davit.builtin.rules.Fill;
-import io.davit.builtin.rules.Rules;
+import io.davit.builtin.rules.FieldValidator;
+import io.davit.builtin.rules.IpValidation;
 import io.davit.model.error.FieldErrors;
 import io.davit.model.json.Json;
 import io.davit.model.name.Cidr;
@@ -25,11 +25,11 @@ final class NetworkPolicyStrategy extends KindStrategy {
 
     @Override
     public void defaults(ObjectNode object) {
-        ObjectNode spec = Fill.object(object, "spec");
-        Fill.object(spec, "podSelector");
+        ObjectNode spec = Defaulting.object(object, "spec");
+        Defaulting.object(spec, "podSelector");
         for (String direction : List.of("ingress", "egress")) {
-            for (ObjectNode rule : Fill.objects(spec, direction)) {
-                Fill.objects(rule, "ports").forEach(port -> Fill.pointer(port, "protocol", "TCP"));
+            for (ObjectNode rule : Defaulting.objects(spec, direction)) {
+                Defaulting.objects(rule, "ports").forEach(port -> Defaulting.pointer(port, "protocol", "TCP"));
             }
         }
         if (Field.of(spec).get("policyTypes").size() == 0) {
@@ -50,81 +50,83 @@ final class NetworkPolicyStrategy extends KindStrategy {
     @Override
     public void validate(ObjectNode object, FieldErrors errors) {
         Field spec = Field.of(object).get("spec");
-        Rules rules = Rules.into(errors);
-        rules.labelSelector(spec.get("podSelector"));
+        FieldValidator fieldValidator = FieldValidator.into(errors);
+        fieldValidator.labelSelector(spec.get("podSelector"));
         for (Field rule : spec.get("ingress").items()) {
-            rule.get("ports").items().forEach(port -> port(port, rules));
-            rule.get("from").items().forEach(peer -> peer(peer, rules));
+            rule.get("ports").items().forEach(port -> port(port, fieldValidator));
+            rule.get("from").items().forEach(peer -> peer(peer, fieldValidator));
         }
         for (Field rule : spec.get("egress").items()) {
-            rule.get("ports").items().forEach(port -> port(port, rules));
-            rule.get("to").items().forEach(peer -> peer(peer, rules));
+            rule.get("ports").items().forEach(port -> port(port, fieldValidator));
+            rule.get("to").items().forEach(peer -> peer(peer, fieldValidator));
         }
         Field types = spec.get("policyTypes");
         if (types.size() > 2) {
-            rules.invalid(types, "may not specify more than two policyTypes");
+            fieldValidator.invalid(types, "may not specify more than two policyTypes");
             return;
         }
-        types.items().forEach(type -> rules.oneOf(type, "Ingress", "Egress"));
+        types.items().forEach(type -> fieldValidator.oneOf(type, "Ingress", "Egress"));
     }
 
-    private static void port(Field entry, Rules rules) {
+    private static void port(Field entry, FieldValidator fieldValidator) {
         if (entry.get("protocol").isPresent()) {
-            rules.oneOf(entry.get("protocol"), "TCP", "UDP", "SCTP");
+            fieldValidator.oneOf(entry.get("protocol"), "TCP", "UDP", "SCTP");
         }
         Field port = entry.get("port");
         Field end = entry.get("endPort");
         if (port.isAbsent()) {
             if (end.isPresent()) {
-                rules.invalid(end, "may not be specified when `port` is not specified");
+                fieldValidator.invalid(end, "may not be specified when `port` is not specified");
             }
         } else if (port.value().isNumber()) {
-            rules.port(port);
+            fieldValidator.port(port);
             if (end.isPresent()) {
                 if (end.number() < port.number()) {
-                    rules.errors().invalid(end.path(), port.number(), "must be greater than or equal to `port`");
+                    fieldValidator
+                            .errors()
+                            .invalid(end.path(), port.number(), "must be greater than or equal to `port`");
                 }
-                rules.port(end);
+                fieldValidator.port(end);
             }
         } else {
             if (end.isPresent()) {
-                rules.invalid(end, "may not be specified when `port` is non-numeric");
+                fieldValidator.invalid(end, "may not be specified when `port` is non-numeric");
             }
-            rules.text(port, Names::portName);
+            fieldValidator.text(port, Names::portName);
         }
     }
 
-    private static void peer(Field peer, Rules rules) {
+    private static void peer(Field peer, FieldValidator fieldValidator) {
         Field pods = peer.get("podSelector");
         Field namespaces = peer.get("namespaceSelector");
         Field block = peer.get("ipBlock");
-        rules.labelSelector(pods);
-        rules.labelSelector(namespaces);
+        fieldValidator.labelSelector(pods);
+        fieldValidator.labelSelector(namespaces);
         if (block.isPresent()) {
-            block(block, rules);
+            block(block, fieldValidator);
             if (pods.isPresent() || namespaces.isPresent()) {
-                rules.forbidden(peer, "may not specify both ipBlock and another peer");
+                fieldValidator.forbidden(peer, "may not specify both ipBlock and another peer");
             }
         } else if (pods.isAbsent() && namespaces.isAbsent()) {
-            rules.required(peer, "must specify a peer");
+            fieldValidator.required(peer, "must specify a peer");
         }
     }
 
-    private static void block(Field block, Rules rules) {
+    private static void block(Field block, FieldValidator fieldValidator) {
         Field cidr = block.get("cidr");
-        if (!rules.needed(cidr)) {
+        if (!fieldValidator.requireNonEmpty(cidr)) {
             return;
         }
-        rules.text(cidr, Addresses::block);
+        fieldValidator.text(cidr, IpValidation::block);
         Cidr outer = Cidr.lenient(cidr.text());
         if (outer == null) {
             return;
         }
         for (Field except : block.get("except").items()) {
-            rules.text(except, Addresses::block);
+            fieldValidator.text(except, IpValidation::block);
             Cidr inner = Cidr.lenient(except.text());
-            if (inner != null && !Addresses.strictlyContains(outer, inner)) {
-                rules.invalid(except, "must be a strict subset of `cidr`");
+            if (inner != null && !IpValidation.strictlyContains(outer, inner)) {
+                fieldValidator.invalid(except, "must be a strict subset of `cidr`");
             }
         }
     }
@@ -139,12 +141,13 @@ final class NetworkPolicyStrategy extends KindStrategy {
     private static void warnOfPeers(Field peers, Consumer<String> warn) {
         for (Field peer : peers.items()) {
             Field block = peer.get("ipBlock");
-            Addresses.blockWarning(
+            IpValidation.blockWarning(
                             block.get("cidr").path().toString(),
                             block.get("cidr").text())
                     .forEach(warn);
             for (Field except : block.get("except").items()) {
-                Addresses.blockWarning(except.path().toString(), except.text()).forEach(warn);
+                IpValidation.blockWarning(except.path().toString(), except.text())
+                        .forEach(warn);
             }
         }
     }

@@ -2,10 +2,10 @@ package io.davit.builtin.networking;
 
 import io.davit.builtin.services.ServiceColumns;
 import io.davit.kinds.table.Ages;
-import io.davit.kinds.table.Columns;
-import io.davit.kinds.table.Read;
+import io.davit.kinds.table.Cells;
 import io.davit.kinds.table.Selectors;
 import io.davit.kinds.table.TablePrinter;
+import io.davit.kinds.table.TablePrinterBuilder;
 import io.davit.model.GroupResource;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,30 +20,30 @@ final class NetworkingColumns {
     private NetworkingColumns() {}
 
     static TablePrinter ingresses() {
-        return Columns.named()
+        return TablePrinterBuilder.named()
                 .text(
                         "Class",
                         "The name of the IngressClass.",
-                        i -> Read.textOr(Read.NONE, i, "spec", "ingressClassName"))
+                        i -> Cells.textOr(Cells.NONE, i, "spec", "ingressClassName"))
                 .text("Hosts", "The first few hosts in the rules.", NetworkingColumns::hosts)
                 .text("Address", "The addresses of the load balancer.", ServiceColumns::loadBalancer)
                 .text(
                         "Ports",
                         "The ports: 80, and 443 if TLS is configured.",
-                        i -> Read.at(i, "spec", "tls").isEmpty() ? "80" : "80, 443")
+                        i -> Cells.at(i, "spec", "tls").isEmpty() ? "80" : "80, 443")
                 .age()
                 .build();
     }
 
     /** Returns the first three hosts, or {@code *} if no rule has a host. */
     private static String hosts(ObjectNode ingress) {
-        JsonNode rules = Read.at(ingress, "spec", "rules");
+        JsonNode rules = Cells.at(ingress, "spec", "rules");
         List<String> shown = new ArrayList<>();
         boolean more = false;
         for (JsonNode rule : rules) {
             more = more || shown.size() == 3;
-            if (!more && !Read.text(rule, "host").isEmpty()) {
-                shown.add(Read.text(rule, "host"));
+            if (!more && !Cells.text(rule, "host").isEmpty()) {
+                shown.add(Cells.text(rule, "host"));
             }
         }
         String joined = shown.isEmpty() ? "*" : String.join(",", shown);
@@ -51,64 +51,67 @@ final class NetworkingColumns {
     }
 
     static TablePrinter ingressClasses() {
-        return Columns.named()
+        return TablePrinterBuilder.named()
                 .text(
                         "Controller",
                         "The controller that implements the class.",
-                        c -> Read.text(c, "spec", "controller"))
-                .text("Parameters", "The resource with additional configuration for the controller.", NetworkingColumns::parameters)
+                        c -> Cells.text(c, "spec", "controller"))
+                .text(
+                        "Parameters",
+                        "The resource with additional configuration for the controller.",
+                        NetworkingColumns::parameters)
                 .age()
                 .build();
     }
 
     private static String parameters(ObjectNode ingressClass) {
-        JsonNode parameters = Read.at(ingressClass, "spec", "parameters");
+        JsonNode parameters = Cells.at(ingressClass, "spec", "parameters");
         if (!parameters.isObject()) {
-            return Read.NONE;
+            return Cells.NONE;
         }
-        String group = Read.has(parameters, "apiGroup") ? "." + Read.text(parameters, "apiGroup") : "";
-        return Read.text(parameters, "kind") + group + "/" + Read.text(parameters, "name");
+        String group = Cells.has(parameters, "apiGroup") ? "." + Cells.text(parameters, "apiGroup") : "";
+        return Cells.text(parameters, "kind") + group + "/" + Cells.text(parameters, "name");
     }
 
     static TablePrinter networkPolicies() {
-        return Columns.named()
+        return TablePrinterBuilder.named()
                 .text(
                         "Pod-Selector",
                         "The label selector for the pods to which the policy applies.",
-                        p -> Selectors.orNone(Read.at(p, "spec", "podSelector")))
+                        p -> Selectors.orNone(Cells.at(p, "spec", "podSelector")))
                 .age()
                 .build();
     }
 
     static TablePrinter serviceCidrs() {
-        return Columns.named()
+        return TablePrinterBuilder.named()
                 .text(
                         "CIDRs",
                         "The ranges from which cluster IPs are allocated.",
-                        c -> Read.joined(Read.at(c, "spec", "cidrs")))
+                        c -> Cells.joined(Cells.at(c, "spec", "cidrs")))
                 .age()
                 .build();
     }
 
     /** Includes an age cell without a column definition, as kube-apiserver does. */
     static TablePrinter ipAddresses() {
-        return Columns.named()
+        return TablePrinterBuilder.named()
                 .text("ParentRef", "The object to which the address is allocated.", NetworkingColumns::parent)
                 .unnamed((a, now) -> StringNode.valueOf(Ages.created(a, now)))
                 .build();
     }
 
     private static String parent(ObjectNode address) {
-        JsonNode parent = Read.at(address, "spec", "parentRef");
+        JsonNode parent = Cells.at(address, "spec", "parentRef");
         if (!parent.isObject()) {
-            return Read.NONE;
+            return Cells.NONE;
         }
-        String group = Read.text(parent, "group");
-        String resource = new GroupResource(group, Read.text(parent, "resource")).toString();
-        String namespace = Read.text(parent, "namespace");
+        String group = Cells.text(parent, "group");
+        String resource = new GroupResource(group, Cells.text(parent, "resource")).toString();
+        String namespace = Cells.text(parent, "namespace");
         return resource.toLowerCase(Locale.ROOT)
                 + "/"
                 + (namespace.isEmpty() ? "" : namespace + "/")
-                + Read.text(parent, "name");
+                + Cells.text(parent, "name");
     }
 }

@@ -1,7 +1,7 @@
 package io.davit.builtin.networking;
 
 import io.davit.builtin.rules.Field;
-import io.davit.builtin.rules.Rules;
+import io.davit.builtin.rules.FieldValidator;
 import io.davit.model.name.Names;
 
 /** Validates object references that consist of an API group, a kind and a name. */
@@ -9,11 +9,11 @@ final class ReferenceRules {
 
     private ReferenceRules() {}
 
-    static void typed(Field reference, Rules rules) {
+    static void typed(Field reference, FieldValidator fieldValidator) {
         if (reference.get("apiGroup").isPresent()) {
-            rules.text(reference.get("apiGroup"), Names::dns1123Subdomain);
+            fieldValidator.text(reference.get("apiGroup"), Names::dns1123Subdomain);
         }
-        rules.neededText(reference.get("kind"), Names::pathSegment);
-        rules.neededText(reference.get("name"), Names::pathSegment);
+        fieldValidator.neededText(reference.get("kind"), Names::pathSegment);
+        fieldValidator.neededText(reference.get("name"), Names::pathSegment);
     }
 }

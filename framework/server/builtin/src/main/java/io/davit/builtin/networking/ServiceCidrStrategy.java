@@ -1,10 +1,10 @@
 package io.davit.builtin.networking;
 
 import io.davit.builtin.kind.KindStrategy;
-import io.davit.builtin.rules.Addresses;
 import io.davit.builtin.rules.Field;
-import io.davit.builtin.rules.Rules;
-import io.davit.builtin.rules.Shown;
+import io.davit.builtin.rules.FieldValidator;
+import io.davit.builtin.rules.GoStructFormat;
+import io.davit.builtin.rules.IpValidation;
 import io.davit.model.error.FieldErrors;
 import io.davit.model.name.Names;
 import java.util.List;
@@ -22,22 +22,23 @@ final class ServiceCidrStrategy extends KindStrategy {
     @Override
     public void validate(ObjectNode object, FieldErrors errors) {
         Field blocks = Field.of(object).get("spec", "cidrs");
-        Rules rules = Rules.into(errors);
+        FieldValidator fieldValidator = FieldValidator.into(errors);
         if (blocks.size() == 0) {
-            rules.required(blocks, "at least one CIDR required");
+            fieldValidator.required(blocks, "at least one CIDR required");
             return;
         }
         if (blocks.size() > 2) {
             errors.invalid(
                     blocks.path(),
-                    Shown.of("ServiceCIDRSpec", Field.of(object).get("spec").value()),
+                    GoStructFormat.of(
+                            "ServiceCIDRSpec", Field.of(object).get("spec").value()),
                     "may only hold up to 2 values");
             return;
         }
-        blocks.items().forEach(block -> rules.text(block, Addresses::canonicalBlock));
+        blocks.items().forEach(block -> fieldValidator.text(block, IpValidation::canonicalBlock));
         if (blocks.size() == 2
-                && Addresses.sameFamily(blocks.texts().get(0), blocks.texts().get(1))) {
-            rules.invalid(
+                && IpValidation.sameFamily(blocks.texts().get(0), blocks.texts().get(1))) {
+            fieldValidator.invalid(
                     blocks, "may specify no more than one IP for each IP family, i.e 192.168.0.0/24 and 2001:db8::/64");
         }
     }
@@ -53,7 +54,7 @@ final class ServiceCidrStrategy extends KindStrategy {
             return;
         }
         for (int i = 0; i < before.size(); i++) {
-            Rules.into(errors).immutable(now.get(i), before.get(i));
+            FieldValidator.into(errors).immutable(now.get(i), before.get(i));
         }
         if (second) {
             validate(object, errors);
@@ -63,7 +64,7 @@ final class ServiceCidrStrategy extends KindStrategy {
     @Override
     public void warnings(ObjectNode object, @Nullable ObjectNode old, Consumer<String> warn) {
         for (Field block : Field.of(object).get("spec", "cidrs").items()) {
-            Addresses.blockWarning(block.path().toString(), block.text()).forEach(warn);
+            IpValidation.blockWarning(block.path().toString(), block.text()).forEach(warn);
         }
     }
 }

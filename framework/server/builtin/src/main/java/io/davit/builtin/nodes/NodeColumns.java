@@ -1,9 +1,9 @@
 package io.davit.builtin.nodes;
 
 import io.davit.kinds.table.Ages;
-import io.davit.kinds.table.Columns;
-import io.davit.kinds.table.Read;
+import io.davit.kinds.table.Cells;
 import io.davit.kinds.table.TablePrinter;
+import io.davit.kinds.table.TablePrinterBuilder;
 import java.util.TreeSet;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -16,38 +16,35 @@ final class NodeColumns {
     private NodeColumns() {}
 
     static TablePrinter nodes() {
-        return Columns.named()
+        return TablePrinterBuilder.named()
                 .text("Status", "Whether the node is ready for pods.", NodeColumns::nodeStatus)
                 .text("Roles", "The roles of the node.", NodeColumns::roles)
                 .age()
-                .text(
-                        "Version",
-                        "The kubelet version.",
-                        n -> Read.text(n, "status", "nodeInfo", "kubeletVersion"))
+                .text("Version", "The kubelet version.", n -> Cells.text(n, "status", "nodeInfo", "kubeletVersion"))
                 .wide()
                 .text("Internal-IP", "The node's first internal IP address.", n -> address(n, "InternalIP"))
                 .text("External-IP", "The node's first external IP address.", n -> address(n, "ExternalIP"))
                 .text(
                         "OS-Image",
                         "The operating system image.",
-                        n -> Read.textOr(Ages.UNKNOWN, n, "status", "nodeInfo", "osImage"))
+                        n -> Cells.textOr(Ages.UNKNOWN, n, "status", "nodeInfo", "osImage"))
                 .text("Kernel-Version", "The kernel version and architecture.", NodeColumns::kernel)
                 .text(
                         "Container-Runtime",
                         "The container runtime and its version.",
-                        n -> Read.textOr(Ages.UNKNOWN, n, "status", "nodeInfo", "containerRuntimeVersion"))
+                        n -> Cells.textOr(Ages.UNKNOWN, n, "status", "nodeInfo", "containerRuntimeVersion"))
                 .build();
     }
 
     private static String nodeStatus(ObjectNode node) {
         String ready =
-                Read.condition(node, "Ready") == null ? "Unknown" : Read.isTrue(node, "Ready") ? "Ready" : "NotReady";
-        return Read.flag(node, "spec", "unschedulable") ? ready + ",SchedulingDisabled" : ready;
+                Cells.condition(node, "Ready") == null ? "Unknown" : Cells.isTrue(node, "Ready") ? "Ready" : "NotReady";
+        return Cells.flag(node, "spec", "unschedulable") ? ready + ",SchedulingDisabled" : ready;
     }
 
     private static String roles(ObjectNode node) {
         TreeSet<String> roles = new TreeSet<>();
-        Read.at(node, "metadata", "labels").properties().forEach(label -> {
+        Cells.at(node, "metadata", "labels").properties().forEach(label -> {
             if (label.getKey().startsWith(ROLE)) {
                 roles.add(label.getKey().substring(ROLE.length()));
             } else if (label.getKey().equals("kubernetes.io/role")) {
@@ -55,21 +52,21 @@ final class NodeColumns {
             }
         });
         roles.remove("");
-        return roles.isEmpty() ? Read.NONE : String.join(",", roles);
+        return roles.isEmpty() ? Cells.NONE : String.join(",", roles);
     }
 
     private static String address(ObjectNode node, String type) {
-        for (JsonNode each : Read.at(node, "status", "addresses")) {
-            if (Read.text(each, "type").equals(type)) {
-                return Read.text(each, "address");
+        for (JsonNode each : Cells.at(node, "status", "addresses")) {
+            if (Cells.text(each, "type").equals(type)) {
+                return Cells.text(each, "address");
             }
         }
-        return Read.NONE;
+        return Cells.NONE;
     }
 
     private static String kernel(ObjectNode node) {
-        String version = Read.text(node, "status", "nodeInfo", "kernelVersion");
-        String architecture = Read.text(node, "status", "nodeInfo", "architecture");
+        String version = Cells.text(node, "status", "nodeInfo", "kernelVersion");
+        String architecture = Cells.text(node, "status", "nodeInfo", "architecture");
         if (version.isEmpty()) {
             return Ages.UNKNOWN;
         }
@@ -77,8 +74,8 @@ final class NodeColumns {
     }
 
     static TablePrinter runtimeClasses() {
-        return Columns.named()
-                .text("Handler", "The name of the handler in the container runtime.", r -> Read.text(r, "handler"))
+        return TablePrinterBuilder.named()
+                .text("Handler", "The name of the handler in the container runtime.", r -> Cells.text(r, "handler"))
                 .age()
                 .build();
     }

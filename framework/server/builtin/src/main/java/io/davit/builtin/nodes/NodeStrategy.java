@@ -2,12 +2,12 @@ package io.davit.builtin.nodes;
 
 import io.davit.builtin.kind.KindStrategy;
 import io.davit.builtin.limits.ResourceNames;
-import io.davit.builtin.rules.Addresses;
+import io.davit.builtin.rules.Defaulting;
 import io.davit.builtin.rules.Field;
-import io.davit.builtin.rules.Fill;
+import io.davit.builtin.rules.FieldValidator;
 import io.davit.builtin.rules.GoJson;
-import io.davit.builtin.rules.Rules;
-import io.davit.builtin.rules.Shown;
+import io.davit.builtin.rules.GoStructFormat;
+import io.davit.builtin.rules.IpValidation;
 import io.davit.kinds.Strategy;
 import io.davit.model.error.FieldErrors;
 import io.davit.model.error.FieldPath;
@@ -33,9 +33,9 @@ final class NodeStrategy extends KindStrategy {
 
     @Override
     public void defaults(ObjectNode object) {
-        ObjectNode spec = Fill.object(object, "spec");
+        ObjectNode spec = Defaulting.object(object, "spec");
         ranges(spec);
-        ObjectNode status = Fill.object(object, "status");
+        ObjectNode status = Defaulting.object(object, "status");
         if (status.path("allocatable").isEmpty() && status.get("capacity") instanceof ObjectNode capacity) {
             status.set("allocatable", capacity.deepCopy());
         }
@@ -54,35 +54,35 @@ final class NodeStrategy extends KindStrategy {
 
     @Override
     protected void created(ObjectNode object) {
-        Fill.object(object, "status").remove("config");
-        Fill.object(object, "spec").remove("configSource");
+        Defaulting.object(object, "status").remove("config");
+        Defaulting.object(object, "spec").remove("configSource");
     }
 
     @Override
     protected void updated(ObjectNode object, ObjectNode old) {
-        Fill.keep("status", object, old);
-        Fill.object(object, "spec").remove("configSource");
+        Defaulting.keep("status", object, old);
+        Defaulting.object(object, "spec").remove("configSource");
     }
 
     @Override
     public void validate(ObjectNode object, FieldErrors errors) {
-        Rules rules = Rules.into(errors);
-        avoidedPods(Field.of(object), rules);
-        NodeTaints.check(Field.of(object).get("spec", "taints"), rules);
+        FieldValidator fieldValidator = FieldValidator.into(errors);
+        avoidedPods(Field.of(object), fieldValidator);
+        TaintRules.check(Field.of(object).get("spec", "taints"), fieldValidator);
         for (String list : List.of("capacity", "allocatable")) {
             for (Field.Entry amount : Field.of(object).get("status", list).entries()) {
                 FieldPath path = FieldPath.of("status", list, amount.key());
-                ResourceNames.checkAmount(amount.key(), amount.value().as(path), rules);
+                ResourceNames.checkAmount(amount.key(), amount.value().as(path), fieldValidator);
             }
         }
         Field ranges = Field.of(object).get("spec", "podCIDRs");
-        ranges.items().forEach(range -> rules.text(range, Addresses::block));
-        if (ranges.size() > 2 || (ranges.size() == 2 && !Addresses.bothFamilies(ranges.texts()))) {
-            rules.invalid(ranges, "may specify no more than one CIDR for each IP family");
+        ranges.items().forEach(range -> fieldValidator.text(range, IpValidation::block));
+        if (ranges.size() > 2 || (ranges.size() == 2 && !IpValidation.bothFamilies(ranges.texts()))) {
+            fieldValidator.invalid(ranges, "may specify no more than one CIDR for each IP family");
         }
     }
 
-    private static void avoidedPods(Field node, Rules rules) {
+    private static void avoidedPods(Field node, FieldValidator fieldValidator) {
         Field annotation = node.get("metadata", "annotations").get(AVOID);
         if (annotation.isAbsent()) {
             return;
@@ -90,7 +90,7 @@ final class NodeStrategy extends KindStrategy {
         FieldPath path = FieldPath.of("metadata", "annotations");
         String wrong = GoJson.objectProblem(annotation.text());
         if (!wrong.isEmpty()) {
-            rules.errors().invalid(path.child("AvoidPods"), AVOID, wrong);
+            fieldValidator.errors().invalid(path.child("AvoidPods"), AVOID, wrong);
             return;
         }
         Field entries = Field.of(Json.parse(annotation.text())).get("preferAvoidPods");
@@ -98,9 +98,10 @@ final class NodeStrategy extends KindStrategy {
             Field controller = entries.items().get(i).get("podSignature", "podController");
             FieldPath signature = path.child(AVOID).index(i).child("PodSignature");
             if (controller.isAbsent()) {
-                rules.errors().required(signature, "");
+                fieldValidator.errors().required(signature, "");
             } else if (!controller.get("controller").isTrue()) {
-                rules.errors()
+                fieldValidator
+                        .errors()
                         .invalid(
                                 signature.child("PodController").child("Controller"),
                                 controller.get("controller").isTrue(),
@@ -112,28 +113,29 @@ final class NodeStrategy extends KindStrategy {
     @Override
     public void validateUpdate(ObjectNode object, ObjectNode old, FieldErrors errors) {
         validate(object, errors);
-        Rules rules = Rules.into(errors);
-        avoidedPods(Field.of(object), rules);
+        FieldValidator fieldValidator = FieldValidator.into(errors);
+        avoidedPods(Field.of(object), fieldValidator);
         addresses(Field.of(object).get("status", "addresses"), errors);
         Field now = Field.of(object).get("spec");
         Field before = Field.of(old).get("spec");
         Field ranges = now.get("podCIDRs");
         List<String> earlier = before.get("podCIDRs").texts();
         if (!earlier.isEmpty() && ranges.size() != earlier.size()) {
-            rules.forbidden(ranges, CIDR_KEPT);
+            fieldValidator.forbidden(ranges, CIDR_KEPT);
         } else {
             for (int i = 0; i < earlier.size(); i++) {
                 if (!earlier.get(i).equals(ranges.texts().get(i))) {
-                    rules.forbidden(ranges, CIDR_KEPT);
+                    fieldValidator.forbidden(ranges, CIDR_KEPT);
                 }
             }
         }
         if (!before.get("providerID").isZero() && !before.get("providerID").same(now.get("providerID"))) {
-            rules.forbidden(now.get("providerID"), "node updates may not change providerID except from \"\" to valid");
+            fieldValidator.forbidden(
+                    now.get("providerID"), "node updates may not change providerID except from \"\" to valid");
         }
-        NodeTaints.check(now.get("taints"), rules);
+        TaintRules.check(now.get("taints"), fieldValidator);
         if (!now.get("externalID").text().equals(before.get("externalID").text())) {
-            rules.forbidden(now.get("externalID"), "may not be updated");
+            fieldValidator.forbidden(now.get("externalID"), "may not be updated");
         }
     }
 
@@ -141,7 +143,7 @@ final class NodeStrategy extends KindStrategy {
         Set<JsonNode> seen = new HashSet<>();
         for (Field address : addresses.items()) {
             if (!seen.add(address.value())) {
-                errors.duplicate(address.path(), Shown.of("NodeAddress", address.value()));
+                errors.duplicate(address.path(), GoStructFormat.of("NodeAddress", address.value()));
             }
         }
     }
@@ -155,6 +157,6 @@ final class NodeStrategy extends KindStrategy {
 
     @Override
     public @Nullable Strategy subresource(String name) {
-        return name.equals("status") ? new NodeStatusPart(this) : null;
+        return name.equals("status") ? new NodeStatusStrategy(this) : null;
     }
 }

@@ -4,8 +4,8 @@ import io.davit.builtin.kind.KindStrategy;
 import io.davit.builtin.limits.ResourceNames;
 import io.davit.builtin.pods.SchedulingRules;
 import io.davit.builtin.rules.Field;
-import io.davit.builtin.rules.Rules;
-import io.davit.builtin.rules.Shown;
+import io.davit.builtin.rules.FieldValidator;
+import io.davit.builtin.rules.GoStructFormat;
 import io.davit.model.error.FieldErrors;
 import io.davit.model.error.FieldPath;
 import io.davit.model.name.Names;
@@ -21,17 +21,17 @@ final class RuntimeClassStrategy extends KindStrategy {
 
     @Override
     public void validate(ObjectNode object, FieldErrors errors) {
-        Rules rules = Rules.into(errors);
+        FieldValidator fieldValidator = FieldValidator.into(errors);
         Field runtimeClass = Field.of(object);
-        rules.neededText(runtimeClass.get("handler"), Names::dns1123Label);
+        fieldValidator.neededText(runtimeClass.get("handler"), Names::dns1123Label);
         for (Field.Entry amount : runtimeClass.get("overhead", "podFixed").entries()) {
             FieldPath path = FieldPath.of("overhead", "limits").key(amount.key());
-            ResourceNames.checkOfContainer(path, amount.key(), rules);
-            ResourceNames.checkAmount(amount.key(), amount.value().as(path), rules);
+            ResourceNames.checkOfContainer(path, amount.key(), fieldValidator);
+            ResourceNames.checkAmount(amount.key(), amount.value().as(path), fieldValidator);
         }
         Field scheduling = runtimeClass.get("scheduling");
-        rules.labels(scheduling.get("nodeSelector"));
-        SchedulingRules.tolerations(scheduling.get("tolerations"), rules);
+        fieldValidator.labels(scheduling.get("nodeSelector"));
+        SchedulingRules.tolerations(scheduling.get("tolerations"), fieldValidator);
         unique(scheduling.get("tolerations"), errors);
     }
 
@@ -40,7 +40,7 @@ final class RuntimeClassStrategy extends KindStrategy {
         for (int i = 1; i < all.size(); i++) {
             Field each = all.get(i);
             if (all.subList(0, i).stream().anyMatch(each::same)) {
-                errors.duplicate(each.path(), Shown.of("Toleration", each.value()));
+                errors.duplicate(each.path(), GoStructFormat.of("Toleration", each.value()));
             }
         }
     }
@@ -48,7 +48,7 @@ final class RuntimeClassStrategy extends KindStrategy {
     @Override
     public void validateUpdate(ObjectNode object, ObjectNode old, FieldErrors errors) {
         validate(object, errors);
-        Rules.into(errors)
+        FieldValidator.into(errors)
                 .immutable(Field.of(object).get("handler"), Field.of(old).get("handler"));
     }
 }

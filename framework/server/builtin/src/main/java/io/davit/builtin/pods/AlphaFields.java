@@ -1,6 +1,6 @@
 package io.davit.builtin.pods;
 
-import io.davit.builtin.rules.Fill;
+import io.davit.builtin.rules.Defaulting;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -39,14 +39,14 @@ public final class AlphaFields {
      * @param owner the pod or pod template that contains the {@code spec}; null if there is none
      */
     public static void dropFromSpec(@Nullable ObjectNode owner, @Nullable ObjectNode old) {
-        ObjectNode spec = Fill.existing(owner, "spec");
+        ObjectNode spec = Defaulting.existing(owner, "spec");
         List<ObjectNode> signalled = new ArrayList<>();
         for (String list : List.of("containers", "initContainers", "ephemeralContainers")) {
-            Fill.objects(spec, list).stream()
+            Defaulting.objects(spec, list).stream()
                     .filter(container -> container.path("lifecycle").hasNonNull("stopSignal"))
                     .forEach(signalled::add);
         }
-        drop(OF_SPECS, spec, Fill.existing(old, "spec"));
+        drop(OF_SPECS, spec, Defaulting.existing(old, "spec"));
         signalled.stream()
                 .filter(container -> container.path("lifecycle").isEmpty())
                 .forEach(container -> container.remove("lifecycle"));
@@ -58,11 +58,11 @@ public final class AlphaFields {
     }
 
     static void dropFromStatus(ObjectNode pod, ObjectNode old) {
-        drop(OF_STATUSES, Fill.existing(pod, "status"), Fill.existing(old, "status"));
+        drop(OF_STATUSES, Defaulting.existing(pod, "status"), Defaulting.existing(old, "status"));
     }
 
     private static @Nullable ObjectNode template(@Nullable ObjectNode workload) {
-        return Fill.existing(Fill.existing(workload, "spec"), "template");
+        return Defaulting.existing(Defaulting.existing(workload, "spec"), "template");
     }
 
     private static void drop(List<List<String>> features, @Nullable ObjectNode from, @Nullable ObjectNode old) {

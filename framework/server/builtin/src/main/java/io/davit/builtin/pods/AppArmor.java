@@ -1,8 +1,8 @@
 package io.davit.builtin.pods;
 
+import io.davit.builtin.rules.Defaulting;
 import io.davit.builtin.rules.Field;
-import io.davit.builtin.rules.Fill;
-import io.davit.builtin.rules.Same;
+import io.davit.builtin.rules.SemanticEquality;
 import io.davit.model.json.Json;
 import java.util.ArrayList;
 import java.util.List;
@@ -35,12 +35,12 @@ final class AppArmor {
     }
 
     private static boolean isPath(String path) {
-        return !path.isEmpty() && !Checks.isBlankPadded(path) && path.length() <= SecurityRules.APP_ARMOR_MAX;
+        return !path.isEmpty() && !PodFieldChecks.isBlankPadded(path) && path.length() <= SecurityRules.APP_ARMOR_MAX;
     }
 
     /** Copies the annotations to the fields of containers that have no profile. */
     static void takeOver(ObjectNode pod) {
-        ObjectNode spec = Fill.object(pod, "spec");
+        ObjectNode spec = Defaulting.object(pod, "spec");
         if (spec.path("os").path("name").asString("").equals("windows")) {
             return;
         }
@@ -51,15 +51,16 @@ final class AppArmor {
             ObjectNode profile = annotation.isAbsent() ? null : profile(annotation.text());
             if (profile != null
                     && !container.path("securityContext").has(FIELD)
-                    && !Same.same(profile, spec.path("securityContext").get(FIELD))) {
-                Fill.object(container, "securityContext").set(FIELD, profile);
+                    && !SemanticEquality.same(
+                            profile, spec.path("securityContext").get(FIELD))) {
+                Defaulting.object(container, "securityContext").set(FIELD, profile);
             }
         }
     }
 
     private static List<ObjectNode> containers(ObjectNode spec) {
-        List<ObjectNode> all = new ArrayList<>(Fill.objects(spec, "initContainers"));
-        all.addAll(Fill.objects(spec, "containers"));
+        List<ObjectNode> all = new ArrayList<>(Defaulting.objects(spec, "initContainers"));
+        all.addAll(Defaulting.objects(spec, "containers"));
         return all;
     }
 
@@ -79,7 +80,7 @@ final class AppArmor {
             }
             ObjectNode profile = profile(annotation.text());
             Field ofPod = spec.get("securityContext").get(FIELD);
-            if (profile == null || !Same.same(profile, ofPod.object())) {
+            if (profile == null || !SemanticEquality.same(profile, ofPod.object())) {
                 warn.accept(annotation.path() + OLD);
             }
         }

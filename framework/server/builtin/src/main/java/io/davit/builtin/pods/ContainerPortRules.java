@@ -1,7 +1,7 @@
 package io.davit.builtin.pods;
 
 import io.davit.builtin.rules.Field;
-import io.davit.builtin.rules.Rules;
+import io.davit.builtin.rules.FieldValidator;
 import io.davit.model.error.FieldPath;
 import io.davit.model.name.Names;
 import java.util.HashSet;
@@ -13,30 +13,30 @@ final class ContainerPortRules {
 
     private ContainerPortRules() {}
 
-    static void check(Field ports, Rules rules) {
+    static void check(Field ports, FieldValidator fieldValidator) {
         Set<String> names = new HashSet<>();
         for (Field port : ports.items()) {
             Field name = port.get("name");
-            if (!name.text().isEmpty() && rules.text(name, Names::portName) && !names.add(name.text())) {
-                rules.errors().duplicate(name.path(), name.text());
+            if (!name.text().isEmpty() && fieldValidator.text(name, Names::portName) && !names.add(name.text())) {
+                fieldValidator.errors().duplicate(name.path(), name.text());
             }
             Field number = port.get("containerPort");
             if (number.number() == 0) {
-                rules.required(number);
+                fieldValidator.required(number);
             } else {
-                rules.port(number);
+                fieldValidator.port(number);
             }
             if (port.get("hostPort").number() != 0) {
-                rules.port(port.get("hostPort"));
+                fieldValidator.port(port.get("hostPort"));
             }
-            Checks.neededOneOf(port.get("protocol"), rules, "SCTP", "TCP", "UDP");
+            PodFieldChecks.neededOneOf(port.get("protocol"), fieldValidator, "SCTP", "TCP", "UDP");
         }
     }
 
     /**
      * @param path the path of the container list in error messages
      */
-    static void hostPortsDiffer(List<Field> containers, FieldPath path, Rules rules) {
+    static void hostPortsDiffer(List<Field> containers, FieldPath path, FieldValidator fieldValidator) {
         Set<String> taken = new HashSet<>();
         for (int i = 0; i < containers.size(); i++) {
             List<Field> ports = containers.get(i).get("ports").items();
@@ -46,7 +46,8 @@ final class ContainerPortRules {
                 String key =
                         port.get("protocol").text() + "/" + port.get("hostIP").text() + "/" + host;
                 if (host != 0 && !taken.add(key)) {
-                    rules.errors()
+                    fieldValidator
+                            .errors()
                             .duplicate(path.index(i).child("ports").index(j).child("hostPort"), key);
                 }
             }
@@ -56,7 +57,7 @@ final class ContainerPortRules {
     /**
      * With {@code hostNetwork}, requires each host port to equal its container port. A template may omit the host port.
      */
-    static void matchHostPorts(Field spec, boolean isPod, Rules rules) {
+    static void matchHostPorts(Field spec, boolean isPod, FieldValidator fieldValidator) {
         if (!spec.get("hostNetwork").isTrue()) {
             return;
         }
@@ -64,7 +65,8 @@ final class ContainerPortRules {
             for (Field port : container.get("ports").items()) {
                 long host = port.get("hostPort").number();
                 if ((isPod || host != 0) && host != port.get("containerPort").number()) {
-                    rules.errors()
+                    fieldValidator
+                            .errors()
                             .invalid(
                                     port.get("hostPort").path(),
                                     host,

@@ -1,7 +1,7 @@
 package io.davit.builtin.pods;
 
 import io.davit.builtin.rules.Field;
-import io.davit.builtin.rules.Rules;
+import io.davit.builtin.rules.FieldValidator;
 import io.davit.model.name.Names;
 import java.util.HashSet;
 import java.util.List;
@@ -22,76 +22,76 @@ final class ContainerRules {
     private ContainerRules() {}
 
     static void containers(PodContext pod) {
-        Rules rules = pod.rules();
+        FieldValidator fieldValidator = pod.rules();
         Field containers = pod.spec().get("containers");
         if (containers.size() == 0) {
-            rules.required(containers);
+            fieldValidator.required(containers);
             return;
         }
         Set<String> names = new HashSet<>();
         for (Field container : containers.items()) {
             common(container, pod);
-            unique(container, names, rules);
+            unique(container, names, fieldValidator);
             ProbeRules.lifecycle(container.get("lifecycle"), pod);
             ProbeRules.probes(container, pod);
-            restartPolicy(container, rules);
+            restartPolicy(container, fieldValidator);
         }
-        ContainerPortRules.hostPortsDiffer(containers.items(), containers.path(), rules);
+        ContainerPortRules.hostPortsDiffer(containers.items(), containers.path(), fieldValidator);
     }
 
     static void initContainers(PodContext pod) {
-        Rules rules = pod.rules();
+        FieldValidator fieldValidator = pod.rules();
         Set<String> names = new HashSet<>(names(pod.spec().get("containers")));
         Field all = pod.spec().get("initContainers");
         for (Field container : all.items()) {
             common(container, pod);
-            restartPolicy(container, rules);
-            unique(container, names, rules);
+            restartPolicy(container, fieldValidator);
+            unique(container, names, fieldValidator);
             // Each container is checked alone, so errors always show index 0.
-            ContainerPortRules.hostPortsDiffer(List.of(container), all.path(), rules);
+            ContainerPortRules.hostPortsDiffer(List.of(container), all.path(), fieldValidator);
             if (Containers.isSidecar(container)) {
                 ProbeRules.lifecycle(container.get("lifecycle"), pod);
                 ProbeRules.probes(container, pod);
             } else {
                 for (String field : List.of("lifecycle", "livenessProbe", "readinessProbe", "startupProbe")) {
-                    Checks.forbidIfSet(container.get(field), ONLY_SIDECARS, rules);
+                    PodFieldChecks.forbidIfSet(container.get(field), ONLY_SIDECARS, fieldValidator);
                 }
                 if (container.get("resizePolicy").size() > 0) {
-                    rules.invalid(container.get("resizePolicy"), "must not be set for init containers");
+                    fieldValidator.invalid(container.get("resizePolicy"), "must not be set for init containers");
                 }
             }
         }
     }
 
     static void ephemeralContainers(PodContext pod) {
-        Rules rules = pod.rules();
+        FieldValidator fieldValidator = pod.rules();
         Set<String> others = new HashSet<>(names(pod.spec().get("containers")));
         others.addAll(names(pod.spec().get("initContainers")));
         Set<String> names = new HashSet<>(others);
         for (Field container : pod.spec().get("ephemeralContainers").items()) {
             common(container, pod);
-            imageWithoutBlanks(container, rules);
+            imageWithoutBlanks(container, fieldValidator);
             Field name = container.get("name");
             if (!names.add(name.text())) {
-                rules.errors().duplicate(name.path(), name.text());
+                fieldValidator.errors().duplicate(name.path(), name.text());
             }
             Field target = container.get("targetContainerName");
             if (!target.text().isEmpty() && !others.contains(target.text())) {
-                rules.errors().notFound(target.path(), target.text());
+                fieldValidator.errors().notFound(target.path(), target.text());
             }
             for (String field : NEVER_EPHEMERAL_LISTS) {
                 if (container.get(field).size() > 0
                         || container.get(field).value().isArray()) {
-                    rules.forbidden(container.get(field), NOT_EPHEMERAL);
+                    fieldValidator.forbidden(container.get(field), NOT_EPHEMERAL);
                 }
             }
             for (String field : NEVER_EPHEMERAL) {
-                Checks.forbidIfSet(container.get(field), NOT_EPHEMERAL, rules);
+                PodFieldChecks.forbidIfSet(container.get(field), NOT_EPHEMERAL, fieldValidator);
             }
             for (Field mount : container.get("volumeMounts").items()) {
                 for (String sub : List.of("subPath", "subPathExpr")) {
                     if (!mount.get(sub).text().isEmpty()) {
-                        rules.forbidden(mount.get(sub), NOT_EPHEMERAL);
+                        fieldValidator.forbidden(mount.get(sub), NOT_EPHEMERAL);
                     }
                 }
             }
@@ -99,72 +99,74 @@ final class ContainerRules {
     }
 
     /** Rejects whitespace around an image name in a pod. Templates allow it for backward compatibility. */
-    static void imageWithoutBlanks(Field container, Rules rules) {
-        if (Checks.isBlankPadded(container.get("image").text())) {
-            rules.invalid(container.get("image"), "must not have leading or trailing whitespace");
+    static void imageWithoutBlanks(Field container, FieldValidator fieldValidator) {
+        if (PodFieldChecks.isBlankPadded(container.get("image").text())) {
+            fieldValidator.invalid(container.get("image"), "must not have leading or trailing whitespace");
         }
     }
 
     private static void common(Field container, PodContext pod) {
-        Rules rules = pod.rules();
-        rules.neededText(container.get("name"), Names::dns1123Label);
-        rules.needed(container.get("image"));
-        Checks.neededOneOf(container.get("terminationMessagePolicy"), rules, "File", "FallbackToLogsOnError");
-        ContainerPortRules.check(container.get("ports"), rules);
-        EnvRules.check(container.get("env"), pod.volumes(), rules);
-        EnvRules.checkFrom(container.get("envFrom"), rules);
+        FieldValidator fieldValidator = pod.rules();
+        fieldValidator.neededText(container.get("name"), Names::dns1123Label);
+        fieldValidator.requireNonEmpty(container.get("image"));
+        PodFieldChecks.neededOneOf(
+                container.get("terminationMessagePolicy"), fieldValidator, "File", "FallbackToLogsOnError");
+        ContainerPortRules.check(container.get("ports"), fieldValidator);
+        EnvRules.check(container.get("env"), pod.volumes(), fieldValidator);
+        EnvRules.checkFrom(container.get("envFrom"), fieldValidator);
         MountRules.check(container, pod);
-        Checks.pullPolicy(container.get("imagePullPolicy"), rules);
-        ResourceRules.check(container.get("resources"), pod.claims(), rules);
+        PodFieldChecks.pullPolicy(container.get("imagePullPolicy"), fieldValidator);
+        ResourceRules.check(container.get("resources"), pod.claims(), fieldValidator);
         resizePolicy(container.get("resizePolicy"), pod);
         SecurityRules.container(container.get("securityContext"), pod);
     }
 
-    private static void unique(Field container, Set<String> names, Rules rules) {
+    private static void unique(Field container, Set<String> names, FieldValidator fieldValidator) {
         Field name = container.get("name");
         if (!name.text().isEmpty() && !names.add(name.text())) {
-            rules.errors().duplicate(name.path(), name.text());
+            fieldValidator.errors().duplicate(name.path(), name.text());
         }
     }
 
-    private static void restartPolicy(Field container, Rules rules) {
+    private static void restartPolicy(Field container, FieldValidator fieldValidator) {
         Field policy = container.get("restartPolicy");
         Field restartRules = container.get("restartPolicyRules");
-        Checks.oneOfIfSet(policy, rules, "Always", "Never", "OnFailure");
+        PodFieldChecks.oneOfIfSet(policy, fieldValidator, "Always", "Never", "OnFailure");
         if (restartRules.size() > 0 && policy.isAbsent()) {
-            rules.required(policy, "must specify restartPolicy when restart rules are used");
+            fieldValidator.required(policy, "must specify restartPolicy when restart rules are used");
         }
         if (restartRules.size() > RESTART_RULES_MAX) {
-            rules.errors().tooMany(restartRules.path(), restartRules.size(), RESTART_RULES_MAX);
+            fieldValidator.errors().tooMany(restartRules.path(), restartRules.size(), RESTART_RULES_MAX);
         }
         for (Field rule : restartRules.items()) {
-            rules.oneOf(rule.get("action"), "Restart", "RestartAllContainers");
+            fieldValidator.oneOf(rule.get("action"), "Restart", "RestartAllContainers");
             Field codes = rule.get("exitCodes");
             if (codes.isAbsent()) {
-                rules.required(codes, "must be specified");
+                fieldValidator.required(codes, "must be specified");
                 continue;
             }
-            Checks.neededOneOf(codes.get("operator"), rules, "In", "NotIn");
+            PodFieldChecks.neededOneOf(codes.get("operator"), fieldValidator, "In", "NotIn");
             if (codes.get("values").size() > EXIT_CODES_MAX) {
-                rules.errors()
+                fieldValidator
+                        .errors()
                         .tooMany(codes.get("values").path(), codes.get("values").size(), EXIT_CODES_MAX);
             }
         }
     }
 
     private static void resizePolicy(Field policies, PodContext pod) {
-        Rules rules = pod.rules();
+        FieldValidator fieldValidator = pod.rules();
         Set<String> resources = new HashSet<>();
         for (Field policy : policies.items()) {
             String resource = policy.get("resourceName").text();
             if (!resources.add(resource)) {
-                rules.errors().duplicate(policy.path(), resource);
+                fieldValidator.errors().duplicate(policy.path(), resource);
             }
-            Checks.neededOneOf(policy.get("resourceName").as(policies.path()), rules, "cpu", "memory");
+            PodFieldChecks.neededOneOf(policy.get("resourceName").as(policies.path()), fieldValidator, "cpu", "memory");
             Field restart = policy.get("restartPolicy").as(policies.path());
-            Checks.neededOneOf(restart, rules, "NotRequired", "RestartContainer");
+            PodFieldChecks.neededOneOf(restart, fieldValidator, "NotRequired", "RestartContainer");
             if (pod.spec().get("restartPolicy").is("Never") && !restart.is("NotRequired")) {
-                rules.invalidText(restart, "must be 'NotRequired' when `restartPolicy` is 'Never'");
+                fieldValidator.invalidText(restart, "must be 'NotRequired' when `restartPolicy` is 'Never'");
             }
         }
     }

@@ -1,7 +1,7 @@
 package io.davit.builtin.pods;
 
 import io.davit.builtin.rules.Field;
-import io.davit.builtin.rules.Rules;
+import io.davit.builtin.rules.FieldValidator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -17,7 +17,7 @@ final class ContainerStatusRules {
     private ContainerStatusRules() {}
 
     /** Rejects the restart of a terminated container whose restart policy forbids it. */
-    static void restarts(Field status, Field oldStatus, Field spec, Rules rules) {
+    static void restarts(Field status, Field oldStatus, Field spec, FieldValidator fieldValidator) {
         boolean anyMayRestartAll = Stream.of("initContainers", "containers")
                 .flatMap(list -> spec.get(list).items().stream())
                 .flatMap(container -> container.get("restartPolicyRules").items().stream())
@@ -29,20 +29,25 @@ final class ContainerStatusRules {
                     oldStatus,
                     spec.get("containers").items(),
                     spec,
-                    rules);
+                    fieldValidator);
             restarts(
                     "initContainerStatuses",
                     status,
                     oldStatus,
                     spec.get("initContainers").items(),
                     spec,
-                    rules);
+                    fieldValidator);
         }
-        restarts(LAST, status, oldStatus, List.of(), spec, rules);
+        restarts(LAST, status, oldStatus, List.of(), spec, fieldValidator);
     }
 
     private static void restarts(
-            String list, Field status, Field oldStatus, List<Field> containers, Field spec, Rules rules) {
+            String list,
+            Field status,
+            Field oldStatus,
+            List<Field> containers,
+            Field spec,
+            FieldValidator fieldValidator) {
         List<Field> before = oldStatus.get(list).items();
         for (int i = 0; i < before.size(); i++) {
             Field terminated = before.get(i).get("state").get("terminated");
@@ -56,7 +61,8 @@ final class ContainerStatusRules {
                             named(containers, name),
                             spec,
                             terminated.get("exitCode").number())) {
-                rules.errors()
+                fieldValidator
+                        .errors()
                         .forbidden(
                                 status.get(list).path().index(i).child("state"),
                                 "may not be transitioned to non-terminated state");
@@ -101,61 +107,63 @@ final class ContainerStatusRules {
     /**
      * @param system the pod's {@code spec.os}; Linux if it is not set
      */
-    static void users(Field status, String system, Rules rules) {
+    static void users(Field status, String system, FieldValidator fieldValidator) {
         for (String list : List.of("containerStatuses", "initContainerStatuses", LAST)) {
             for (Field container : status.get(list).items()) {
                 Field linux = container.get("user").get("linux");
                 if (linux.isPresent() && system.equals("windows")) {
-                    rules.forbidden(linux, "cannot be set for a windows pod");
+                    fieldValidator.forbidden(linux, "cannot be set for a windows pod");
                 } else if (linux.isPresent() && (system.isEmpty() || system.equals("linux"))) {
-                    id(linux.get("uid"), rules);
-                    id(linux.get("gid"), rules);
-                    linux.get("supplementalGroups").items().forEach(group -> id(group, rules));
+                    id(linux.get("uid"), fieldValidator);
+                    id(linux.get("gid"), fieldValidator);
+                    linux.get("supplementalGroups").items().forEach(group -> id(group, fieldValidator));
                 }
             }
         }
     }
 
-    private static void id(Field id, Rules rules) {
+    private static void id(Field id, FieldValidator fieldValidator) {
         if (id.number() < 0 || id.number() > HIGHEST_ID) {
-            rules.errors().invalid(id.path(), id.number(), "must be between 0 and " + HIGHEST_ID + ", inclusive");
+            fieldValidator
+                    .errors()
+                    .invalid(id.path(), id.number(), "must be between 0 and " + HIGHEST_ID + ", inclusive");
         }
     }
 
     /** Validates device health statuses: each must be unique and refer to a resource that the container requests. */
-    static void resources(Field status, Field spec, Rules rules) {
-        resources(status.get("containerStatuses"), spec.get("containers").items(), rules);
+    static void resources(Field status, Field spec, FieldValidator fieldValidator) {
+        resources(status.get("containerStatuses"), spec.get("containers").items(), fieldValidator);
         resources(
-                status.get("initContainerStatuses"), spec.get("initContainers").items(), rules);
+                status.get("initContainerStatuses"), spec.get("initContainers").items(), fieldValidator);
         for (Field container : status.get(LAST).items()) {
             Field given = container.get("allocatedResourcesStatus");
             if (given.size() > 0) {
-                rules.forbidden(given, "must not be specified in container status");
+                fieldValidator.forbidden(given, "must not be specified in container status");
             }
         }
     }
 
-    private static void resources(Field statuses, List<Field> containers, Rules rules) {
+    private static void resources(Field statuses, List<Field> containers, FieldValidator fieldValidator) {
         for (Field status : statuses.items()) {
             Optional<Field> container = named(containers, status.get("name").text());
             for (Field resource : status.get("allocatedResourcesStatus").items()) {
-                container.ifPresent(asking -> asked(resource.get("name"), asking.get("resources"), rules));
+                container.ifPresent(asking -> asked(resource.get("name"), asking.get("resources"), fieldValidator));
                 Set<String> seen = new HashSet<>();
                 for (Field device : resource.get("resources").items()) {
-                    rules.oneOf(device.get("health"), "Healthy", "Unhealthy", "Unknown");
+                    fieldValidator.oneOf(device.get("health"), "Healthy", "Unhealthy", "Unknown");
                     Field id = device.get("resourceID");
                     if (!seen.add(id.text())) {
-                        rules.errors().duplicate(id.path(), id.text());
+                        fieldValidator.errors().duplicate(id.path(), id.text());
                     }
                 }
             }
         }
     }
 
-    private static void asked(Field name, Field resources, Rules rules) {
+    private static void asked(Field name, Field resources, FieldValidator fieldValidator) {
         if (!name.text().startsWith("claim:")) {
             if (resources.get("requests").key(name.text()).isAbsent()) {
-                rules.invalidText(name, "must match one of the container's resource requests");
+                fieldValidator.invalidText(name, "must match one of the container's resource requests");
             }
             return;
         }
@@ -164,7 +172,7 @@ final class ContainerStatusRules {
             return name.is("claim:" + claim.get("name").text() + (request.isEmpty() ? "" : "/" + request));
         });
         if (!claimed) {
-            rules.invalidText(
+            fieldValidator.invalidText(
                     name,
                     "must match one of the container's resource claims in a format 'claim:<claimName>/<request>' or"
                             + " 'claim:<claimName>' if request is empty");

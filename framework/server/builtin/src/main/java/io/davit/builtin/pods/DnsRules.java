@@ -1,8 +1,8 @@
 package io.davit.builtin.pods;
 
-import io.davit.builtin.rules.Addresses;
 import io.davit.builtin.rules.Field;
-import io.davit.builtin.rules.Rules;
+import io.davit.builtin.rules.FieldValidator;
+import io.davit.builtin.rules.IpValidation;
 import io.davit.model.name.Names;
 import java.util.List;
 
@@ -19,38 +19,38 @@ final class DnsRules {
 
     private DnsRules() {}
 
-    static void dns(Field spec, Rules rules) {
+    static void dns(Field spec, FieldValidator fieldValidator) {
         Field config = spec.get("dnsConfig");
         if (spec.get("dnsPolicy").is("None")) {
             if (config.isAbsent()) {
-                rules.required(config, "must provide `dnsConfig` when `dnsPolicy` is None");
+                fieldValidator.required(config, "must provide `dnsConfig` when `dnsPolicy` is None");
                 return;
             }
             if (config.get("nameservers").size() == 0) {
-                rules.required(
+                fieldValidator.required(
                         config.get("nameservers"), "must provide at least one DNS nameserver when `dnsPolicy` is None");
                 return;
             }
         }
         Field servers = config.get("nameservers");
         if (servers.size() > NAMESERVERS_MAX) {
-            rules.invalid(servers, "must not have more than " + NAMESERVERS_MAX + " nameservers");
+            fieldValidator.invalid(servers, "must not have more than " + NAMESERVERS_MAX + " nameservers");
         }
-        servers.items().forEach(server -> rules.text(server, Addresses::address));
-        searches(config.get("searches"), rules);
+        servers.items().forEach(server -> fieldValidator.text(server, IpValidation::address));
+        searches(config.get("searches"), fieldValidator);
         for (Field option : config.get("options").items()) {
             if (option.get("name").text().isEmpty()) {
-                rules.required(option, "must not be empty");
+                fieldValidator.required(option, "must not be empty");
             }
         }
     }
 
-    private static void searches(Field searches, Rules rules) {
+    private static void searches(Field searches, FieldValidator fieldValidator) {
         if (searches.size() > SEARCHES_MAX) {
-            rules.invalid(searches, "must not have more than " + SEARCHES_MAX + " search paths");
+            fieldValidator.invalid(searches, "must not have more than " + SEARCHES_MAX + " search paths");
         }
         if (String.join(" ", searches.texts()).length() > SEARCH_CHARACTERS_MAX) {
-            rules.invalid(
+            fieldValidator.invalid(
                     searches,
                     "must not have more than " + SEARCH_CHARACTERS_MAX
                             + " characters (including spaces) in the search list");
@@ -62,14 +62,14 @@ final class DnsRules {
             }
             String bare = text.endsWith(".") ? text.substring(0, text.length() - 1) : text;
             List<String> wrong = Names.dns1123SubdomainWithUnderscore(bare);
-            wrong.forEach(each -> rules.errors().invalid(search.path(), bare, each));
+            wrong.forEach(each -> fieldValidator.errors().invalid(search.path(), bare, each));
         }
     }
 
-    static void hostAliases(Field aliases, Rules rules) {
+    static void hostAliases(Field aliases, FieldValidator fieldValidator) {
         for (Field alias : aliases.items()) {
-            rules.text(alias.get("ip"), Addresses::address);
-            alias.get("hostnames").items().forEach(name -> rules.text(name, Names::dns1123Subdomain));
+            fieldValidator.text(alias.get("ip"), IpValidation::address);
+            alias.get("hostnames").items().forEach(name -> fieldValidator.text(name, Names::dns1123Subdomain));
         }
     }
 }

@@ -1,7 +1,7 @@
 package io.davit.builtin.pods;
 
 import io.davit.builtin.rules.Field;
-import io.davit.builtin.rules.Rules;
+import io.davit.builtin.rules.FieldValidator;
 import io.davit.model.quantity.Quantity;
 import java.util.List;
 import java.util.Locale;
@@ -57,10 +57,10 @@ final class DownwardApiRules {
 
     private DownwardApiRules() {}
 
-    static void field(Field selector, List<String> allowed, Rules rules) {
+    static void field(Field selector, List<String> allowed, FieldValidator fieldValidator) {
         Field version = selector.get("apiVersion");
         Field field = selector.get("fieldPath");
-        if (!rules.needed(version) || !rules.needed(field)) {
+        if (!fieldValidator.requireNonEmpty(version) || !fieldValidator.requireNonEmpty(field)) {
             return;
         }
         String path = field.text();
@@ -72,13 +72,13 @@ final class DownwardApiRules {
                         ? "field label not supported: " + path
                         : "";
         if (!wrong.isEmpty()) {
-            rules.errors().invalid(field.path(), path, "error converting fieldPath: " + wrong);
+            fieldValidator.errors().invalid(field.path(), path, "error converting fieldPath: " + wrong);
         } else if (bracket >= 0) {
             String key = path.substring(bracket + 2, path.length() - 2);
             boolean annotation = bare.equals("metadata.annotations");
-            Checks.qualifiedName(selector, annotation ? key.toLowerCase(Locale.ROOT) : key, rules);
+            PodFieldChecks.qualifiedName(selector, annotation ? key.toLowerCase(Locale.ROOT) : key, fieldValidator);
         } else if (!allowed.contains(path)) {
-            rules.errors().notSupported(field.path(), path, allowed);
+            fieldValidator.errors().notSupported(field.path(), path, allowed);
         }
     }
 
@@ -86,19 +86,19 @@ final class DownwardApiRules {
         return path.equals("metadata.annotations") || path.equals("metadata.labels");
     }
 
-    static void resource(Field selector, boolean inVolume, Rules rules) {
+    static void resource(Field selector, boolean inVolume, FieldValidator fieldValidator) {
         String resource = selector.get("resource").text();
         if (inVolume && selector.get("containerName").text().isEmpty()) {
-            rules.required(selector.get("containerName"));
+            fieldValidator.required(selector.get("containerName"));
         } else if (resource.isEmpty()) {
-            rules.required(selector.get("resource"));
+            fieldValidator.required(selector.get("resource"));
         } else if (!RESOURCES.contains(resource) && !isHugePages(resource)) {
-            rules.errors().notSupported(selector.get("resource").path(), resource, RESOURCES);
+            fieldValidator.errors().notSupported(selector.get("resource").path(), resource, RESOURCES);
         }
-        divisor(resource, selector.get("divisor"), rules);
+        divisor(resource, selector.get("divisor"), fieldValidator);
     }
 
-    private static void divisor(String resource, Field divisor, Rules rules) {
+    private static void divisor(String resource, Field divisor, FieldValidator fieldValidator) {
         Quantity quantity = divisor.quantity();
         if (quantity.isZero()) {
             return;
@@ -106,7 +106,8 @@ final class DownwardApiRules {
         String text = quantity.toString();
         if (resource.endsWith(".cpu")) {
             if (!text.equals("1m") && !text.equals("1")) {
-                rules.errors()
+                fieldValidator
+                        .errors()
                         .invalid(
                                 divisor.path(),
                                 resource,
@@ -119,7 +120,7 @@ final class DownwardApiRules {
                             ? "local ephemeral storage"
                             : isHugePages(resource) ? "hugepages" : "";
             if (!what.isEmpty()) {
-                rules.errors().invalid(divisor.path(), resource, BYTE_DIVISORS_TEXT + what + " resource");
+                fieldValidator.errors().invalid(divisor.path(), resource, BYTE_DIVISORS_TEXT + what + " resource");
             }
         }
     }

@@ -1,6 +1,6 @@
 package io.davit.builtin.pods;
 
-import io.davit.builtin.rules.Fill;
+import io.davit.builtin.rules.Defaulting;
 import io.davit.model.json.Json;
 import io.davit.model.meta.Meta;
 import java.util.List;
@@ -19,22 +19,22 @@ final class MatchLabelKeys {
         JsonNode spec = pod.path("spec");
         for (String kind : List.of("podAffinity", "podAntiAffinity")) {
             JsonNode affinity = spec.path("affinity").path(kind);
-            for (ObjectNode term : Fill.objects(affinity, "requiredDuringSchedulingIgnoredDuringExecution")) {
+            for (ObjectNode term : Defaulting.objects(affinity, "requiredDuringSchedulingIgnoredDuringExecution")) {
                 term(term, labels);
             }
-            for (ObjectNode term : Fill.objects(affinity, "preferredDuringSchedulingIgnoredDuringExecution")) {
+            for (ObjectNode term : Defaulting.objects(affinity, "preferredDuringSchedulingIgnoredDuringExecution")) {
                 if (term.get("podAffinityTerm") instanceof ObjectNode inner) {
                     term(inner, labels);
                 }
             }
         }
-        for (ObjectNode constraint : Fill.objects(spec, "topologySpreadConstraints")) {
+        for (ObjectNode constraint : Defaulting.objects(spec, "topologySpreadConstraints")) {
             term(constraint, labels);
         }
     }
 
     private static void term(ObjectNode term, Map<String, String> labels) {
-        ObjectNode selector = Fill.existing(term, "labelSelector");
+        ObjectNode selector = Defaulting.existing(term, "labelSelector");
         if (selector != null) {
             require(term.path("matchLabelKeys"), "In", selector, labels);
             require(term.path("mismatchLabelKeys"), "NotIn", selector, labels);

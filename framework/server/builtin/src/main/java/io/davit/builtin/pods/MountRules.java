@@ -1,7 +1,7 @@
 package io.davit.builtin.pods;
 
 import io.davit.builtin.rules.Field;
-import io.davit.builtin.rules.Rules;
+import io.davit.builtin.rules.FieldValidator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -18,81 +18,82 @@ final class MountRules {
     }
 
     private static void mounts(Field container, PodContext pod) {
-        Rules rules = pod.rules();
+        FieldValidator fieldValidator = pod.rules();
         Field mounts = container.get("volumeMounts");
         Map<String, String> devices = paths(container.get("volumeDevices"), "devicePath");
         Set<String> places = new HashSet<>();
         for (Field mount : mounts.items()) {
             Field name = mount.get("name");
             Field place = mount.get("mountPath");
-            rules.needed(name);
+            fieldValidator.requireNonEmpty(name);
             if (!pod.volumes().containsKey(name.text())) {
-                rules.errors().notFound(name.path(), name.text());
+                fieldValidator.errors().notFound(name.path(), name.text());
             }
-            rules.needed(place);
+            fieldValidator.requireNonEmpty(place);
             if (!places.add(place.text())) {
-                rules.invalidText(place, "must be unique");
+                fieldValidator.invalidText(place, "must be unique");
             }
             if (devices.containsKey(name.text())) {
-                rules.invalidText(name, "must not already exist in volumeDevices");
+                fieldValidator.invalidText(name, "must not already exist in volumeDevices");
             }
             if (devices.containsValue(place.text())) {
-                rules.invalidText(place, "must not already exist as a path in volumeDevices");
+                fieldValidator.invalidText(place, "must not already exist as a path in volumeDevices");
             }
-            subPaths(mount, mounts, rules);
-            propagation(mount, mounts, container, rules);
-            recursiveReadOnly(mount, mounts, rules);
+            subPaths(mount, mounts, fieldValidator);
+            propagation(mount, mounts, container, fieldValidator);
+            recursiveReadOnly(mount, mounts, fieldValidator);
         }
     }
 
-    private static void subPaths(Field mount, Field mounts, Rules rules) {
+    private static void subPaths(Field mount, Field mounts, FieldValidator fieldValidator) {
         Field sub = mount.get("subPath");
         Field expression = mount.get("subPathExpr");
         if (!sub.text().isEmpty()) {
-            Checks.relative(sub.as(mounts.get("subPath").path()), rules);
+            PodFieldChecks.relative(sub.as(mounts.get("subPath").path()), fieldValidator);
         }
         if (!expression.text().isEmpty()) {
             if (!sub.text().isEmpty()) {
-                rules.invalid(expression, "subPathExpr and subPath are mutually exclusive");
+                fieldValidator.invalid(expression, "subPathExpr and subPath are mutually exclusive");
             }
-            Checks.relative(expression.as(mounts.get("subPathExpr").path()), rules);
+            PodFieldChecks.relative(expression.as(mounts.get("subPathExpr").path()), fieldValidator);
         }
     }
 
-    private static void propagation(Field mount, Field mounts, Field container, Rules rules) {
+    private static void propagation(Field mount, Field mounts, Field container, FieldValidator fieldValidator) {
         Field propagation =
                 mount.get("mountPropagation").as(mounts.get("mountPropagation").path());
         if (propagation.isAbsent()) {
             return;
         }
-        rules.oneOf(propagation, "Bidirectional", "HostToContainer", "None");
+        fieldValidator.oneOf(propagation, "Bidirectional", "HostToContainer", "None");
         if (propagation.is("Bidirectional")
                 && !container.get("securityContext").get("privileged").isTrue()) {
-            rules.forbidden(propagation, "Bidirectional mount propagation is available only to privileged containers");
+            fieldValidator.forbidden(
+                    propagation, "Bidirectional mount propagation is available only to privileged containers");
         }
     }
 
-    private static void recursiveReadOnly(Field mount, Field mounts, Rules rules) {
+    private static void recursiveReadOnly(Field mount, Field mounts, FieldValidator fieldValidator) {
         Field recursive = mount.get("recursiveReadOnly")
                 .as(mounts.get("recursiveReadOnly").path());
         if (recursive.isAbsent() || recursive.is("Disabled")) {
             return;
         }
         if (!recursive.is("Enabled") && !recursive.is("IfPossible")) {
-            rules.oneOf(recursive, "Disabled", "Enabled", "IfPossible");
+            fieldValidator.oneOf(recursive, "Disabled", "Enabled", "IfPossible");
             return;
         }
         if (!mount.get("readOnly").isTrue()) {
-            rules.forbidden(recursive, "may only be specified when readOnly is true");
+            fieldValidator.forbidden(recursive, "may only be specified when readOnly is true");
         }
         Field propagation = mount.get("mountPropagation");
         if (propagation.isPresent() && !propagation.is("None")) {
-            rules.forbidden(recursive, "may only be specified when mountPropagation is None or not specified");
+            fieldValidator.forbidden(recursive, "may only be specified when mountPropagation is None or not specified");
         }
     }
 
     private static void devices(Field container, PodContext pod) {
-        Rules rules = pod.rules();
+        FieldValidator fieldValidator = pod.rules();
         Map<String, String> mounts = paths(container.get("volumeMounts"), "mountPath");
         Set<String> names = new HashSet<>();
         Set<String> places = new HashSet<>();
@@ -100,31 +101,31 @@ final class MountRules {
             Field name = device.get("name");
             Field place = device.get("devicePath");
             Field volume = pod.volumes().get(name.text());
-            rules.needed(name);
+            fieldValidator.requireNonEmpty(name);
             if (names.contains(name.text())) {
-                rules.invalidText(name, "must be unique");
+                fieldValidator.invalidText(name, "must be unique");
             }
             if (volume == null) {
-                rules.errors().notFound(name.path(), name.text());
+                fieldValidator.errors().notFound(name.path(), name.text());
             } else if (volume.get("persistentVolumeClaim").isAbsent()
                     && volume.get("ephemeral").isAbsent()) {
-                rules.invalidText(
+                fieldValidator.invalidText(
                         name, "can only use volume source type of PersistentVolumeClaim or Ephemeral for block mode");
             }
-            rules.needed(place);
+            fieldValidator.requireNonEmpty(place);
             if (places.contains(place.text())) {
-                rules.invalidText(place, "must be unique");
+                fieldValidator.invalidText(place, "must be unique");
             }
-            if (Checks.hasBacksteps(place.text())) {
-                rules.invalidText(place, "can not contain backsteps ('..')");
+            if (PodFieldChecks.hasBacksteps(place.text())) {
+                fieldValidator.invalidText(place, "can not contain backsteps ('..')");
             } else {
                 places.add(place.text());
             }
             if (mounts.containsKey(name.text())) {
-                rules.invalidText(name, "must not already exist in volumeMounts");
+                fieldValidator.invalidText(name, "must not already exist in volumeMounts");
             }
             if (mounts.containsValue(place.text())) {
-                rules.invalidText(place, "must not already exist as a path in volumeMounts");
+                fieldValidator.invalidText(place, "must not already exist as a path in volumeMounts");
             }
             if (!name.text().isEmpty()) {
                 names.add(name.text());

@@ -1,7 +1,7 @@
 package io.davit.builtin.pods;
 
 import io.davit.builtin.rules.Field;
-import io.davit.builtin.rules.Rules;
+import io.davit.builtin.rules.FieldValidator;
 
 /** Validates the pod annotations that Kubernetes interprets, such as those for seccomp profiles. */
 final class PodAnnotationRules {
@@ -15,27 +15,27 @@ final class PodAnnotationRules {
 
     private PodAnnotationRules() {}
 
-    static void check(Field annotations, Field spec, Rules rules) {
+    static void check(Field annotations, Field spec, FieldValidator fieldValidator) {
         Field mirror = annotations.key(MIRROR);
         if (mirror.isPresent() && spec.get("nodeName").text().isEmpty()) {
-            rules.invalid(mirror, "must set spec.nodeName if mirror pod annotation is set");
+            fieldValidator.invalid(mirror, "must set spec.nodeName if mirror pod annotation is set");
         }
         Field cost = annotations.key(DELETION_COST);
         if (cost.isPresent() && !isCost(cost.text())) {
-            rules.invalid(cost, "must be a 32bit integer");
+            fieldValidator.invalid(cost, "must be a 32bit integer");
         }
         Field ofPod = annotations.get(SECCOMP_POD);
         if (ofPod.isPresent()) {
-            seccomp(ofPod, ofPod.text(), rules);
+            seccomp(ofPod, ofPod.text(), fieldValidator);
         }
         for (Field.Entry annotation : annotations.entries()) {
             if (annotation.key().startsWith(SECCOMP_CONTAINER)) {
-                seccomp(annotations.get(annotation.key()), annotation.value().text(), rules);
+                seccomp(annotations.get(annotation.key()), annotation.value().text(), fieldValidator);
             }
         }
         for (Field.Entry annotation : annotations.entries()) {
             if (annotation.key().startsWith(APP_ARMOR)) {
-                appArmor(annotation, spec, rules);
+                appArmor(annotation, spec, fieldValidator);
             }
         }
     }
@@ -53,43 +53,48 @@ final class PodAnnotationRules {
         }
     }
 
-    private static void seccomp(Field place, String profile, Rules rules) {
+    private static void seccomp(Field place, String profile, FieldValidator fieldValidator) {
         if (profile.startsWith("localhost/")) {
-            Checks.relative(place, profile.substring("localhost/".length()), rules);
+            PodFieldChecks.relative(place, profile.substring("localhost/".length()), fieldValidator);
         } else if (!profile.equals("runtime/default")
                 && !profile.equals("docker/default")
                 && !profile.equals("unconfined")) {
-            rules.errors().invalid(place.path(), profile, "must be a valid seccomp profile");
+            fieldValidator.errors().invalid(place.path(), profile, "must be a valid seccomp profile");
         }
     }
 
-    private static void appArmor(Field.Entry annotation, Field spec, Rules rules) {
+    private static void appArmor(Field.Entry annotation, Field spec, FieldValidator fieldValidator) {
         String container = annotation.key().substring(APP_ARMOR.length());
         String profile = annotation.value().text();
         boolean known =
                 Containers.all(spec).stream().anyMatch(each -> each.get("name").is(container));
         if (!known) {
-            rules.errors().invalid(annotation.value().path(), container, "container not found");
+            fieldValidator.errors().invalid(annotation.value().path(), container, "container not found");
         }
         boolean valid = profile.isEmpty()
                 || profile.equals("runtime/default")
                 || profile.equals("unconfined")
                 || profile.startsWith("localhost/");
         if (!valid) {
-            rules.errors()
+            fieldValidator
+                    .errors()
                     .invalid(annotation.value().path(), profile, "invalid AppArmor profile name: \"" + profile + "\"");
         }
     }
 
     /** Checks that annotations agree with their equivalent fields. */
-    static void matchFields(Field annotations, Field spec, Rules rules) {
-        match(annotations.key(SECCOMP_POD), spec.get("securityContext").get("seccompProfile"), "seccomp", rules);
+    static void matchFields(Field annotations, Field spec, FieldValidator fieldValidator) {
+        match(
+                annotations.key(SECCOMP_POD),
+                spec.get("securityContext").get("seccompProfile"),
+                "seccomp",
+                fieldValidator);
         for (Field container : Containers.all(spec)) {
             match(
                     annotations.key(SECCOMP_CONTAINER + container.get("name").text()),
                     container.get("securityContext").get("seccompProfile"),
                     "seccomp",
-                    rules);
+                    fieldValidator);
         }
         if (spec.get("os").get("name").is("windows")) {
             return;
@@ -101,11 +106,11 @@ final class PodAnnotationRules {
                     annotations.key(APP_ARMOR + container.get("name").text()),
                     own.isPresent() ? own : ofPod.as(own.path()),
                     "apparmor",
-                    rules);
+                    fieldValidator);
         }
     }
 
-    private static void match(Field annotation, Field profile, String what, Rules rules) {
+    private static void match(Field annotation, Field profile, String what, FieldValidator fieldValidator) {
         if (annotation.isAbsent() || profile.isAbsent()) {
             return;
         }
@@ -114,21 +119,21 @@ final class PodAnnotationRules {
         switch (profile.get("type").text()) {
             case "Unconfined" -> {
                 if (!text.equals("unconfined")) {
-                    rules.forbidden(profile.get("type"), type);
+                    fieldValidator.forbidden(profile.get("type"), type);
                 }
             }
             case "RuntimeDefault" -> {
                 boolean docker = what.equals("seccomp") && text.equals("docker/default");
                 if (!text.equals("runtime/default") && !docker) {
-                    rules.forbidden(profile.get("type"), type);
+                    fieldValidator.forbidden(profile.get("type"), type);
                 }
             }
             case "Localhost" -> {
                 if (!text.startsWith("localhost/")) {
-                    rules.forbidden(profile.get("type"), type);
+                    fieldValidator.forbidden(profile.get("type"), type);
                 } else if (!text.substring("localhost/".length())
                         .equals(profile.get("localhostProfile").text())) {
-                    rules.forbidden(
+                    fieldValidator.forbidden(
                             profile.get("localhostProfile"), what + " profile in annotation and field must match");
                 }
             }
@@ -139,17 +144,17 @@ final class PodAnnotationRules {
     }
 
     /** Rejects adding, changing or removing immutable annotations. */
-    static void checkUpdate(Field annotations, Field old, Rules rules) {
+    static void checkUpdate(Field annotations, Field old, FieldValidator fieldValidator) {
         for (Field.Entry before : old.entries()) {
             Field now = annotations.key(before.key());
             if (now.isPresent() && now.text().equals(before.value().text())) {
                 continue;
             }
             if (before.key().startsWith(APP_ARMOR)) {
-                rules.forbidden(now, "may not remove or update AppArmor annotations");
+                fieldValidator.forbidden(now, "may not remove or update AppArmor annotations");
             }
             if (before.key().equals(MIRROR)) {
-                rules.forbidden(now, "may not remove or update mirror pod annotation");
+                fieldValidator.forbidden(now, "may not remove or update mirror pod annotation");
             }
         }
         for (Field.Entry added : annotations.entries()) {
@@ -157,10 +162,10 @@ final class PodAnnotationRules {
                 continue;
             }
             if (added.key().startsWith(APP_ARMOR)) {
-                rules.forbidden(added.value(), "may not add AppArmor annotations");
+                fieldValidator.forbidden(added.value(), "may not add AppArmor annotations");
             }
             if (added.key().equals(MIRROR)) {
-                rules.forbidden(added.value(), "may not add mirror pod annotation");
+                fieldValidator.forbidden(added.value(), "may not add mirror pod annotation");
             }
         }
     }

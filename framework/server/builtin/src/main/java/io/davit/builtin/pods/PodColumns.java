@@ -1,10 +1,10 @@
 package io.davit.builtin.pods;
 
 import io.davit.kinds.table.Ages;
-import io.davit.kinds.table.Columns;
-import io.davit.kinds.table.Read;
+import io.davit.kinds.table.Cells;
 import io.davit.kinds.table.RowCondition;
 import io.davit.kinds.table.TablePrinter;
+import io.davit.kinds.table.TablePrinterBuilder;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -23,7 +23,7 @@ final class PodColumns {
     private PodColumns() {}
 
     static TablePrinter pods() {
-        return Columns.named()
+        return TablePrinterBuilder.named()
                 .text("Ready", "The number of ready containers and of all containers.", pod -> {
                     State state = State.of(pod);
                     return state.ready + "/" + state.containers;
@@ -39,34 +39,34 @@ final class PodColumns {
                 .text(
                         "Node",
                         "The node that the pod is bound to.",
-                        pod -> Read.textOr(Read.NONE, pod, "spec", "nodeName"))
+                        pod -> Cells.textOr(Cells.NONE, pod, "spec", "nodeName"))
                 .text(
                         "Nominated Node",
                         "The node on which pods are being preempted for this pod.",
-                        pod -> Read.textOr(Read.NONE, pod, "status", "nominatedNodeName"))
+                        pod -> Cells.textOr(Cells.NONE, pod, "status", "nominatedNodeName"))
                 .text("Readiness Gates", "The number of satisfied readiness gates and of all gates.", PodColumns::gates)
                 .conditions(PodColumns::conditions)
                 .build();
     }
 
     private static String address(ObjectNode pod) {
-        String first = Read.text(Read.at(pod, "status", "podIPs").path(0), "ip");
-        return first.isEmpty() ? Read.textOr(Read.NONE, pod, "status", "podIP") : first;
+        String first = Cells.text(Cells.at(pod, "status", "podIPs").path(0), "ip");
+        return first.isEmpty() ? Cells.textOr(Cells.NONE, pod, "status", "podIP") : first;
     }
 
     private static String gates(ObjectNode pod) {
-        JsonNode gates = Read.at(pod, "spec", "readinessGates");
+        JsonNode gates = Cells.at(pod, "spec", "readinessGates");
         long passed = 0;
         for (JsonNode gate : gates) {
-            JsonNode first = first(pod, Read.text(gate, "conditionType"));
-            passed += first != null && Read.text(first, "status").equals("True") ? 1 : 0;
+            JsonNode first = first(pod, Cells.text(gate, "conditionType"));
+            passed += first != null && Cells.text(first, "status").equals("True") ? 1 : 0;
         }
-        return gates.isEmpty() ? Read.NONE : passed + "/" + gates.size();
+        return gates.isEmpty() ? Cells.NONE : passed + "/" + gates.size();
     }
 
     private static @Nullable JsonNode first(ObjectNode pod, String condition) {
-        for (JsonNode each : Read.at(pod, "status", "conditions")) {
-            if (Read.text(each, "type").equals(condition)) {
+        for (JsonNode each : Cells.at(pod, "status", "conditions")) {
+            if (Cells.text(each, "type").equals(condition)) {
                 return each;
             }
         }
@@ -74,7 +74,7 @@ final class PodColumns {
     }
 
     private static List<RowCondition> conditions(ObjectNode pod) {
-        return switch (Read.text(pod, "status", "phase")) {
+        return switch (Cells.text(pod, "status", "phase")) {
             case "Succeeded" ->
                 List.of(new RowCondition("Completed", "True", "Succeeded", "The pod has completed successfully."));
             case "Failed" -> List.of(new RowCondition("Completed", "True", "Failed", "The pod failed."));
@@ -97,14 +97,14 @@ final class PodColumns {
 
         private State(ObjectNode pod) {
             this.pod = pod;
-            this.status = Read.text(pod, "status", "phase");
+            this.status = Cells.text(pod, "status", "phase");
         }
 
         static State of(ObjectNode pod) {
             State state = new State(pod);
             state.reason();
             boolean initializing = state.initContainers();
-            if (!initializing || Read.isTrue(pod, "Initialized")) {
+            if (!initializing || Cells.isTrue(pod, "Initialized")) {
                 state.mainContainers();
             }
             state.end();
@@ -118,10 +118,10 @@ final class PodColumns {
         }
 
         private void reason() {
-            status = Read.textOr(status, pod, "status", "reason");
-            for (JsonNode condition : Read.at(pod, "status", "conditions")) {
-                if (Read.text(condition, "type").equals("PodScheduled")
-                        && Read.text(condition, "reason").equals("SchedulingGated")) {
+            status = Cells.textOr(status, pod, "status", "reason");
+            for (JsonNode condition : Cells.at(pod, "status", "conditions")) {
+                if (Cells.text(condition, "type").equals("PodScheduled")
+                        && Cells.text(condition, "reason").equals("SchedulingGated")) {
                     status = "SchedulingGated";
                 }
             }
@@ -129,34 +129,34 @@ final class PodColumns {
 
         /** Processes the init containers, and returns whether one has not finished. */
         private boolean initContainers() {
-            JsonNode specs = Read.at(pod, "spec", "initContainers");
-            containers = Read.at(pod, "spec", "containers").size();
+            JsonNode specs = Cells.at(pod, "spec", "initContainers");
+            containers = Cells.at(pod, "spec", "containers").size();
             for (JsonNode spec : specs) {
-                if (Read.text(spec, "restartPolicy").equals("Always")) {
-                    sidecars.add(Read.text(spec, "name"));
+                if (Cells.text(spec, "restartPolicy").equals("Always")) {
+                    sidecars.add(Cells.text(spec, "name"));
                     containers++;
                 }
             }
             int index = 0;
-            for (JsonNode container : Read.at(pod, "status", "initContainerStatuses")) {
-                boolean sidecar = sidecars.contains(Read.text(container, "name"));
+            for (JsonNode container : Cells.at(pod, "status", "initContainerStatuses")) {
+                boolean sidecar = sidecars.contains(Cells.text(container, "name"));
                 countRestarts(container, sidecar);
-                JsonNode terminated = Read.at(container, "state", "terminated");
-                boolean done = terminated.isObject() && Read.integer(terminated, "exitCode") == 0;
-                boolean runs = sidecar && Read.flag(container, "started");
+                JsonNode terminated = Cells.at(container, "state", "terminated");
+                boolean done = terminated.isObject() && Cells.integer(terminated, "exitCode") == 0;
+                boolean runs = sidecar && Cells.flag(container, "started");
                 if (!done && !runs) {
                     status = "Init:" + initWord(container, index + "/" + specs.size());
                     return true;
                 }
-                ready += !done && Read.flag(container, "ready") ? 1 : 0;
+                ready += !done && Cells.flag(container, "ready") ? 1 : 0;
                 index++;
             }
             return false;
         }
 
         private void countRestarts(JsonNode container, boolean sidecar) {
-            long count = Read.integer(container, "restartCount");
-            String ended = Read.text(container, "lastState", "terminated", "finishedAt");
+            long count = Cells.integer(container, "restartCount");
+            String ended = Cells.text(container, "lastState", "terminated", "finishedAt");
             restarts += count;
             lastRestart = later(lastRestart, ended);
             if (sidecar) {
@@ -166,19 +166,19 @@ final class PodColumns {
         }
 
         private static String initWord(JsonNode container, String progress) {
-            JsonNode terminated = Read.at(container, "state", "terminated");
+            JsonNode terminated = Cells.at(container, "state", "terminated");
             if (terminated.isObject()) {
                 return endWord(terminated);
             }
-            String waiting = Read.text(container, "state", "waiting", "reason");
+            String waiting = Cells.text(container, "state", "waiting", "reason");
             return waiting.isEmpty() || waiting.equals("PodInitializing") ? progress : waiting;
         }
 
         private static String endWord(JsonNode terminated) {
-            String code = Read.integer(terminated, "signal") != 0
-                    ? "Signal:" + Read.integer(terminated, "signal")
-                    : "ExitCode:" + Read.integer(terminated, "exitCode");
-            return Read.textOr(code, terminated, "reason");
+            String code = Cells.integer(terminated, "signal") != 0
+                    ? "Signal:" + Cells.integer(terminated, "signal")
+                    : "ExitCode:" + Cells.integer(terminated, "exitCode");
+            return Cells.textOr(code, terminated, "reason");
         }
 
         /**
@@ -190,31 +190,31 @@ final class PodColumns {
             lastRestart = lastSidecarRestart;
             boolean running = false;
             List<JsonNode> all = new ArrayList<>();
-            Read.at(pod, "status", "containerStatuses").forEach(all::add);
+            Cells.at(pod, "status", "containerStatuses").forEach(all::add);
             for (JsonNode container : all.reversed()) {
                 countRestarts(container, false);
                 JsonNode state = container.path("state");
-                if (!Read.text(state, "waiting", "reason").isEmpty()) {
-                    status = Read.text(state, "waiting", "reason");
+                if (!Cells.text(state, "waiting", "reason").isEmpty()) {
+                    status = Cells.text(state, "waiting", "reason");
                 } else if (state.path("terminated").isObject()) {
                     status = endWord(state.path("terminated"));
-                } else if (Read.flag(container, "ready")
+                } else if (Cells.flag(container, "ready")
                         && state.path("running").isObject()) {
                     running = true;
                     ready++;
                 }
             }
             if (running && status.equals("Completed")) {
-                status = Read.isTrue(pod, "Ready") ? "Running" : "NotReady";
+                status = Cells.isTrue(pod, "Ready") ? "Running" : "NotReady";
             }
         }
 
         private void end() {
-            String phase = Read.text(pod, "status", "phase");
-            if (!Read.terminating(pod)) {
+            String phase = Cells.text(pod, "status", "phase");
+            if (!Cells.terminating(pod)) {
                 return;
             }
-            if (Read.text(pod, "status", "reason").equals("NodeLost")) {
+            if (Cells.text(pod, "status", "reason").equals("NodeLost")) {
                 status = "Unknown";
             } else if (!phase.equals("Succeeded") && !phase.equals("Failed")) {
                 status = "Terminating";

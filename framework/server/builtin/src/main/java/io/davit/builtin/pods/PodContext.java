@@ -1,7 +1,7 @@
 package io.davit.builtin.pods;
 
 import io.davit.builtin.rules.Field;
-import io.davit.builtin.rules.Rules;
+import io.davit.builtin.rules.FieldValidator;
 import java.util.Map;
 import java.util.Set;
 
@@ -12,7 +12,7 @@ import java.util.Set;
  * @param volumes the valid volumes by name
  * @param claims the names of the pod's resource claims
  */
-record PodContext(Field spec, boolean isPod, Map<String, Field> volumes, Set<String> claims, Rules rules) {
+record PodContext(Field spec, boolean isPod, Map<String, Field> volumes, Set<String> claims, FieldValidator rules) {
 
     /** Returns whether the pod uses the host's user namespace, which is the default. */
     boolean hostUsers() {

@@ -41,13 +41,13 @@ public final class PodKinds {
                                 "status.podIPs",
                                 "status.nominatedNodeName")
                         .columns(PodColumns::pods)
-                        .answersWithDeleted()
+                        .returnsDeletedObject()
                         .metadataChecks(2, 1, 2)
                         .rules(new PodStrategy(Clock.systemUTC())),
                 BuiltInKind.of("v1", "PodTemplate", "podtemplates")
                         .namespaced()
                         .columns(PodTemplateColumns::podTemplates)
-                        .answersWithDeleted()
+                        .returnsDeletedObject()
                         .rules(new PodTemplateStrategy()));
     }
 }

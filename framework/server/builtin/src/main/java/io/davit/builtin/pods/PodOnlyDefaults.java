@@ -1,7 +1,7 @@
 package io.davit.builtin.pods;
 
+import io.davit.builtin.rules.Defaulting;
 import io.davit.builtin.rules.Field;
-import io.davit.builtin.rules.Fill;
 import io.davit.model.json.Json;
 import java.util.List;
 import tools.jackson.databind.node.ObjectNode;
@@ -14,13 +14,13 @@ final class PodOnlyDefaults {
     private PodOnlyDefaults() {}
 
     static void apply(ObjectNode pod) {
-        ObjectNode spec = Fill.object(pod, "spec");
-        Fill.flag(spec, "enableServiceLinks", true);
+        ObjectNode spec = Defaulting.object(pod, "spec");
+        Defaulting.flag(spec, "enableServiceLinks", true);
         if (spec.path("terminationGracePeriodSeconds").asLong(0) < 0) {
             spec.put("terminationGracePeriodSeconds", 1);
         }
         for (String list : List.of("containers", "initContainers")) {
-            for (ObjectNode container : Fill.objects(spec, list)) {
+            for (ObjectNode container : Defaulting.objects(spec, list)) {
                 requestsFromLimits(container);
                 if (spec.path("hostNetwork").asBoolean(false)) {
                     hostPorts(container);
@@ -29,7 +29,7 @@ final class PodOnlyDefaults {
         }
         PodSpecDefaults.apply(spec);
         podRequests(spec);
-        ObjectNode status = Fill.existing(pod, "status");
+        ObjectNode status = Defaulting.existing(pod, "status");
         if (status != null) {
             addresses(status);
         }
@@ -48,12 +48,12 @@ final class PodOnlyDefaults {
 
     /** Defaults each missing request to the corresponding limit. */
     private static void requestsFromLimits(ObjectNode container) {
-        ObjectNode resources = Fill.existing(container, "resources");
-        ObjectNode limits = Fill.existing(resources, "limits");
+        ObjectNode resources = Defaulting.existing(container, "resources");
+        ObjectNode limits = Defaulting.existing(resources, "limits");
         if (resources == null || limits == null || limits.isEmpty()) {
             return;
         }
-        ObjectNode requests = Fill.object(resources, "requests");
+        ObjectNode requests = Defaulting.object(resources, "requests");
         limits.properties().forEach(limit -> {
             if (!requests.has(limit.getKey())) {
                 requests.set(limit.getKey(), limit.getValue());
@@ -62,10 +62,10 @@ final class PodOnlyDefaults {
     }
 
     private static void hostPorts(ObjectNode container) {
-        for (ObjectNode port : Fill.objects(container, "ports")) {
+        for (ObjectNode port : Defaulting.objects(container, "ports")) {
             int number = port.path("containerPort").asInt(0);
             if (number != 0) {
-                Fill.positive(port, "hostPort", number);
+                Defaulting.positive(port, "hostPort", number);
             }
         }
     }
@@ -75,12 +75,12 @@ final class PodOnlyDefaults {
      * the limits.
      */
     private static void podRequests(ObjectNode spec) {
-        ObjectNode resources = Fill.existing(spec, "resources");
-        ObjectNode limits = Fill.existing(resources, "limits");
+        ObjectNode resources = Defaulting.existing(spec, "resources");
+        ObjectNode limits = Defaulting.existing(resources, "limits");
         if (resources == null || limits == null || limits.isEmpty()) {
             return;
         }
-        ObjectNode requests = Fill.object(resources, "requests");
+        ObjectNode requests = Defaulting.object(resources, "requests");
         PodResources.aggregateRequests(Field.of(spec)).forEach((name, sum) -> {
             if (!requests.has(name) && isForPods(name)) {
                 requests.put(name, sum.toString());

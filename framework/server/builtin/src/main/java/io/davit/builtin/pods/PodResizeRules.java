@@ -1,9 +1,9 @@
 package io.davit.builtin.pods;
 
+import io.davit.builtin.rules.Defaulting;
 import io.davit.builtin.rules.Field;
-import io.davit.builtin.rules.Fill;
-import io.davit.builtin.rules.Rules;
-import io.davit.builtin.rules.Same;
+import io.davit.builtin.rules.FieldValidator;
+import io.davit.builtin.rules.SemanticEquality;
 import io.davit.model.error.FieldPath;
 import io.davit.model.json.Json;
 import java.util.List;
@@ -23,7 +23,7 @@ final class PodResizeRules {
     private PodResizeRules() {}
 
     /** Returns whether this pod cannot be resized at all, and if so reports the reason. */
-    static boolean impossible(Field old, Rules rules) {
+    static boolean impossible(Field old, FieldValidator fieldValidator) {
         String why = "";
         if (old.get("metadata")
                 .get("annotations")
@@ -34,61 +34,61 @@ final class PodResizeRules {
             why = "windows pods cannot be resized";
         }
         if (!why.isEmpty()) {
-            rules.errors().forbidden(FieldPath.of(""), why);
+            fieldValidator.errors().forbidden(FieldPath.of(""), why);
         }
         return !why.isEmpty();
     }
 
-    static void check(Field spec, Field oldPod, Rules rules) {
+    static void check(Field spec, Field oldPod, FieldValidator fieldValidator) {
         Field old = oldPod.get("spec");
         String before = oldPod.get("status").get("qosClass").text();
         String kept = before.isEmpty() ? QosClass.of(old) : before;
         // The stored class may have been computed by an earlier release.
         if (!kept.equals(QosClass.of(spec)) && !QosClass.of(old).equals(QosClass.of(spec))) {
-            rules.errors().invalid(spec.path(), kept, "Pod QOS Class may not change as a result of resizing");
+            fieldValidator.errors().invalid(spec.path(), kept, "Pod QOS Class may not change as a result of resizing");
         }
         if (!nodeKnowsResize(oldPod)) {
-            rules.forbidden(spec, "Pod running on node without support for resize");
+            fieldValidator.forbidden(spec, "Pod running on node without support for resize");
         }
-        boolean containersKept = sameNames(spec, old, "containers", rules);
-        if (!sameNames(spec, old, "initContainers", rules) || !containersKept) {
+        boolean containersKept = sameNames(spec, old, "containers", fieldValidator);
+        if (!sameNames(spec, old, "initContainers", fieldValidator) || !containersKept) {
             return;
         }
-        initContainers(spec, old, rules);
+        initContainers(spec, old, fieldValidator);
         List<Field> containers = spec.get("containers").items();
         for (int i = 0; i < containers.size(); i++) {
-            resized(containers.get(i), old.get("containers").items().get(i), rules);
+            resized(containers.get(i), old.get("containers").items().get(i), fieldValidator);
         }
-        onlyCpuAndMemory(spec, old, rules);
-        if (rules.errors().isEmpty() && !sameButResources(spec, old)) {
-            rules.forbidden(spec, "only cpu and memory resources are mutable");
+        onlyCpuAndMemory(spec, old, fieldValidator);
+        if (fieldValidator.errors().isEmpty() && !sameButResources(spec, old)) {
+            fieldValidator.forbidden(spec, "only cpu and memory resources are mutable");
         }
     }
 
-    private static boolean sameNames(Field spec, Field old, String list, Rules rules) {
+    private static boolean sameNames(Field spec, Field old, String list, FieldValidator fieldValidator) {
         List<Field> containers = spec.get(list).items();
         List<Field> stored = old.get(list).items();
         if (containers.size() != stored.size()) {
-            rules.forbidden(spec.get(list), list + " may not be added or removed on resize");
+            fieldValidator.forbidden(spec.get(list), list + " may not be added or removed on resize");
             return false;
         }
         boolean same = true;
         for (int i = 0; i < containers.size(); i++) {
             Field name = containers.get(i).get("name");
             if (!name.same(stored.get(i).get("name"))) {
-                rules.forbidden(name, list + " may not be renamed or reordered on resize");
+                fieldValidator.forbidden(name, list + " may not be renamed or reordered on resize");
                 same = false;
             }
         }
         return same;
     }
 
-    private static void initContainers(Field spec, Field old, Rules rules) {
+    private static void initContainers(Field spec, Field old, FieldValidator fieldValidator) {
         List<Field> containers = spec.get("initContainers").items();
         for (int i = 0; i < containers.size(); i++) {
             Field before = old.get("initContainers").items().get(i);
             if (Containers.isSidecar(before)) {
-                resized(containers.get(i), before, rules);
+                resized(containers.get(i), before, fieldValidator);
             }
         }
     }
@@ -102,14 +102,14 @@ final class PodResizeRules {
         return true;
     }
 
-    private static void resized(Field container, Field old, Rules rules) {
+    private static void resized(Field container, Field old, FieldValidator fieldValidator) {
         Field now = container.get("resources");
         Field before = old.get("resources");
         if (removed(now.get("requests"), before.get("requests"))) {
-            rules.forbidden(now.get("requests"), "resource requests cannot be removed");
+            fieldValidator.forbidden(now.get("requests"), "resource requests cannot be removed");
         }
         if (removed(now.get("limits"), before.get("limits"))) {
-            rules.forbidden(now.get("limits"), "resource limits cannot be removed");
+            fieldValidator.forbidden(now.get("limits"), "resource limits cannot be removed");
         }
     }
 
@@ -117,7 +117,7 @@ final class PodResizeRules {
         return before.entries().stream().anyMatch(entry -> now.get(entry.key()).isAbsent());
     }
 
-    private static void onlyCpuAndMemory(Field spec, Field old, Rules rules) {
+    private static void onlyCpuAndMemory(Field spec, Field old, FieldValidator fieldValidator) {
         for (String list : List.of("containers", "initContainers")) {
             List<Field> containers = spec.get(list).items();
             for (int i = 0; i < containers.size(); i++) {
@@ -125,11 +125,11 @@ final class PodResizeRules {
                 boolean init = list.equals("initContainers");
                 if (init && !Containers.isSidecar(before)) {
                     if (!containers.get(i).same(before)) {
-                        rules.forbidden(spec, "resources for non-sidecar init containers are immutable");
+                        fieldValidator.forbidden(spec, "resources for non-sidecar init containers are immutable");
                     }
-                } else if (!Same.same(undone(containers.get(i), before), before.value())) {
+                } else if (!SemanticEquality.same(undone(containers.get(i), before), before.value())) {
                     String of = init ? " for sidecar containers" : "";
-                    rules.forbidden(spec, "only cpu and memory resources" + of + " are mutable");
+                    fieldValidator.forbidden(spec, "only cpu and memory resources" + of + " are mutable");
                 }
             }
         }
@@ -142,20 +142,20 @@ final class PodResizeRules {
             now.remove(list);
             before.remove(list);
         }
-        return Same.same(now, before);
+        return SemanticEquality.same(now, before);
     }
 
     /** Returns the container with its CPU and memory reset to the old values. */
     private static ObjectNode undone(Field container, Field old) {
         ObjectNode copy = copy(container);
-        ObjectNode resources = Fill.object(copy, "resources");
+        ObjectNode resources = Defaulting.object(copy, "resources");
         for (String list : LISTS) {
             JsonNode before = old.get("resources").get(list).value();
             if (!before.isObject()) {
                 resources.remove(list);
                 continue;
             }
-            ObjectNode now = Fill.object(resources, list);
+            ObjectNode now = Defaulting.object(resources, list);
             for (String name : List.of("cpu", "memory")) {
                 JsonNode value = before.get(name);
                 if (value == null) {

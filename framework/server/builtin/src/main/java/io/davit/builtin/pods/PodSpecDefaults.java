@@ -1,6 +1,6 @@
 package io.davit.builtin.pods;
 
-import io.davit.builtin.rules.Fill;
+import io.davit.builtin.rules.Defaulting;
 import io.davit.model.quantity.Quantity;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -17,18 +17,18 @@ public final class PodSpecDefaults {
     private PodSpecDefaults() {}
 
     public static void apply(ObjectNode spec) {
-        Fill.text(spec, "dnsPolicy", "ClusterFirst");
-        Fill.text(spec, "restartPolicy", "Always");
-        Fill.object(spec, "securityContext");
-        Fill.number(spec, "terminationGracePeriodSeconds", 30);
-        Fill.text(spec, "schedulerName", "default-scheduler");
+        Defaulting.text(spec, "dnsPolicy", "ClusterFirst");
+        Defaulting.text(spec, "restartPolicy", "Always");
+        Defaulting.object(spec, "securityContext");
+        Defaulting.number(spec, "terminationGracePeriodSeconds", 30);
+        Defaulting.text(spec, "schedulerName", "default-scheduler");
         serviceAccount(spec);
         for (String list : List.of("containers", "initContainers", "ephemeralContainers")) {
-            Fill.objects(spec, list).forEach(PodSpecDefaults::container);
+            Defaulting.objects(spec, list).forEach(PodSpecDefaults::container);
         }
-        Fill.objects(spec, "volumes").forEach(VolumeDefaults::apply);
+        Defaulting.objects(spec, "volumes").forEach(VolumeDefaults::apply);
         round(spec, "overhead");
-        resources(Fill.existing(spec, "resources"));
+        resources(Defaulting.existing(spec, "resources"));
     }
 
     /** Keeps the deprecated {@code serviceAccount} in sync with {@code serviceAccountName}, which takes precedence. */
@@ -46,44 +46,45 @@ public final class PodSpecDefaults {
     }
 
     private static void container(ObjectNode container) {
-        Fill.text(
+        Defaulting.text(
                 container,
                 "imagePullPolicy",
-                ImageName.pullPolicy(container.path("image").asString("")));
-        Fill.text(container, "terminationMessagePath", "/dev/termination-log");
-        Fill.text(container, "terminationMessagePolicy", "File");
-        Fill.objects(container, "ports").forEach(port -> Fill.text(port, "protocol", "TCP"));
-        Fill.objects(container, "env").forEach(PodSpecDefaults::variable);
-        resources(Fill.existing(container, "resources"));
-        PROBES.forEach(probe -> probe(Fill.existing(container, probe)));
+                PullPolicyDefault.pullPolicy(container.path("image").asString("")));
+        Defaulting.text(container, "terminationMessagePath", "/dev/termination-log");
+        Defaulting.text(container, "terminationMessagePolicy", "File");
+        Defaulting.objects(container, "ports").forEach(port -> Defaulting.text(port, "protocol", "TCP"));
+        Defaulting.objects(container, "env").forEach(PodSpecDefaults::variable);
+        resources(Defaulting.existing(container, "resources"));
+        PROBES.forEach(probe -> probe(Defaulting.existing(container, probe)));
         for (String hook : List.of("postStart", "preStop")) {
-            http(Fill.existing(Fill.existing(Fill.existing(container, "lifecycle"), hook), "httpGet"));
+            http(Defaulting.existing(
+                    Defaulting.existing(Defaulting.existing(container, "lifecycle"), hook), "httpGet"));
         }
-        ObjectNode context = Fill.existing(container, "securityContext");
+        ObjectNode context = Defaulting.existing(container, "securityContext");
         if (context != null && context.path("procMount").isString()) {
-            Fill.pointer(context, "procMount", "Default");
+            Defaulting.pointer(context, "procMount", "Default");
         }
     }
 
     private static void variable(ObjectNode variable) {
-        ObjectNode from = Fill.existing(variable, "valueFrom");
-        fieldRef(Fill.existing(from, "fieldRef"));
-        divisor(Fill.existing(from, "resourceFieldRef"));
-        ObjectNode file = Fill.existing(from, "fileKeyRef");
+        ObjectNode from = Defaulting.existing(variable, "valueFrom");
+        fieldRef(Defaulting.existing(from, "fieldRef"));
+        divisor(Defaulting.existing(from, "resourceFieldRef"));
+        ObjectNode file = Defaulting.existing(from, "fileKeyRef");
         if (file != null) {
-            Fill.flag(file, "optional", false);
+            Defaulting.flag(file, "optional", false);
         }
     }
 
     static void fieldRef(@Nullable ObjectNode selector) {
         if (selector != null) {
-            Fill.text(selector, "apiVersion", "v1");
+            Defaulting.text(selector, "apiVersion", "v1");
         }
     }
 
     static void divisor(@Nullable ObjectNode selector) {
         if (selector != null) {
-            Fill.text(selector, "divisor", "0");
+            Defaulting.text(selector, "divisor", "0");
         }
     }
 
@@ -91,12 +92,12 @@ public final class PodSpecDefaults {
         if (probe == null) {
             return;
         }
-        Fill.positive(probe, "timeoutSeconds", 1);
-        Fill.positive(probe, "periodSeconds", 10);
-        Fill.positive(probe, "successThreshold", 1);
-        Fill.positive(probe, "failureThreshold", 3);
-        http(Fill.existing(probe, "httpGet"));
-        ObjectNode grpc = Fill.existing(probe, "grpc");
+        Defaulting.positive(probe, "timeoutSeconds", 1);
+        Defaulting.positive(probe, "periodSeconds", 10);
+        Defaulting.positive(probe, "successThreshold", 1);
+        Defaulting.positive(probe, "failureThreshold", 3);
+        http(Defaulting.existing(probe, "httpGet"));
+        ObjectNode grpc = Defaulting.existing(probe, "grpc");
         if (grpc != null && !grpc.path("service").isString()) {
             grpc.put("service", "");
         }
@@ -104,8 +105,8 @@ public final class PodSpecDefaults {
 
     private static void http(@Nullable ObjectNode action) {
         if (action != null) {
-            Fill.text(action, "path", "/");
-            Fill.text(action, "scheme", "HTTP");
+            Defaulting.text(action, "path", "/");
+            Defaulting.text(action, "scheme", "HTTP");
         }
     }
 
@@ -118,7 +119,7 @@ public final class PodSpecDefaults {
 
     /** Rounds quantities up to milli-units. */
     private static void round(ObjectNode owner, String field) {
-        ObjectNode list = Fill.existing(owner, field);
+        ObjectNode list = Defaulting.existing(owner, field);
         if (list == null) {
             return;
         }

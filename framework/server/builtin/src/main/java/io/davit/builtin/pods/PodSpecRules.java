@@ -1,8 +1,8 @@
 package io.davit.builtin.pods;
 
 import io.davit.builtin.rules.Field;
-import io.davit.builtin.rules.Rules;
-import io.davit.builtin.rules.Shown;
+import io.davit.builtin.rules.FieldValidator;
+import io.davit.builtin.rules.GoStructFormat;
 import io.davit.model.error.FieldErrors;
 import io.davit.model.name.Names;
 import java.util.HashSet;
@@ -22,121 +22,124 @@ final class PodSpecRules {
      * @param podName empty for a template, and for a pod that has no name yet
      */
     static void check(Field spec, boolean isPod, String podName, FieldErrors errors) {
-        Rules rules = Rules.into(errors);
+        FieldValidator fieldValidator = FieldValidator.into(errors);
         if (spec.get("terminationGracePeriodSeconds").isAbsent()) {
-            rules.required(spec.get("terminationGracePeriodSeconds"));
+            fieldValidator.required(spec.get("terminationGracePeriodSeconds"));
         }
-        Map<String, Field> volumes = VolumeRules.check(spec.get("volumes"), isPod, podName, rules);
+        Map<String, Field> volumes = VolumeRules.check(spec.get("volumes"), isPod, podName, fieldValidator);
         Set<String> claims = new HashSet<>();
         spec.get("resourceClaims").items().stream()
                 .map(claim -> claim.get("name").text())
                 .filter(name -> !name.isEmpty())
                 .forEach(claims::add);
-        claims(spec.get("resourceClaims"), rules);
-        PodContext pod = new PodContext(spec, isPod, volumes, claims, rules);
+        claims(spec.get("resourceClaims"), fieldValidator);
+        PodContext pod = new PodContext(spec, isPod, volumes, claims, fieldValidator);
         ContainerRules.containers(pod);
         ContainerRules.initContainers(pod);
         ContainerRules.ephemeralContainers(pod);
-        ResourceRules.checkPod(spec, claims, rules);
-        ContainerPortRules.matchHostPorts(spec, isPod, rules);
-        Checks.neededOneOf(spec.get("restartPolicy"), rules, "Always", "OnFailure", "Never");
-        Checks.neededOneOf(spec.get("dnsPolicy"), rules, "ClusterFirstWithHostNet", "ClusterFirst", "Default", "None");
-        rules.labels(spec.get("nodeSelector"));
-        SecurityRules.pod(spec, rules);
-        SchedulingRules.affinity(spec.get("affinity"), rules);
-        DnsRules.dns(spec, rules);
-        SchedulingRules.readinessGates(spec.get("readinessGates"), rules);
-        SchedulingRules.gates(spec.get("schedulingGates"), rules);
-        SchedulingRules.spreading(spec.get("topologySpreadConstraints"), rules);
-        WindowsRules.hostProcess(spec, rules);
-        SecurityRules.ownUsers(spec, rules);
-        identity(spec, rules);
-        overheadAndPlatform(spec, rules);
+        ResourceRules.checkPod(spec, claims, fieldValidator);
+        ContainerPortRules.matchHostPorts(spec, isPod, fieldValidator);
+        PodFieldChecks.neededOneOf(spec.get("restartPolicy"), fieldValidator, "Always", "OnFailure", "Never");
+        PodFieldChecks.neededOneOf(
+                spec.get("dnsPolicy"), fieldValidator, "ClusterFirstWithHostNet", "ClusterFirst", "Default", "None");
+        fieldValidator.labels(spec.get("nodeSelector"));
+        SecurityRules.pod(spec, fieldValidator);
+        SchedulingRules.affinity(spec.get("affinity"), fieldValidator);
+        DnsRules.dns(spec, fieldValidator);
+        SchedulingRules.readinessGates(spec.get("readinessGates"), fieldValidator);
+        SchedulingRules.gates(spec.get("schedulingGates"), fieldValidator);
+        SchedulingRules.spreading(spec.get("topologySpreadConstraints"), fieldValidator);
+        WindowsRules.hostProcess(spec, fieldValidator);
+        SecurityRules.ownUsers(spec, fieldValidator);
+        identity(spec, fieldValidator);
+        overheadAndPlatform(spec, fieldValidator);
     }
 
-    private static void identity(Field spec, Rules rules) {
-        nameIfSet(spec.get("serviceAccountName"), rules);
-        nameIfSet(spec.get("nodeName"), rules);
+    private static void identity(Field spec, FieldValidator fieldValidator) {
+        nameIfSet(spec.get("serviceAccountName"), fieldValidator);
+        nameIfSet(spec.get("nodeName"), fieldValidator);
         Field deadline = spec.get("activeDeadlineSeconds");
         if (deadline.isPresent()) {
-            Checks.inRange(deadline, 1, Integer.MAX_VALUE, rules);
+            PodFieldChecks.inRange(deadline, 1, Integer.MAX_VALUE, fieldValidator);
         }
-        labelIfSet(spec.get("hostname"), rules);
-        labelIfSet(spec.get("subdomain"), rules);
+        labelIfSet(spec.get("hostname"), fieldValidator);
+        labelIfSet(spec.get("subdomain"), fieldValidator);
         Field override = spec.get("hostnameOverride");
         if (override.isPresent()) {
-            rules.text(override, Names::dns1123Subdomain);
+            fieldValidator.text(override, Names::dns1123Subdomain);
             if (override.text().length() > Names.LABEL_MAX + 1) {
-                rules.errors().tooLong(override.path(), Names.LABEL_MAX + 1);
+                fieldValidator.errors().tooLong(override.path(), Names.LABEL_MAX + 1);
             }
             if (spec.get("hostNetwork").isTrue()) {
-                rules.forbidden(override, "may not be specified when hostNetwork is true");
+                fieldValidator.forbidden(override, "may not be specified when hostNetwork is true");
             }
             if (spec.get("setHostnameAsFQDN").isTrue()) {
-                rules.forbidden(override, "may not be specified when setHostnameAsFQDN is true");
+                fieldValidator.forbidden(override, "may not be specified when setHostnameAsFQDN is true");
             }
         }
     }
 
-    private static void overheadAndPlatform(Field spec, Rules rules) {
-        SchedulingRules.tolerations(spec.get("tolerations"), rules);
-        DnsRules.hostAliases(spec.get("hostAliases"), rules);
-        nameIfSet(spec.get("priorityClassName"), rules);
+    private static void overheadAndPlatform(Field spec, FieldValidator fieldValidator) {
+        SchedulingRules.tolerations(spec.get("tolerations"), fieldValidator);
+        DnsRules.hostAliases(spec.get("hostAliases"), fieldValidator);
+        nameIfSet(spec.get("priorityClassName"), fieldValidator);
         if (spec.get("runtimeClassName").isPresent()) {
-            rules.text(spec.get("runtimeClassName"), Names::dns1123Subdomain);
+            fieldValidator.text(spec.get("runtimeClassName"), Names::dns1123Subdomain);
         }
         Field preemption = spec.get("preemptionPolicy");
         if (preemption.isPresent()) {
-            Checks.neededOneOf(preemption, rules, "PreemptLowerPriority", "Never");
+            PodFieldChecks.neededOneOf(preemption, fieldValidator, "PreemptLowerPriority", "Never");
         }
-        ResourceRules.checkOverhead(spec.get("overhead"), rules);
-        WindowsRules.operatingSystem(spec, rules);
+        ResourceRules.checkOverhead(spec.get("overhead"), fieldValidator);
+        WindowsRules.operatingSystem(spec, fieldValidator);
     }
 
-    private static void nameIfSet(Field name, Rules rules) {
+    private static void nameIfSet(Field name, FieldValidator fieldValidator) {
         if (!name.text().isEmpty()) {
-            rules.text(name, Names::dns1123Subdomain);
+            fieldValidator.text(name, Names::dns1123Subdomain);
         }
     }
 
-    private static void labelIfSet(Field label, Rules rules) {
+    private static void labelIfSet(Field label, FieldValidator fieldValidator) {
         if (!label.text().isEmpty()) {
-            rules.text(label, Names::dns1123Label);
+            fieldValidator.text(label, Names::dns1123Label);
         }
     }
 
-    private static void claims(Field claims, Rules rules) {
+    private static void claims(Field claims, FieldValidator fieldValidator) {
         Set<String> seen = new HashSet<>();
         for (Field claim : claims.items()) {
             Field name = claim.get("name");
-            if (rules.needed(name)) {
+            if (fieldValidator.requireNonEmpty(name)) {
                 if (seen.add(name.text())) {
-                    rules.text(name, Names::dns1123Label);
+                    fieldValidator.text(name, Names::dns1123Label);
                 } else {
-                    rules.errors().duplicate(name.path(), name.text());
+                    fieldValidator.errors().duplicate(name.path(), name.text());
                 }
             }
             Field own = claim.get("resourceClaimName");
             Field template = claim.get("resourceClaimTemplateName");
             if (own.isPresent() && template.isPresent()) {
-                rules.errors()
+                fieldValidator
+                        .errors()
                         .invalid(
                                 claim.path(),
-                                Shown.of("PodResourceClaim", claim.value()),
+                                GoStructFormat.of("PodResourceClaim", claim.value()),
                                 "at most one of `resourceClaimName` or `resourceClaimTemplateName` may be specified");
             }
             if (own.isAbsent() && template.isAbsent()) {
-                rules.errors()
+                fieldValidator
+                        .errors()
                         .invalid(
                                 claim.path(),
-                                Shown.of("PodResourceClaim", claim.value()),
+                                GoStructFormat.of("PodResourceClaim", claim.value()),
                                 "must specify one of: `resourceClaimName`, `resourceClaimTemplateName`");
             }
             if (own.isPresent()) {
-                rules.text(own, Names::dns1123Subdomain);
+                fieldValidator.text(own, Names::dns1123Subdomain);
             }
             if (template.isPresent()) {
-                rules.text(template, Names::dns1123Subdomain);
+                fieldValidator.text(template, Names::dns1123Subdomain);
             }
         }
     }

@@ -1,9 +1,9 @@
 package io.davit.builtin.pods;
 
-import io.davit.builtin.rules.Addresses;
 import io.davit.builtin.rules.Field;
-import io.davit.builtin.rules.Rules;
-import io.davit.builtin.rules.Shown;
+import io.davit.builtin.rules.FieldValidator;
+import io.davit.builtin.rules.GoStructFormat;
+import io.davit.builtin.rules.IpValidation;
 import io.davit.model.error.FieldPath;
 import io.davit.model.name.Labels;
 import io.davit.model.name.Names;
@@ -18,90 +18,92 @@ final class PodStatusRules {
 
     private PodStatusRules() {}
 
-    static void check(Field pod, Field old, Rules rules) {
+    static void check(Field pod, Field old, FieldValidator fieldValidator) {
         Field status = pod.get("status");
         Field oldStatus = old.get("status");
         Field spec = pod.get("spec");
-        conditions(status.get("conditions"), rules);
+        conditions(status.get("conditions"), fieldValidator);
         if (!spec.get("nodeName").text().equals(old.get("spec").get("nodeName").text())) {
-            rules.forbidden(status.get("nodeName"), "may not be changed directly");
+            fieldValidator.forbidden(status.get("nodeName"), "may not be changed directly");
         }
-        nominated(status.get("nominatedNodeName"), oldStatus, old.get("spec"), rules);
-        generation(status.get("observedGeneration"), rules);
+        nominated(status.get("nominatedNodeName"), oldStatus, old.get("spec"), fieldValidator);
+        generation(status.get("observedGeneration"), fieldValidator);
         if (!status.get("qosClass").text().equals(oldStatus.get("qosClass").text())) {
-            rules.invalidText(status.get("qosClass"), "field is immutable");
+            fieldValidator.invalidText(status.get("qosClass"), "field is immutable");
         }
-        ContainerStatusRules.restarts(status, oldStatus, old.get("spec"), rules);
-        ClaimStatusRules.claims(status.get("resourceClaimStatuses"), spec.get("resourceClaims"), rules);
-        ClaimStatusRules.extended(status.get("extendedResourceClaimStatus"), spec, rules);
-        addresses(status.get("podIPs"), "PodIP", oldStatus.get("podIPs"), rules);
-        hostAddresses(status, oldStatus, rules);
-        ContainerStatusRules.users(status, spec.get("os").get("name").text(), rules);
-        ContainerStatusRules.resources(status, spec, rules);
+        ContainerStatusRules.restarts(status, oldStatus, old.get("spec"), fieldValidator);
+        PodResourceClaimStatusRules.claims(
+                status.get("resourceClaimStatuses"), spec.get("resourceClaims"), fieldValidator);
+        PodResourceClaimStatusRules.extended(status.get("extendedResourceClaimStatus"), spec, fieldValidator);
+        addresses(status.get("podIPs"), "PodIP", oldStatus.get("podIPs"), fieldValidator);
+        hostAddresses(status, oldStatus, fieldValidator);
+        ContainerStatusRules.users(status, spec.get("os").get("name").text(), fieldValidator);
+        ContainerStatusRules.resources(status, spec, fieldValidator);
     }
 
-    private static void nominated(Field node, Field oldStatus, Field oldSpec, Rules rules) {
+    private static void nominated(Field node, Field oldStatus, Field oldSpec, FieldValidator fieldValidator) {
         if (node.text().isEmpty()
                 || node.text().equals(oldStatus.get("nominatedNodeName").text())) {
             return;
         }
-        rules.text(node, Names::dns1123Subdomain);
+        fieldValidator.text(node, Names::dns1123Subdomain);
         if (!oldSpec.get("nodeName").text().isEmpty()) {
-            rules.forbidden(node, "may not be set on pods that are already bound to a node");
+            fieldValidator.forbidden(node, "may not be set on pods that are already bound to a node");
         }
     }
 
-    private static void conditions(Field conditions, Rules rules) {
+    private static void conditions(Field conditions, FieldValidator fieldValidator) {
         for (Field condition : conditions.items()) {
-            generation(condition.get("observedGeneration"), rules);
+            generation(condition.get("observedGeneration"), fieldValidator);
             String type = condition.get("type").text();
             if (!SYSTEM_CONDITIONS.contains(type)) {
                 FieldPath place = condition.path().child("Type");
-                Labels.key(type).forEach(wrong -> rules.errors().invalid(place, type, wrong));
+                Labels.key(type).forEach(wrong -> fieldValidator.errors().invalid(place, type, wrong));
             }
         }
     }
 
     /** Validates IP addresses, tolerating invalid ones that were already stored. */
-    private static void addresses(Field addresses, String type, Field before, Rules rules) {
+    private static void addresses(Field addresses, String type, Field before, FieldValidator fieldValidator) {
         List<String> known =
                 before.items().stream().map(each -> each.get("ip").text()).toList();
         for (Field address : addresses.items()) {
             String text = address.get("ip").text();
             if (!known.contains(text)) {
-                Addresses.address(text).forEach(wrong -> rules.errors().invalid(address.path(), text, wrong));
+                IpValidation.address(text)
+                        .forEach(wrong -> fieldValidator.errors().invalid(address.path(), text, wrong));
             }
         }
-        oneOfEachFamily(addresses, type, rules);
+        oneOfEachFamily(addresses, type, fieldValidator);
     }
 
-    private static void hostAddresses(Field status, Field oldStatus, Rules rules) {
+    private static void hostAddresses(Field status, Field oldStatus, FieldValidator fieldValidator) {
         Field addresses = status.get("hostIPs");
         if (addresses.size() == 0) {
             return;
         }
         Field first = addresses.items().get(0).get("ip");
         if (!first.text().equals(status.get("hostIP").text())) {
-            rules.invalidText(first, "must be equal to `hostIP`");
+            fieldValidator.invalidText(first, "must be equal to `hostIP`");
         }
-        addresses(addresses, "HostIP", oldStatus.get("hostIPs"), rules);
+        addresses(addresses, "HostIP", oldStatus.get("hostIPs"), fieldValidator);
     }
 
-    private static void oneOfEachFamily(Field addresses, String type, Rules rules) {
+    private static void oneOfEachFamily(Field addresses, String type, FieldValidator fieldValidator) {
         if (addresses.size() < 2) {
             return;
         }
         List<String> texts = addresses.items().stream()
                 .map(address -> address.get("ip").text())
                 .toList();
-        if (!Addresses.bothFamilies(texts) || texts.size() > 2) {
-            rules.errors().invalid(addresses.path(), Shown.listOf(type, addresses.value()), ONE_EACH);
+        if (!IpValidation.bothFamilies(texts) || texts.size() > 2) {
+            fieldValidator.errors().invalid(addresses.path(), GoStructFormat.listOf(type, addresses.value()), ONE_EACH);
         }
     }
 
-    private static void generation(Field generation, Rules rules) {
+    private static void generation(Field generation, FieldValidator fieldValidator) {
         if (generation.number() < 0) {
-            rules.invalid(generation, "must be a non-negative integer");
+            fieldValidator.invalid(generation, "must be a non-negative integer");
         }
     }
 }

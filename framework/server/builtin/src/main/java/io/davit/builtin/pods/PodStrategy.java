@@ -1,9 +1,9 @@
 package io.davit.builtin.pods;
 
 import io.davit.builtin.kind.KindStrategy;
+import io.davit.builtin.rules.Defaulting;
 import io.davit.builtin.rules.Field;
-import io.davit.builtin.rules.Fill;
-import io.davit.builtin.rules.Rules;
+import io.davit.builtin.rules.FieldValidator;
 import io.davit.kinds.DeletionRules;
 import io.davit.kinds.EarlyWarnings;
 import io.davit.kinds.Strategy;
@@ -65,58 +65,62 @@ final class PodStrategy extends KindStrategy implements DeletionRules, EarlyWarn
 
     @Override
     protected void updated(ObjectNode pod, ObjectNode old) {
-        Fill.keep("status", pod, old);
+        Defaulting.keep("status", pod, old);
         AlphaFields.dropFromSpec(pod, old);
     }
 
     @Override
     public void validate(ObjectNode object, FieldErrors errors) {
         Field pod = Field.of(object);
-        Rules rules = Rules.into(errors);
-        metadataAndSpec(pod, Meta.of(object).name(), rules);
+        FieldValidator fieldValidator = FieldValidator.into(errors);
+        metadataAndSpec(pod, Meta.of(object).name(), fieldValidator);
         Field spec = pod.get("spec");
         if (spec.get("ephemeralContainers").size() > 0) {
-            rules.forbidden(spec.get("ephemeralContainers"), "cannot be set on create");
+            fieldValidator.forbidden(spec.get("ephemeralContainers"), "cannot be set on create");
         }
         if (!spec.get("nodeName").text().isEmpty()
                 && spec.get("schedulingGates").size() > 0) {
-            rules.forbidden(spec.get("nodeName"), "cannot be set until all schedulingGates have been cleared");
+            fieldValidator.forbidden(spec.get("nodeName"), "cannot be set until all schedulingGates have been cleared");
         }
-        PodAnnotationRules.matchFields(pod.get("metadata").get("annotations"), spec, rules);
+        PodAnnotationRules.matchFields(pod.get("metadata").get("annotations"), spec, fieldValidator);
     }
 
     @Override
     public void validateUpdate(ObjectNode object, ObjectNode old, FieldErrors errors) {
-        Rules rules = Rules.into(errors);
+        FieldValidator fieldValidator = FieldValidator.into(errors);
         Field pod = Field.of(object);
-        metadataAndSpec(pod, Meta.of(object).name(), rules);
-        annotationUpdate(pod, Field.of(old), rules);
-        PodUpdateRules.check(pod.get("spec"), Field.of(old).get("spec"), rules);
+        metadataAndSpec(pod, Meta.of(object).name(), fieldValidator);
+        annotationUpdate(pod, Field.of(old), fieldValidator);
+        PodUpdateRules.check(pod.get("spec"), Field.of(old).get("spec"), fieldValidator);
     }
 
     /** Runs the validation that applies to both create and update. */
-    static void metadataAndSpec(Field pod, String name, Rules rules) {
+    static void metadataAndSpec(Field pod, String name, FieldValidator fieldValidator) {
         Field spec = pod.get("spec");
-        PodAnnotationRules.check(pod.get("metadata").get("annotations"), spec, rules);
-        PodSpecRules.check(spec, true, name, rules.errors());
+        PodAnnotationRules.check(pod.get("metadata").get("annotations"), spec, fieldValidator);
+        PodSpecRules.check(spec, true, name, fieldValidator.errors());
         if (spec.get("serviceAccountName").text().isEmpty()) {
             for (Field volume : spec.get("volumes").items()) {
                 for (Field source : volume.get("projected").get("sources").items()) {
-                    Checks.forbidIfSet(
+                    PodFieldChecks.forbidIfSet(
                             source.get("serviceAccountToken"),
                             "must not be specified when serviceAccountName is not set",
-                            rules);
+                            fieldValidator);
                 }
             }
         }
-        spec.get("containers").items().forEach(container -> ContainerRules.imageWithoutBlanks(container, rules));
-        spec.get("initContainers").items().forEach(container -> ContainerRules.imageWithoutBlanks(container, rules));
+        spec.get("containers")
+                .items()
+                .forEach(container -> ContainerRules.imageWithoutBlanks(container, fieldValidator));
+        spec.get("initContainers")
+                .items()
+                .forEach(container -> ContainerRules.imageWithoutBlanks(container, fieldValidator));
     }
 
-    static void annotationUpdate(Field pod, Field old, Rules rules) {
+    static void annotationUpdate(Field pod, Field old, FieldValidator fieldValidator) {
         Field annotations = pod.get("metadata").get("annotations");
-        PodAnnotationRules.checkUpdate(annotations, old.get("metadata").get("annotations"), rules);
-        PodAnnotationRules.check(annotations, pod.get("spec"), rules);
+        PodAnnotationRules.checkUpdate(annotations, old.get("metadata").get("annotations"), fieldValidator);
+        PodAnnotationRules.check(annotations, pod.get("spec"), fieldValidator);
     }
 
     @Override
@@ -155,9 +159,9 @@ final class PodStrategy extends KindStrategy implements DeletionRules, EarlyWarn
     @Override
     public @Nullable Strategy subresource(String name) {
         return switch (name) {
-            case "status" -> new PodPartStrategy(this, new PodStatusPart());
-            case "ephemeralcontainers" -> new PodPartStrategy(this, new EphemeralContainersPart());
-            case "resize" -> new PodPartStrategy(this, new ResizePart());
+            case "status" -> new PodSubresourceStrategy(this, new PodStatusSubresource());
+            case "ephemeralcontainers" -> new PodSubresourceStrategy(this, new EphemeralContainersSubresource());
+            case "resize" -> new PodSubresourceStrategy(this, new ResizeSubresource());
             default -> null;
         };
     }

@@ -1,8 +1,8 @@
 package io.davit.builtin.pods;
 
-import io.davit.kinds.table.Columns;
-import io.davit.kinds.table.Read;
+import io.davit.kinds.table.Cells;
 import io.davit.kinds.table.TablePrinter;
+import io.davit.kinds.table.TablePrinterBuilder;
 
 /** Table columns for PodTemplates. */
 final class PodTemplateColumns {
@@ -10,19 +10,19 @@ final class PodTemplateColumns {
     private PodTemplateColumns() {}
 
     static TablePrinter podTemplates() {
-        return Columns.named()
+        return TablePrinterBuilder.named()
                 .text(
                         "Containers",
                         "The names of the containers.",
-                        t -> Read.joined(Read.at(t, "template", "spec", "containers"), "name"))
+                        t -> Cells.joined(Cells.at(t, "template", "spec", "containers"), "name"))
                 .text(
                         "Images",
                         "The images of the containers.",
-                        t -> Read.joined(Read.at(t, "template", "spec", "containers"), "image"))
+                        t -> Cells.joined(Cells.at(t, "template", "spec", "containers"), "image"))
                 .text(
                         "Pod Labels",
                         "The labels of pods that are created from the template.",
-                        t -> Read.labels(Read.at(t, "template", "metadata", "labels")))
+                        t -> Cells.labels(Cells.at(t, "template", "metadata", "labels")))
                 .build();
     }
 }

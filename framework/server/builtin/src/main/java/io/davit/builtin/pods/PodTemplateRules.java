@@ -1,7 +1,7 @@
 package io.davit.builtin.pods;
 
 import io.davit.builtin.rules.Field;
-import io.davit.builtin.rules.Rules;
+import io.davit.builtin.rules.FieldValidator;
 import io.davit.model.error.FieldErrors;
 
 /** Validates the pod template of a workload. */
@@ -10,39 +10,40 @@ public final class PodTemplateRules {
     private PodTemplateRules() {}
 
     public static void check(Field template, FieldErrors errors) {
-        Rules rules = Rules.into(errors);
+        FieldValidator fieldValidator = FieldValidator.into(errors);
         Field metadata = template.get("metadata");
         Field spec = template.get("spec");
-        metadata(template, rules);
+        metadata(template, fieldValidator);
         PodSpecRules.check(spec, false, "", errors);
-        PodAnnotationRules.matchFields(metadata.get("annotations"), spec, rules);
+        PodAnnotationRules.matchFields(metadata.get("annotations"), spec, fieldValidator);
         if (spec.get("ephemeralContainers").size() > 0) {
-            rules.forbidden(spec.get("ephemeralContainers"), "ephemeral containers not allowed in pod template");
+            fieldValidator.forbidden(
+                    spec.get("ephemeralContainers"), "ephemeral containers not allowed in pod template");
         }
     }
 
     /** Validates the template's labels and annotations. As in Kubernetes, error paths omit {@code metadata}. */
-    public static void metadata(Field template, Rules rules) {
+    public static void metadata(Field template, FieldValidator fieldValidator) {
         Field metadata = template.get("metadata");
-        rules.labels(metadata.get("labels").as(template.get("labels").path()));
+        fieldValidator.labels(metadata.get("labels").as(template.get("labels").path()));
         Field annotations =
                 metadata.get("annotations").as(template.get("annotations").path());
-        TemplateMetadata.annotations(annotations, rules);
-        PodAnnotationRules.check(annotations, template.get("spec"), rules);
+        TemplateMetadata.annotations(annotations, fieldValidator);
+        PodAnnotationRules.check(annotations, template.get("spec"), fieldValidator);
     }
 
     /**
      * Requires {@code restartPolicy: Always} and no {@code activeDeadlineSeconds}, for long-running workloads. {@code
      * kind} appears in the message.
      */
-    public static void restartsAlways(Field template, String kind, Rules rules) {
+    public static void restartsAlways(Field template, String kind, FieldValidator fieldValidator) {
         Field policy = template.get("spec").get("restartPolicy");
         if (!policy.is("Always")) {
-            rules.oneOf(policy, "Always");
+            fieldValidator.oneOf(policy, "Always");
         }
         Field deadline = template.get("spec").get("activeDeadlineSeconds");
         if (deadline.isPresent()) {
-            rules.forbidden(deadline, "activeDeadlineSeconds in " + kind + " is not Supported");
+            fieldValidator.forbidden(deadline, "activeDeadlineSeconds in " + kind + " is not Supported");
         }
     }
 }

@@ -1,9 +1,9 @@
 package io.davit.builtin.pods;
 
 import io.davit.builtin.kind.KindStrategy;
+import io.davit.builtin.rules.Defaulting;
 import io.davit.builtin.rules.Field;
-import io.davit.builtin.rules.Fill;
-import io.davit.builtin.rules.Same;
+import io.davit.builtin.rules.SemanticEquality;
 import io.davit.model.error.FieldErrors;
 import io.davit.model.name.Names;
 import java.util.function.Consumer;
@@ -19,22 +19,22 @@ final class PodTemplateStrategy extends KindStrategy {
 
     @Override
     public void defaults(ObjectNode object) {
-        PodSpecDefaults.apply(Fill.object(Fill.object(object, "template"), "spec"));
+        PodSpecDefaults.apply(Defaulting.object(Defaulting.object(object, "template"), "spec"));
     }
 
     @Override
     protected void created(ObjectNode object) {
-        AlphaFields.dropFromSpec(Fill.existing(object, "template"), null);
+        AlphaFields.dropFromSpec(Defaulting.existing(object, "template"), null);
     }
 
     @Override
     protected void updated(ObjectNode object, ObjectNode old) {
-        AlphaFields.dropFromSpec(Fill.existing(object, "template"), Fill.existing(old, "template"));
+        AlphaFields.dropFromSpec(Defaulting.existing(object, "template"), Defaulting.existing(old, "template"));
     }
 
     @Override
     protected boolean contentChanged(ObjectNode object, ObjectNode old) {
-        return !Same.same(object.get("template"), old.get("template"));
+        return !SemanticEquality.same(object.get("template"), old.get("template"));
     }
 
     @Override

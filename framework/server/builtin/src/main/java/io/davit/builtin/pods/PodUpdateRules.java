@@ -1,10 +1,10 @@
 package io.davit.builtin.pods;
 
+import io.davit.builtin.rules.Defaulting;
 import io.davit.builtin.rules.Field;
-import io.davit.builtin.rules.Fill;
-import io.davit.builtin.rules.Rules;
-import io.davit.builtin.rules.Same;
-import io.davit.builtin.rules.Shown;
+import io.davit.builtin.rules.FieldValidator;
+import io.davit.builtin.rules.GoStructFormat;
+import io.davit.builtin.rules.SemanticEquality;
 import io.davit.model.json.Json;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -31,69 +31,72 @@ final class PodUpdateRules {
 
     private PodUpdateRules() {}
 
-    static void check(Field spec, Field old, Rules rules) {
-        if (!sameContainers(spec.get("containers"), old.get("containers"), rules)
-                || !sameContainers(spec.get("initContainers"), old.get("initContainers"), rules)
-                || !deadline(spec.get("activeDeadlineSeconds"), old.get("activeDeadlineSeconds"), rules)) {
+    static void check(Field spec, Field old, FieldValidator fieldValidator) {
+        if (!sameContainers(spec.get("containers"), old.get("containers"), fieldValidator)
+                || !sameContainers(spec.get("initContainers"), old.get("initContainers"), fieldValidator)
+                || !deadline(spec.get("activeDeadlineSeconds"), old.get("activeDeadlineSeconds"), fieldValidator)) {
             return;
         }
-        tolerations(spec.get("tolerations"), old.get("tolerations"), rules);
-        gates(spec.get("schedulingGates"), old.get("schedulingGates"), rules);
+        tolerations(spec.get("tolerations"), old.get("tolerations"), fieldValidator);
+        gates(spec.get("schedulingGates"), old.get("schedulingGates"), fieldValidator);
         if (spec.same(old)) {
             return;
         }
         ObjectNode before = copy(old);
         ObjectNode allowed = withAllowedChangesUndone(spec, old);
         if (old.get("schedulingGates").size() > 0) {
-            gatedPod(allowed, before, spec, rules);
+            gatedPod(allowed, before, spec, fieldValidator);
         }
-        if (!Same.same(allowed, before)) {
-            rules.forbidden(
+        if (!SemanticEquality.same(allowed, before)) {
+            fieldValidator.forbidden(
                     spec,
                     "pod updates may not change fields other than " + UPDATABLE + "\n"
-                            + PrintedPodSpec.difference(before, allowed));
+                            + PodSpecPrinter.difference(before, allowed));
         }
     }
 
-    private static boolean sameContainers(Field containers, Field old, Rules rules) {
+    private static boolean sameContainers(Field containers, Field old, FieldValidator fieldValidator) {
         if (containers.size() != old.size()) {
-            rules.forbidden(containers, "pod updates may not add or remove containers");
+            fieldValidator.forbidden(containers, "pod updates may not add or remove containers");
             return false;
         }
         for (Field container : containers.items()) {
-            rules.needed(container.get("image"));
-            ContainerRules.imageWithoutBlanks(container, rules);
+            fieldValidator.requireNonEmpty(container.get("image"));
+            ContainerRules.imageWithoutBlanks(container, fieldValidator);
         }
         return true;
     }
 
-    private static boolean deadline(Field deadline, Field old, Rules rules) {
+    private static boolean deadline(Field deadline, Field old, FieldValidator fieldValidator) {
         if (deadline.isAbsent()) {
             if (old.isPresent()) {
-                rules.errors().invalid(deadline.path(), null, "must not update from a positive integer to nil value");
+                fieldValidator
+                        .errors()
+                        .invalid(deadline.path(), null, "must not update from a positive integer to nil value");
             }
             return true;
         }
         if (deadline.number() < 0 || deadline.number() > Integer.MAX_VALUE) {
-            rules.invalid(deadline, Checks.between(0, Integer.MAX_VALUE));
+            fieldValidator.invalid(deadline, PodFieldChecks.between(0, Integer.MAX_VALUE));
             return false;
         }
         if (old.isPresent() && old.number() < deadline.number()) {
-            rules.invalid(deadline, "must be less than or equal to previous value");
+            fieldValidator.invalid(deadline, "must be less than or equal to previous value");
             return false;
         }
         return true;
     }
 
-    private static void tolerations(Field tolerations, Field old, Rules rules) {
+    private static void tolerations(Field tolerations, Field old, FieldValidator fieldValidator) {
         for (Field before : old.items()) {
             boolean kept = tolerations.items().stream().anyMatch(now -> sameButSeconds(now, before));
             if (!kept) {
-                rules.forbidden(tolerations, "existing toleration can not be modified except its tolerationSeconds");
+                fieldValidator.forbidden(
+                        tolerations, "existing toleration can not be modified except its tolerationSeconds");
                 return;
             }
         }
-        SchedulingRules.tolerations(tolerations, rules);
+        SchedulingRules.tolerations(tolerations, fieldValidator);
     }
 
     private static boolean sameButSeconds(Field now, Field before) {
@@ -101,16 +104,16 @@ final class PodUpdateRules {
         ObjectNode b = copy(before);
         a.remove("tolerationSeconds");
         b.remove("tolerationSeconds");
-        return Same.same(a, b);
+        return SemanticEquality.same(a, b);
     }
 
-    private static void gates(Field gates, Field old, Rules rules) {
+    private static void gates(Field gates, Field old, FieldValidator fieldValidator) {
         Set<String> known = new HashSet<>();
         old.items().forEach(gate -> known.add(gate.get("name").text()));
         for (Field gate : gates.items()) {
             String name = gate.get("name").text();
             if (!known.contains(name)) {
-                rules.forbidden(
+                fieldValidator.forbidden(
                         gate.get("name"), "only deletion is allowed, but found new scheduling gate '" + name + "'");
             }
         }
@@ -123,51 +126,53 @@ final class PodUpdateRules {
     private static ObjectNode withAllowedChangesUndone(Field spec, Field old) {
         ObjectNode allowed = copy(spec);
         for (String list : List.of("containers", "initContainers")) {
-            List<ObjectNode> containers = Fill.objects(allowed, list);
+            List<ObjectNode> containers = Defaulting.objects(allowed, list);
             List<Field> before = old.get(list).items();
             for (int i = 0; i < containers.size(); i++) {
-                Fill.keep("image", containers.get(i), before.get(i).object());
+                Defaulting.keep("image", containers.get(i), before.get(i).object());
             }
         }
         for (String field : List.of("activeDeadlineSeconds", "schedulingGates", "tolerations")) {
-            Fill.keep(field, allowed, old.object());
+            Defaulting.keep(field, allowed, old.object());
         }
         boolean graceRepaired = old.get("terminationGracePeriodSeconds").number() < 0
                 && spec.get("terminationGracePeriodSeconds").number() == 1;
         if (graceRepaired) {
-            Fill.keep("terminationGracePeriodSeconds", allowed, old.object());
+            Defaulting.keep("terminationGracePeriodSeconds", allowed, old.object());
         }
         return allowed;
     }
 
     /** Allows a pod with scheduling gates to narrow its node selector and node affinity. */
-    private static void gatedPod(ObjectNode allowed, ObjectNode before, Field spec, Rules rules) {
+    private static void gatedPod(ObjectNode allowed, ObjectNode before, Field spec, FieldValidator fieldValidator) {
         JsonNode selector = before.get("nodeSelector");
-        if (!Same.same(allowed.get("nodeSelector"), selector)) {
+        if (!SemanticEquality.same(allowed.get("nodeSelector"), selector)) {
             if (!containsAll(allowed.path("nodeSelector"), before.path("nodeSelector"))) {
-                rules.invalid(
+                fieldValidator.invalid(
                         spec.get("nodeSelector"),
                         "only additions to spec.nodeSelector are allowed (no mutations or deletions)");
             }
-            Fill.keep("nodeSelector", allowed, before);
+            Defaulting.keep("nodeSelector", allowed, before);
         }
         JsonNode oldNode = before.path("affinity").get("nodeAffinity");
         JsonNode newNode = allowed.path("affinity").get("nodeAffinity");
-        if (Same.same(oldNode, newNode)) {
+        if (SemanticEquality.same(oldNode, newNode)) {
             return;
         }
         nodeAffinity(
-                spec.get("affinity").get("nodeAffinity"), Field.of(oldNode == null ? Json.object() : oldNode), rules);
+                spec.get("affinity").get("nodeAffinity"),
+                Field.of(oldNode == null ? Json.object() : oldNode),
+                fieldValidator);
         undoNodeAffinity(allowed, before, oldNode);
     }
 
     private static void undoNodeAffinity(ObjectNode allowed, ObjectNode before, @Nullable JsonNode oldNode) {
-        ObjectNode affinity = Fill.existing(allowed, "affinity");
+        ObjectNode affinity = Defaulting.existing(allowed, "affinity");
         boolean onlyNode = affinity != null && !affinity.has("podAffinity") && !affinity.has("podAntiAffinity");
         if (!before.has("affinity") && onlyNode) {
             allowed.remove("affinity");
         } else if (oldNode != null) {
-            Fill.object(allowed, "affinity").set("nodeAffinity", oldNode);
+            Defaulting.object(allowed, "affinity").set("nodeAffinity", oldNode);
         } else if (affinity != null) {
             affinity.remove("nodeAffinity");
         }
@@ -177,7 +182,7 @@ final class PodUpdateRules {
         return old.properties().stream().allMatch(entry -> entry.getValue().equals(selector.get(entry.getKey())));
     }
 
-    private static void nodeAffinity(Field affinity, Field old, Rules rules) {
+    private static void nodeAffinity(Field affinity, Field old, FieldValidator fieldValidator) {
         List<Field> before = old.get(REQUIRED).get("nodeSelectorTerms").items();
         Field terms = affinity.get(REQUIRED).get("nodeSelectorTerms");
         List<Field> now = terms.items();
@@ -185,19 +190,21 @@ final class PodUpdateRules {
             return;
         }
         if (before.size() != now.size()) {
-            rules.errors()
+            fieldValidator
+                    .errors()
                     .invalid(
                             terms.path(),
-                            Shown.listOf("NodeSelectorTerm", terms.value()),
+                            GoStructFormat.listOf("NodeSelectorTerm", terms.value()),
                             "no additions/deletions to non-empty NodeSelectorTerms list are allowed");
             return;
         }
         for (int i = 0; i < now.size(); i++) {
             if (!onlyAdds(now.get(i), before.get(i))) {
-                rules.errors()
+                fieldValidator
+                        .errors()
                         .invalid(
                                 now.get(i).path(),
-                                Shown.of("NodeSelectorTerm", now.get(i).value()),
+                                GoStructFormat.of("NodeSelectorTerm", now.get(i).value()),
                                 "only additions are allowed (no mutations or deletions)");
             }
         }
@@ -227,7 +234,7 @@ final class PodUpdateRules {
     }
 
     /** Allows ephemeral containers to be added, but not changed or removed. */
-    static void ephemeralContainers(Field spec, Field old, Rules rules) {
+    static void ephemeralContainers(Field spec, Field old, FieldValidator fieldValidator) {
         Map<String, Field> now = new HashMap<>();
         Field all = spec.get("ephemeralContainers");
         all.items().forEach(container -> now.put(container.get("name").text(), container));
@@ -235,12 +242,13 @@ final class PodUpdateRules {
             String name = before.get("name").text();
             Field container = now.get(name);
             if (container == null) {
-                rules.forbidden(all, "existing ephemeral containers " + Json.quote(name) + " may not be removed\n");
+                fieldValidator.forbidden(
+                        all, "existing ephemeral containers " + Json.quote(name) + " may not be removed\n");
             } else if (!container.same(before)) {
-                rules.forbidden(
+                fieldValidator.forbidden(
                         all,
                         "existing ephemeral containers " + Json.quote(name) + " may not be changed\n"
-                                + Shown.difference("EphemeralContainer", before.value(), container.value()));
+                                + GoStructFormat.difference("EphemeralContainer", before.value(), container.value()));
             }
         }
     }

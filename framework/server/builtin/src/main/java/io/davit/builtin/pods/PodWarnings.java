@@ -1,7 +1,7 @@
 package io.davit.builtin.pods;
 
-import io.davit.builtin.rules.Addresses;
 import io.davit.builtin.rules.Field;
+import io.davit.builtin.rules.IpValidation;
 import io.davit.model.error.FieldPath;
 import io.davit.model.json.Json;
 import java.util.HashMap;
@@ -260,11 +260,12 @@ public final class PodWarnings {
 
     private void addresses() {
         for (Field server : spec.get("dnsConfig").get("nameservers").items()) {
-            Addresses.addressWarning(server.path().toString(), server.text()).forEach(warn);
+            IpValidation.addressWarning(server.path().toString(), server.text()).forEach(warn);
         }
         for (Field alias : spec.get("hostAliases").items()) {
             Field address = alias.get("ip");
-            Addresses.addressWarning(address.path().toString(), address.text()).forEach(warn);
+            IpValidation.addressWarning(address.path().toString(), address.text())
+                    .forEach(warn);
         }
     }
 }

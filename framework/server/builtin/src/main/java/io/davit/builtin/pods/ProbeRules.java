@@ -1,7 +1,7 @@
 package io.davit.builtin.pods;
 
 import io.davit.builtin.rules.Field;
-import io.davit.builtin.rules.Rules;
+import io.davit.builtin.rules.FieldValidator;
 import io.davit.model.name.Names;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -12,43 +12,43 @@ final class ProbeRules {
     private ProbeRules() {}
 
     static void probes(Field container, PodContext pod) {
-        Rules rules = pod.rules();
+        FieldValidator fieldValidator = pod.rules();
         Field liveness = container.get("livenessProbe");
         Field readiness = container.get("readinessProbe");
         Field startup = container.get("startupProbe");
         if (liveness.isPresent()) {
-            probe(liveness, rules);
-            succeedsOnce(liveness, rules);
+            probe(liveness, fieldValidator);
+            succeedsOnce(liveness, fieldValidator);
         }
         if (readiness.isPresent()) {
-            probe(readiness, rules);
+            probe(readiness, fieldValidator);
             Field grace = readiness.get("terminationGracePeriodSeconds");
             if (grace.isPresent()) {
-                rules.invalid(grace, "must not be set for readinessProbes");
+                fieldValidator.invalid(grace, "must not be set for readinessProbes");
             }
         }
         if (startup.isPresent()) {
-            probe(startup, rules);
-            succeedsOnce(startup, rules);
+            probe(startup, fieldValidator);
+            succeedsOnce(startup, fieldValidator);
         }
     }
 
-    private static void succeedsOnce(Field probe, Rules rules) {
+    private static void succeedsOnce(Field probe, FieldValidator fieldValidator) {
         Field threshold = probe.get("successThreshold");
         if (threshold.number() != 1) {
-            rules.errors().invalid(threshold.path(), threshold.number(), "must be 1");
+            fieldValidator.errors().invalid(threshold.path(), threshold.number(), "must be 1");
         }
     }
 
-    private static void probe(Field probe, Rules rules) {
-        handler(probe, List.of("exec", "httpGet", "tcpSocket", "grpc"), null, rules);
+    private static void probe(Field probe, FieldValidator fieldValidator) {
+        handler(probe, List.of("exec", "httpGet", "tcpSocket", "grpc"), null, fieldValidator);
         for (String field : List.of(
                 "initialDelaySeconds", "timeoutSeconds", "periodSeconds", "successThreshold", "failureThreshold")) {
-            rules.notNegative(probe.get(field));
+            fieldValidator.notNegative(probe.get(field));
         }
         Field grace = probe.get("terminationGracePeriodSeconds");
         if (grace.isPresent() && grace.number() <= 0) {
-            rules.invalid(grace, "must be greater than 0");
+            fieldValidator.invalid(grace, "must be greater than 0");
         }
     }
 
@@ -64,7 +64,8 @@ final class ProbeRules {
     }
 
     /** Requires exactly one handler type. {@code pod} is needed only if {@code sleep} is allowed. */
-    private static void handler(Field handler, List<String> kinds, @Nullable PodContext pod, Rules rules) {
+    private static void handler(
+            Field handler, List<String> kinds, @Nullable PodContext pod, FieldValidator fieldValidator) {
         int handlers = 0;
         for (String kind : kinds) {
             Field action = handler.get(kind);
@@ -73,40 +74,42 @@ final class ProbeRules {
             }
             handlers++;
             if (handlers > 1) {
-                rules.forbidden(action, "may not specify more than 1 handler type");
+                fieldValidator.forbidden(action, "may not specify more than 1 handler type");
             } else {
-                action(kind, action, pod, rules);
+                action(kind, action, pod, fieldValidator);
             }
         }
         if (handlers == 0) {
-            rules.required(handler, "must specify a handler type");
+            fieldValidator.required(handler, "must specify a handler type");
         }
     }
 
-    private static void action(String kind, Field action, @Nullable PodContext pod, Rules rules) {
+    private static void action(String kind, Field action, @Nullable PodContext pod, FieldValidator fieldValidator) {
         switch (kind) {
             case "exec" -> {
                 if (action.get("command").size() == 0) {
-                    rules.required(action.get("command"));
+                    fieldValidator.required(action.get("command"));
                 }
             }
             case "httpGet" -> {
-                rules.needed(action.get("path"));
-                rules.portNumberOrName(action.get("port"));
-                rules.oneOf(action.get("scheme"), "HTTP", "HTTPS");
+                fieldValidator.requireNonEmpty(action.get("path"));
+                fieldValidator.portNumberOrName(action.get("port"));
+                fieldValidator.oneOf(action.get("scheme"), "HTTP", "HTTPS");
                 for (Field header : action.get("httpHeaders").items()) {
-                    rules.text(header.get("name").as(action.get("httpHeaders").path()), Names::httpHeaderName);
+                    fieldValidator.text(
+                            header.get("name").as(action.get("httpHeaders").path()), Names::httpHeaderName);
                 }
             }
-            case "sleep" -> sleep(action, pod == null ? 0 : pod.gracePeriod(), rules);
-            default -> rules.portNumberOrName(action.get("port"));
+            case "sleep" -> sleep(action, pod == null ? 0 : pod.gracePeriod(), fieldValidator);
+            default -> fieldValidator.portNumberOrName(action.get("port"));
         }
     }
 
-    private static void sleep(Field action, long grace, Rules rules) {
+    private static void sleep(Field action, long grace, FieldValidator fieldValidator) {
         long seconds = action.get("seconds").number();
         if (seconds < 0 || seconds > grace) {
-            rules.errors()
+            fieldValidator
+                    .errors()
                     .invalid(
                             action.path(),
                             seconds,

@@ -2,7 +2,7 @@ package io.davit.builtin.pods;
 
 import io.davit.builtin.limits.ResourceNames;
 import io.davit.builtin.rules.Field;
-import io.davit.builtin.rules.Rules;
+import io.davit.builtin.rules.FieldValidator;
 import io.davit.model.error.FieldPath;
 import io.davit.model.name.Names;
 import io.davit.model.quantity.Quantity;
@@ -23,29 +23,29 @@ final class ResourceRules {
     private ResourceRules() {}
 
     /** Validates the resources of a container. */
-    static void check(Field resources, Set<String> claims, Rules rules) {
-        check(resources, claims, false, rules);
+    static void check(Field resources, Set<String> claims, FieldValidator fieldValidator) {
+        check(resources, claims, false, fieldValidator);
     }
 
     /** Validates pod-level resources. */
-    static void checkPod(Field spec, Set<String> claims, Rules rules) {
+    static void checkPod(Field spec, Set<String> claims, FieldValidator fieldValidator) {
         Field resources = spec.get("resources");
         if (resources.isAbsent()) {
             return;
         }
         if (spec.get("os").get("name").is("windows")) {
-            rules.forbidden(resources, "may not be set for a windows pod");
+            fieldValidator.forbidden(resources, "may not be set for a windows pod");
             return;
         }
         if (resources.get("claims").isPresent()) {
-            rules.forbidden(resources.get("claims"), "claims may not be set for Resources at pod-level");
+            fieldValidator.forbidden(resources.get("claims"), "claims may not be set for Resources at pod-level");
         }
-        check(resources, claims, true, rules);
+        check(resources, claims, true, fieldValidator);
         PodResources.aggregate(spec, "requests")
-                .forEach((name, sum) -> covers(resources, "requests", name, sum, rules));
+                .forEach((name, sum) -> covers(resources, "requests", name, sum, fieldValidator));
         PodResources.aggregate(spec, "limits").forEach((name, sum) -> {
             if (ResourceNames.isHugePages(name)) {
-                covers(resources, "limits", name, sum, rules);
+                covers(resources, "limits", name, sum, fieldValidator);
             }
         });
         List<Field> containers = spec.get("containers").items();
@@ -56,7 +56,8 @@ final class ResourceRules {
                     containers.get(i).get("resources").get("limits").entries()) {
                 Field most = resources.get("limits").key(limit.key());
                 if (most.isPresent() && limit.value().quantity().compareTo(most.quantity()) > 0) {
-                    rules.errors()
+                    fieldValidator
+                            .errors()
                             .invalid(
                                     place.key(limit.key()).child("limits"),
                                     limit.value().quantity().toString(),
@@ -66,10 +67,11 @@ final class ResourceRules {
         }
     }
 
-    private static void covers(Field resources, String side, String name, Quantity sum, Rules rules) {
+    private static void covers(Field resources, String side, String name, Quantity sum, FieldValidator fieldValidator) {
         Field own = resources.get(side).key(name);
         if (own.isPresent() && sum.compareTo(own.quantity()) > 0) {
-            rules.errors()
+            fieldValidator
+                    .errors()
                     .invalid(
                             own.path(),
                             own.quantity().toString(),
@@ -78,60 +80,62 @@ final class ResourceRules {
     }
 
     /** Validates the pod overhead with the same rules as limits. */
-    static void checkOverhead(Field overhead, Rules rules) {
+    static void checkOverhead(Field overhead, FieldValidator fieldValidator) {
         for (Field.Entry entry : overhead.entries()) {
             Field value =
                     entry.value().as(overhead.get("limits").key(entry.key()).path());
-            ResourceNames.checkOfContainer(value.path(), entry.key(), rules);
-            ResourceNames.checkAmount(entry.key(), value, rules);
+            ResourceNames.checkOfContainer(value.path(), entry.key(), fieldValidator);
+            ResourceNames.checkAmount(entry.key(), value, fieldValidator);
         }
     }
 
-    private static void check(Field resources, Set<String> claims, boolean ofPod, Rules rules) {
+    private static void check(Field resources, Set<String> claims, boolean ofPod, FieldValidator fieldValidator) {
         Field limits = resources.get("limits");
         Field requests = resources.get("requests");
         boolean hugePages = false;
         boolean cpuOrMemory = false;
         for (Field.Entry limit : limits.entries()) {
-            name(limit.value(), limit.key(), ofPod, rules);
-            ResourceNames.checkAmount(limit.key(), limit.value(), rules);
-            hugePages(limit.value(), limit.key(), rules);
+            name(limit.value(), limit.key(), ofPod, fieldValidator);
+            ResourceNames.checkAmount(limit.key(), limit.value(), fieldValidator);
+            hugePages(limit.value(), limit.key(), fieldValidator);
             hugePages |= ResourceNames.isHugePages(limit.key());
             cpuOrMemory |= isCpuOrMemory(limit.key());
         }
         for (Field.Entry request : requests.entries()) {
-            name(request.value(), request.key(), ofPod, rules);
-            ResourceNames.checkAmount(request.key(), request.value(), rules);
-            againstLimit(request, requests, limits, rules);
-            hugePages(request.value(), request.key(), rules);
+            name(request.value(), request.key(), ofPod, fieldValidator);
+            ResourceNames.checkAmount(request.key(), request.value(), fieldValidator);
+            againstLimit(request, requests, limits, fieldValidator);
+            hugePages(request.value(), request.key(), fieldValidator);
             hugePages |= ResourceNames.isHugePages(request.key());
             cpuOrMemory |= isCpuOrMemory(request.key());
         }
         if (hugePages && !cpuOrMemory) {
-            rules.forbidden(resources, "HugePages require cpu or memory");
+            fieldValidator.forbidden(resources, "HugePages require cpu or memory");
         }
-        claims(resources.get("claims"), claims, rules);
+        claims(resources.get("claims"), claims, fieldValidator);
     }
 
-    private static void againstLimit(Field.Entry request, Field requests, Field limits, Rules rules) {
+    private static void againstLimit(Field.Entry request, Field requests, Field limits, FieldValidator fieldValidator) {
         Quantity asked = request.value().quantity();
         Field limit = limits.key(request.key());
         boolean overcommit = ResourceNames.mayBeOvercommitted(request.key());
         if (limit.isAbsent()) {
             if (!overcommit) {
-                rules.required(limits, "Limit must be set for non overcommitable resources");
+                fieldValidator.required(limits, "Limit must be set for non overcommitable resources");
             }
             return;
         }
         Quantity most = limit.quantity();
         if (!overcommit && asked.compareTo(most) != 0) {
-            rules.errors()
+            fieldValidator
+                    .errors()
                     .invalid(
                             requests.path(),
                             asked.toString(),
                             "must be equal to " + request.key() + " limit of " + most);
         } else if (asked.compareTo(most) > 0) {
-            rules.errors()
+            fieldValidator
+                    .errors()
                     .invalid(
                             requests.path(),
                             asked.toString(),
@@ -139,17 +143,17 @@ final class ResourceRules {
         }
     }
 
-    private static void name(Field place, String name, boolean ofPod, Rules rules) {
+    private static void name(Field place, String name, boolean ofPod, FieldValidator fieldValidator) {
         if (!ofPod) {
-            ResourceNames.checkOfContainer(place.path(), name, rules);
-        } else if (ResourceNames.check(place.path(), name, rules)
+            ResourceNames.checkOfContainer(place.path(), name, fieldValidator);
+        } else if (ResourceNames.check(place.path(), name, fieldValidator)
                 && !isCpuOrMemory(name)
                 && !ResourceNames.isHugePages(name)) {
-            rules.errors().notSupported(place.path(), name, List.of("cpu", "hugepages-", "memory"));
+            fieldValidator.errors().notSupported(place.path(), name, List.of("cpu", "hugepages-", "memory"));
         }
     }
 
-    private static void hugePages(Field place, String name, Rules rules) {
+    private static void hugePages(Field place, String name, FieldValidator fieldValidator) {
         if (!ResourceNames.isHugePages(name)) {
             return;
         }
@@ -158,7 +162,8 @@ final class ResourceRules {
         boolean divides =
                 page.signum() > 0 && asked.amount().remainder(page.amount()).compareTo(BigDecimal.ZERO) == 0;
         if (!divides) {
-            rules.errors()
+            fieldValidator
+                    .errors()
                     .invalid(place.path(), asked.toString(), asked + " is not positive integer multiple of " + name);
         }
     }
@@ -171,32 +176,33 @@ final class ResourceRules {
         }
     }
 
-    private static void claims(Field used, Set<String> claims, Rules rules) {
+    private static void claims(Field used, Set<String> claims, FieldValidator fieldValidator) {
         Set<String> seen = new HashSet<>();
         for (Field claim : used.items()) {
             String name = claim.get("name").text();
             String request = claim.get("request").text();
             if (name.isEmpty()) {
-                rules.required(claim);
+                fieldValidator.required(claim);
                 continue;
             }
             if (seen.contains(name)) {
-                rules.errors().duplicate(claim.path(), name);
+                fieldValidator.errors().duplicate(claim.path(), name);
             } else {
                 String key = request.isEmpty() ? name : name + "/" + request;
                 if (!request.isEmpty()) {
-                    rules.text(claim.get("request"), Names::dns1123Label);
+                    fieldValidator.text(claim.get("request"), Names::dns1123Label);
                 }
                 if (seen.contains(key)) {
-                    rules.errors().duplicate(claim.path(), key);
+                    fieldValidator.errors().duplicate(claim.path(), key);
                 } else if (request.isEmpty() && seen.stream().anyMatch(each -> each.startsWith(name + "/"))) {
-                    rules.errors().duplicate(claim.path(), name);
+                    fieldValidator.errors().duplicate(claim.path(), name);
                 }
                 seen.add(key);
             }
             if (!claims.contains(name)) {
                 String known = claims.isEmpty() ? " which is empty" : ": " + String.join(", ", new TreeSet<>(claims));
-                rules.errors()
+                fieldValidator
+                        .errors()
                         .notFound(claim.path(), name, "must be one of the names in pod.spec.resourceClaims" + known);
             }
         }

@@ -1,7 +1,7 @@
 package io.davit.builtin.pods;
 
 import io.davit.builtin.rules.Field;
-import io.davit.builtin.rules.Rules;
+import io.davit.builtin.rules.FieldValidator;
 import io.davit.model.name.Labels;
 import io.davit.model.name.Names;
 import java.util.HashSet;
@@ -19,121 +19,123 @@ public final class SchedulingRules {
 
     private SchedulingRules() {}
 
-    static void affinity(Field affinity, Rules rules) {
+    static void affinity(Field affinity, FieldValidator fieldValidator) {
         Field node = affinity.get("nodeAffinity");
         Field required = node.get("requiredDuringSchedulingIgnoredDuringExecution");
         if (required.isPresent()) {
-            nodeSelector(required, rules);
+            nodeSelector(required, fieldValidator);
         }
         for (Field term :
                 node.get("preferredDuringSchedulingIgnoredDuringExecution").items()) {
-            weight(term.get("weight"), rules);
-            nodeSelectorTerm(term.get("preference"), false, rules);
+            weight(term.get("weight"), fieldValidator);
+            nodeSelectorTerm(term.get("preference"), false, fieldValidator);
         }
-        podAffinity(affinity.get("podAffinity"), rules);
-        podAffinity(affinity.get("podAntiAffinity"), rules);
+        podAffinity(affinity.get("podAffinity"), fieldValidator);
+        podAffinity(affinity.get("podAntiAffinity"), fieldValidator);
     }
 
-    public static void nodeSelector(Field selector, Rules rules) {
+    public static void nodeSelector(Field selector, FieldValidator fieldValidator) {
         Field terms = selector.get("nodeSelectorTerms");
         if (terms.size() == 0) {
-            rules.required(terms, "must have at least one node selector term");
+            fieldValidator.required(terms, "must have at least one node selector term");
         }
-        terms.items().forEach(term -> nodeSelectorTerm(term, true, rules));
+        terms.items().forEach(term -> nodeSelectorTerm(term, true, fieldValidator));
     }
 
-    private static void nodeSelectorTerm(Field term, boolean required, Rules rules) {
+    private static void nodeSelectorTerm(Field term, boolean required, FieldValidator fieldValidator) {
         for (Field requirement : term.get("matchExpressions").items()) {
-            nodeLabel(requirement, required, rules);
+            nodeLabel(requirement, required, fieldValidator);
         }
         for (Field requirement : term.get("matchFields").items()) {
-            nodeField(requirement, rules);
+            nodeField(requirement, fieldValidator);
         }
     }
 
-    private static void nodeLabel(Field requirement, boolean required, Rules rules) {
+    private static void nodeLabel(Field requirement, boolean required, FieldValidator fieldValidator) {
         Field values = requirement.get("values");
         Field operator = requirement.get("operator");
         switch (operator.text()) {
             case "In", "NotIn" -> {
                 if (values.size() == 0) {
-                    rules.required(values, "must be specified when `operator` is 'In' or 'NotIn'");
+                    fieldValidator.required(values, "must be specified when `operator` is 'In' or 'NotIn'");
                 }
             }
             case "Exists", "DoesNotExist" -> {
                 if (values.size() > 0) {
-                    rules.forbidden(values, "may not be specified when `operator` is 'Exists' or 'DoesNotExist'");
+                    fieldValidator.forbidden(
+                            values, "may not be specified when `operator` is 'Exists' or 'DoesNotExist'");
                 }
             }
             case "Gt", "Lt" -> {
                 if (values.size() != 1) {
-                    rules.required(values, "must be specified single value when `operator` is 'Lt' or 'Gt'");
+                    fieldValidator.required(values, "must be specified single value when `operator` is 'Lt' or 'Gt'");
                 }
             }
-            default -> rules.invalidText(operator, "not a valid selector operator");
+            default -> fieldValidator.invalidText(operator, "not a valid selector operator");
         }
-        rules.text(requirement.get("key"), Labels::key);
+        fieldValidator.text(requirement.get("key"), Labels::key);
         if (required) {
-            values.items().forEach(value -> rules.text(value, Labels::value));
+            values.items().forEach(value -> fieldValidator.text(value, Labels::value));
         }
     }
 
-    private static void nodeField(Field requirement, Rules rules) {
+    private static void nodeField(Field requirement, FieldValidator fieldValidator) {
         Field values = requirement.get("values");
         Field operator = requirement.get("operator");
         if (!operator.is("In") && !operator.is("NotIn")) {
-            rules.invalidText(operator, "not a valid selector operator");
+            fieldValidator.invalidText(operator, "not a valid selector operator");
         } else if (values.size() != 1) {
-            rules.required(values, "must be only one value when `operator` is 'In' or 'NotIn' for node field selector");
+            fieldValidator.required(
+                    values, "must be only one value when `operator` is 'In' or 'NotIn' for node field selector");
         }
         if (!requirement.get("key").is("metadata.name")) {
-            rules.invalidText(requirement.get("key"), "not a valid field selector key");
+            fieldValidator.invalidText(requirement.get("key"), "not a valid field selector key");
         } else {
-            values.items().forEach(value -> rules.text(value, Names::dns1123Subdomain));
+            values.items().forEach(value -> fieldValidator.text(value, Names::dns1123Subdomain));
         }
     }
 
-    private static void podAffinity(Field affinity, Rules rules) {
+    private static void podAffinity(Field affinity, FieldValidator fieldValidator) {
         for (Field term :
                 affinity.get("requiredDuringSchedulingIgnoredDuringExecution").items()) {
-            podAffinityTerm(term, rules);
+            podAffinityTerm(term, fieldValidator);
         }
         for (Field term :
                 affinity.get("preferredDuringSchedulingIgnoredDuringExecution").items()) {
-            weight(term.get("weight"), rules);
-            podAffinityTerm(term.get("podAffinityTerm"), rules);
+            weight(term.get("weight"), fieldValidator);
+            podAffinityTerm(term.get("podAffinityTerm"), fieldValidator);
         }
     }
 
-    private static void weight(Field weight, Rules rules) {
+    private static void weight(Field weight, FieldValidator fieldValidator) {
         if (weight.number() < 1 || weight.number() > 100) {
-            rules.errors().invalid(weight.path(), weight.number(), "must be in the range 1-100");
+            fieldValidator.errors().invalid(weight.path(), weight.number(), "must be in the range 1-100");
         }
     }
 
-    private static void podAffinityTerm(Field term, Rules rules) {
-        rules.labelSelector(term.get("labelSelector"));
-        rules.labelSelector(term.get("namespaceSelector"));
+    private static void podAffinityTerm(Field term, FieldValidator fieldValidator) {
+        fieldValidator.labelSelector(term.get("labelSelector"));
+        fieldValidator.labelSelector(term.get("namespaceSelector"));
         for (Field namespace : term.get("namespaces").items()) {
-            rules.text(namespace.as(term.get("namespace").path()), Names::dns1123Label);
+            fieldValidator.text(namespace.as(term.get("namespace").path()), Names::dns1123Label);
         }
-        labelKeys(term, rules);
+        labelKeys(term, fieldValidator);
         Field key = term.get("topologyKey");
         if (key.text().isEmpty()) {
-            rules.required(key, "can not be empty");
+            fieldValidator.required(key, "can not be empty");
         }
-        rules.text(key, Labels::key);
+        fieldValidator.text(key, Labels::key);
     }
 
-    private static void labelKeys(Field term, Rules rules) {
+    private static void labelKeys(Field term, FieldValidator fieldValidator) {
         Field match = term.get("matchLabelKeys");
         Field mismatch = term.get("mismatchLabelKeys");
         Field selector = term.get("labelSelector");
         for (Field keys : List.of(match, mismatch)) {
             if (keys.size() > 0 && selector.isAbsent()) {
-                rules.forbidden(keys, "must not be specified when labelSelector is not set");
+                fieldValidator.forbidden(keys, "must not be specified when labelSelector is not set");
             } else {
-                keys.items().forEach(key -> rules.text(key, Labels::key));
+                keys.items().forEach(key -> fieldValidator.text(key, Labels::key));
             }
         }
         Set<String> seen = new HashSet<>();
@@ -142,81 +144,86 @@ public final class SchedulingRules {
             String key = expression.get("key").text();
             int index = match.texts().lastIndexOf(key);
             if (index >= 0 && seen.contains(key)) {
-                rules.errors().invalid(term.path().index(index), key, IN_BOTH);
+                fieldValidator.errors().invalid(term.path().index(index), key, IN_BOTH);
             }
             seen.add(key);
         }
         for (Field key : match.items()) {
             if (mismatch.texts().contains(key.text())) {
-                rules.invalid(key, "exists in both matchLabelKeys and mismatchLabelKeys");
+                fieldValidator.invalid(key, "exists in both matchLabelKeys and mismatchLabelKeys");
             }
         }
     }
 
-    public static void tolerations(Field tolerations, Rules rules) {
+    public static void tolerations(Field tolerations, FieldValidator fieldValidator) {
         for (Field toleration : tolerations.items()) {
-            toleration(toleration, rules);
+            toleration(toleration, fieldValidator);
         }
     }
 
-    private static void toleration(Field toleration, Rules rules) {
+    private static void toleration(Field toleration, FieldValidator fieldValidator) {
         Field key = toleration.get("key");
         Field operator = toleration.get("operator");
         Field effect = toleration.get("effect");
         String value = toleration.get("value").text();
         if (!key.text().isEmpty()) {
-            rules.text(key, Labels::key);
+            fieldValidator.text(key, Labels::key);
         } else if (!operator.is("Exists")) {
-            rules.invalidText(
+            fieldValidator.invalidText(
                     operator,
                     "operator must be Exists when `key` is empty, which means \"match all values and all keys\"");
         }
         if (toleration.get("tolerationSeconds").isPresent() && !effect.is("NoExecute")) {
-            rules.invalidText(effect, "effect must be 'NoExecute' when `tolerationSeconds` is set");
+            fieldValidator.invalidText(effect, "effect must be 'NoExecute' when `tolerationSeconds` is set");
         }
         switch (operator.text()) {
             case "", "Equal" -> {
                 List<String> wrong = Labels.value(value);
                 if (!wrong.isEmpty()) {
-                    rules.errors().invalid(operator.path(), value, String.join(";", wrong));
+                    fieldValidator.errors().invalid(operator.path(), value, String.join(";", wrong));
                 }
             }
             case "Exists" -> {
                 if (!value.isEmpty()) {
-                    rules.errors().invalid(operator.path(), value, "value must be empty when `operator` is 'Exists'");
+                    fieldValidator
+                            .errors()
+                            .invalid(operator.path(), value, "value must be empty when `operator` is 'Exists'");
                 }
             }
             // These operators are behind a disabled feature gate, so the message differs from that for an unknown
             // operator.
             case "Lt", "Gt" ->
-                rules.errors().notSupported(operator.path(), operator.text(), List.of("Equal", "Exists", "Lt", "Gt"));
-            default -> rules.oneOf(operator, "Equal", "Exists");
+                fieldValidator
+                        .errors()
+                        .notSupported(operator.path(), operator.text(), List.of("Equal", "Exists", "Lt", "Gt"));
+            default -> fieldValidator.oneOf(operator, "Equal", "Exists");
         }
         if (!effect.text().isEmpty()) {
-            rules.oneOf(effect, "NoSchedule", "PreferNoSchedule", "NoExecute");
+            fieldValidator.oneOf(effect, "NoSchedule", "PreferNoSchedule", "NoExecute");
         }
     }
 
-    static void spreading(Field constraints, Rules rules) {
+    static void spreading(Field constraints, FieldValidator fieldValidator) {
         List<Field> all = constraints.items();
         for (int i = 0; i < all.size(); i++) {
-            spreading(all.get(i), all.subList(i + 1, all.size()), rules);
+            spreading(all.get(i), all.subList(i + 1, all.size()), fieldValidator);
         }
     }
 
-    private static void spreading(Field constraint, List<Field> later, Rules rules) {
-        positive(constraint.get("maxSkew"), rules);
+    private static void spreading(Field constraint, List<Field> later, FieldValidator fieldValidator) {
+        positive(constraint.get("maxSkew"), fieldValidator);
         if (constraint.get("topologyKey").text().isEmpty()) {
-            rules.required(constraint.get("topologyKey"), "can not be empty");
+            fieldValidator.required(constraint.get("topologyKey"), "can not be empty");
         }
         Field action = constraint.get("whenUnsatisfiable");
-        rules.oneOf(action, "DoNotSchedule", "ScheduleAnyway");
+        fieldValidator.oneOf(action, "DoNotSchedule", "ScheduleAnyway");
         String pair = "{" + constraint.get("topologyKey").text() + ", " + action.text() + "}";
         for (Field other : later) {
             String otherPair = "{" + other.get("topologyKey").text() + ", "
                     + other.get("whenUnsatisfiable").text() + "}";
             if (otherPair.equals(pair)) {
-                rules.errors()
+                fieldValidator
+                        .errors()
                         .duplicate(
                                 constraint
                                         .get("{topologyKey, whenUnsatisfiable}")
@@ -227,26 +234,26 @@ public final class SchedulingRules {
         }
         Field domains = constraint.get("minDomains");
         if (domains.isPresent()) {
-            positive(domains, rules);
+            positive(domains, fieldValidator);
             if (!action.is("DoNotSchedule")) {
-                rules.invalid(
+                fieldValidator.invalid(
                         domains, "can only use minDomains if whenUnsatisfiable=DoNotSchedule, not " + action.text());
             }
         }
-        Checks.oneOfIfSet(constraint.get("nodeAffinityPolicy"), rules, "Honor", "Ignore");
-        Checks.oneOfIfSet(constraint.get("nodeTaintsPolicy"), rules, "Honor", "Ignore");
-        spreadingKeys(constraint, rules);
-        rules.labelSelector(constraint.get("labelSelector"));
+        PodFieldChecks.oneOfIfSet(constraint.get("nodeAffinityPolicy"), fieldValidator, "Honor", "Ignore");
+        PodFieldChecks.oneOfIfSet(constraint.get("nodeTaintsPolicy"), fieldValidator, "Honor", "Ignore");
+        spreadingKeys(constraint, fieldValidator);
+        fieldValidator.labelSelector(constraint.get("labelSelector"));
     }
 
-    private static void spreadingKeys(Field constraint, Rules rules) {
+    private static void spreadingKeys(Field constraint, FieldValidator fieldValidator) {
         Field keys = constraint.get("matchLabelKeys");
         Field selector = constraint.get("labelSelector");
         if (keys.size() == 0) {
             return;
         }
         if (selector.isAbsent()) {
-            rules.forbidden(keys, "must not be specified when labelSelector is not set");
+            fieldValidator.forbidden(keys, "must not be specified when labelSelector is not set");
         }
         Set<String> selected = new HashSet<>();
         Set<String> twice = new HashSet<>();
@@ -259,31 +266,31 @@ public final class SchedulingRules {
             }
         }
         for (Field key : keys.items()) {
-            rules.text(key, Labels::key);
+            fieldValidator.text(key, Labels::key);
             if (twice.contains(key.text())) {
-                rules.invalid(key, IN_BOTH);
+                fieldValidator.invalid(key, IN_BOTH);
             }
         }
     }
 
-    private static void positive(Field number, Rules rules) {
+    private static void positive(Field number, FieldValidator fieldValidator) {
         if (number.number() <= 0) {
-            rules.errors().invalid(number.path(), number.number(), "must be greater than zero");
+            fieldValidator.errors().invalid(number.path(), number.number(), "must be greater than zero");
         }
     }
 
-    static void gates(Field gates, Rules rules) {
+    static void gates(Field gates, FieldValidator fieldValidator) {
         Set<String> seen = new HashSet<>();
         for (Field gate : gates.items()) {
             String name = gate.get("name").text();
-            Checks.qualifiedName(gate, name, rules);
+            PodFieldChecks.qualifiedName(gate, name, fieldValidator);
             if (!seen.add(name)) {
-                rules.errors().duplicate(gate.path(), name);
+                fieldValidator.errors().duplicate(gate.path(), name);
             }
         }
     }
 
-    static void readinessGates(Field gates, Rules rules) {
-        gates.items().forEach(gate -> rules.text(gate.get("conditionType"), Labels::key));
+    static void readinessGates(Field gates, FieldValidator fieldValidator) {
+        gates.items().forEach(gate -> fieldValidator.text(gate.get("conditionType"), Labels::key));
     }
 }

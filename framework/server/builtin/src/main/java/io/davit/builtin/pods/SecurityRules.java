@@ -1,8 +1,8 @@
 package io.davit.builtin.pods;
 
 import io.davit.builtin.rules.Field;
-import io.davit.builtin.rules.Rules;
-import io.davit.builtin.rules.Shown;
+import io.davit.builtin.rules.FieldValidator;
+import io.davit.builtin.rules.GoStructFormat;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -25,85 +25,89 @@ final class SecurityRules {
         if (context.isAbsent()) {
             return;
         }
-        Rules rules = pod.rules();
-        Checks.id(context.get("runAsUser"), rules);
-        Checks.id(context.get("runAsGroup"), rules);
+        FieldValidator fieldValidator = pod.rules();
+        PodFieldChecks.id(context.get("runAsUser"), fieldValidator);
+        PodFieldChecks.id(context.get("runAsGroup"), fieldValidator);
         Field procMount = context.get("procMount");
         if (procMount.isPresent()) {
-            rules.oneOf(procMount, "Default", "Unmasked");
+            fieldValidator.oneOf(procMount, "Default", "Unmasked");
             if (pod.hostUsers() && procMount.is("Unmasked")) {
-                rules.invalid(procMount, "`hostUsers` must be false to use `Unmasked`");
+                fieldValidator.invalid(procMount, "`hostUsers` must be false to use `Unmasked`");
             }
         }
-        seccomp(context.get("seccompProfile"), rules);
-        escalation(context, rules);
-        WindowsRules.options(context.get("windowsOptions"), rules);
-        appArmor(context.get("appArmorProfile"), rules);
+        seccomp(context.get("seccompProfile"), fieldValidator);
+        escalation(context, fieldValidator);
+        WindowsRules.options(context.get("windowsOptions"), fieldValidator);
+        appArmor(context.get("appArmorProfile"), fieldValidator);
     }
 
-    private static void escalation(Field context, Rules rules) {
-        if (!Checks.is(context.get("allowPrivilegeEscalation").value(), false)) {
+    private static void escalation(Field context, FieldValidator fieldValidator) {
+        if (!PodFieldChecks.is(context.get("allowPrivilegeEscalation").value(), false)) {
             return;
         }
         if (context.get("privileged").isTrue()) {
-            rules.errors()
+            fieldValidator
+                    .errors()
                     .invalid(
                             context.path(),
-                            Shown.of("SecurityContext", context.value()),
+                            GoStructFormat.of("SecurityContext", context.value()),
                             "cannot set `allowPrivilegeEscalation` to false and `privileged` to true");
         }
         for (String capability : context.get("capabilities").get("add").texts()) {
             if (capability.equals("CAP_SYS_ADMIN")) {
-                rules.errors()
+                fieldValidator
+                        .errors()
                         .invalid(
                                 context.path(),
-                                Shown.of("SecurityContext", context.value()),
+                                GoStructFormat.of("SecurityContext", context.value()),
                                 "cannot set `allowPrivilegeEscalation` to false and `capabilities.Add` CAP_SYS_ADMIN");
             }
         }
     }
 
-    static void pod(Field spec, Rules rules) {
+    static void pod(Field spec, FieldValidator fieldValidator) {
         Field context = spec.get("securityContext");
-        Checks.id(context.get("fsGroup"), rules);
-        Checks.id(context.get("runAsUser"), rules);
-        Checks.id(context.get("runAsGroup"), rules);
-        context.get("supplementalGroups").items().forEach(group -> Checks.id(group, rules));
+        PodFieldChecks.id(context.get("fsGroup"), fieldValidator);
+        PodFieldChecks.id(context.get("runAsUser"), fieldValidator);
+        PodFieldChecks.id(context.get("runAsGroup"), fieldValidator);
+        context.get("supplementalGroups").items().forEach(group -> PodFieldChecks.id(group, fieldValidator));
         if (spec.get("shareProcessNamespace").isTrue() && spec.get("hostPID").isTrue()) {
-            rules.errors()
+            fieldValidator
+                    .errors()
                     .invalid(
                             context.get("shareProcessNamespace").path(),
                             true,
                             "ShareProcessNamespace and HostPID cannot both be enabled");
         }
-        sysctls(spec, context.get("sysctls"), rules);
-        Checks.oneOfIfSet(context.get("fsGroupChangePolicy"), rules, "Always", "OnRootMismatch");
-        seccomp(context.get("seccompProfile"), rules);
-        WindowsRules.options(context.get("windowsOptions"), rules);
-        appArmor(context.get("appArmorProfile"), rules);
-        Checks.oneOfIfSet(context.get("supplementalGroupsPolicy"), rules, "Merge", "Strict");
-        Checks.oneOfIfSet(context.get("seLinuxChangePolicy"), rules, "Recursive");
+        sysctls(spec, context.get("sysctls"), fieldValidator);
+        PodFieldChecks.oneOfIfSet(context.get("fsGroupChangePolicy"), fieldValidator, "Always", "OnRootMismatch");
+        seccomp(context.get("seccompProfile"), fieldValidator);
+        WindowsRules.options(context.get("windowsOptions"), fieldValidator);
+        appArmor(context.get("appArmorProfile"), fieldValidator);
+        PodFieldChecks.oneOfIfSet(context.get("supplementalGroupsPolicy"), fieldValidator, "Merge", "Strict");
+        PodFieldChecks.oneOfIfSet(context.get("seLinuxChangePolicy"), fieldValidator, "Recursive");
     }
 
-    private static void sysctls(Field spec, Field sysctls, Rules rules) {
+    private static void sysctls(Field spec, Field sysctls, FieldValidator fieldValidator) {
         Set<String> names = new HashSet<>();
         for (Field sysctl : sysctls.items()) {
             Field name = sysctl.get("name");
             if (name.text().isEmpty()) {
-                rules.required(name);
+                fieldValidator.required(name);
             } else if (name.text().length() > SYSCTL_MAX
                     || !SYSCTL_NAME.matcher(name.text()).matches()) {
-                rules.invalid(name, "must have at most " + SYSCTL_MAX + " characters and match regex " + SYSCTL);
+                fieldValidator.invalid(
+                        name, "must have at most " + SYSCTL_MAX + " characters and match regex " + SYSCTL);
             } else if (names.contains(name.text())) {
-                rules.errors().duplicate(name.path(), name.text());
+                fieldValidator.errors().duplicate(name.path(), name.text());
             }
-            sysctlOfHost(spec, name, rules);
+            sysctlOfHost(spec, name, fieldValidator);
             names.add(name.text());
         }
     }
 
     /** Rejects a sysctl in a kernel namespace that the pod shares with the host, because it would change the host. */
-    private static void sysctlOfHost(Field spec, Field name, Rules rules) {
+    private static void sysctlOfHost(Field spec, Field name, FieldValidator fieldValidator) {
         String dotted = dotted(name.text());
         boolean ofNetwork = dotted.startsWith("net.");
         boolean ofIpc = dotted.startsWith("kernel.shm")
@@ -111,9 +115,9 @@ final class SecurityRules {
                 || dotted.startsWith("fs.mqueue.")
                 || dotted.equals("kernel.sem");
         if (ofNetwork && spec.get("hostNetwork").isTrue()) {
-            rules.invalid(name, "may not be specified when 'hostNetwork' is true");
+            fieldValidator.invalid(name, "may not be specified when 'hostNetwork' is true");
         } else if (ofIpc && spec.get("hostIPC").isTrue()) {
-            rules.invalid(name, "may not be specified when 'hostIPC' is true");
+            fieldValidator.invalid(name, "may not be specified when 'hostIPC' is true");
         }
     }
 
@@ -125,81 +129,82 @@ final class SecurityRules {
         return slashes ? name.replace('.', ' ').replace('/', '.').replace(' ', '/') : name;
     }
 
-    private static void seccomp(Field profile, Rules rules) {
+    private static void seccomp(Field profile, FieldValidator fieldValidator) {
         if (profile.isAbsent()) {
             return;
         }
         Field type = profile.get("type");
         Field local = profile.get("localhostProfile");
         if (type.text().isEmpty()) {
-            rules.required(type, "type is required when seccompProfile is set");
+            fieldValidator.required(type, "type is required when seccompProfile is set");
         } else {
-            rules.oneOf(type, "Localhost", "RuntimeDefault", "Unconfined");
+            fieldValidator.oneOf(type, "Localhost", "RuntimeDefault", "Unconfined");
         }
         if (type.is("Localhost")) {
             if (local.isAbsent()) {
-                rules.required(local, "must be set when seccomp type is Localhost");
+                fieldValidator.required(local, "must be set when seccomp type is Localhost");
             } else {
-                Checks.relative(local, rules);
+                PodFieldChecks.relative(local, fieldValidator);
             }
         } else if (local.isPresent()) {
-            rules.errors()
+            fieldValidator
+                    .errors()
                     .invalid(
                             local.path(),
-                            Shown.of("SeccompProfile", profile.value()),
+                            GoStructFormat.of("SeccompProfile", profile.value()),
                             "can only be set when seccomp type is Localhost");
         }
     }
 
-    private static void appArmor(Field profile, Rules rules) {
+    private static void appArmor(Field profile, FieldValidator fieldValidator) {
         if (profile.isAbsent()) {
             return;
         }
         Field type = profile.get("type");
         Field local = profile.get("localhostProfile");
         switch (type.text()) {
-            case "Localhost" -> appArmorFile(local, rules);
+            case "Localhost" -> appArmorFile(local, fieldValidator);
             case "RuntimeDefault", "Unconfined" -> {
                 if (local.isPresent()) {
-                    rules.invalid(local, "can only be set when AppArmor type is Localhost");
+                    fieldValidator.invalid(local, "can only be set when AppArmor type is Localhost");
                 }
             }
-            case "" -> rules.required(type, "type is required when appArmorProfile is set");
-            default -> rules.oneOf(type, "Localhost", "RuntimeDefault", "Unconfined");
+            case "" -> fieldValidator.required(type, "type is required when appArmorProfile is set");
+            default -> fieldValidator.oneOf(type, "Localhost", "RuntimeDefault", "Unconfined");
         }
     }
 
-    private static void appArmorFile(Field local, Rules rules) {
+    private static void appArmorFile(Field local, FieldValidator fieldValidator) {
         if (local.isAbsent()) {
-            rules.required(local, "must be set when AppArmor type is Localhost");
+            fieldValidator.required(local, "must be set when AppArmor type is Localhost");
             return;
         }
-        if (Checks.isBlankPadded(local.text())) {
-            rules.invalid(local, "must not be padded with whitespace");
+        if (PodFieldChecks.isBlankPadded(local.text())) {
+            fieldValidator.invalid(local, "must not be padded with whitespace");
         } else if (local.text().isEmpty()) {
-            rules.required(local, "must be set when AppArmor type is Localhost");
+            fieldValidator.required(local, "must be set when AppArmor type is Localhost");
         }
-        rules.tooLong(local, APP_ARMOR_MAX);
+        fieldValidator.tooLong(local, APP_ARMOR_MAX);
     }
 
     /** Rejects host namespaces in a pod with {@code hostUsers: false}. */
-    static void ownUsers(Field spec, Rules rules) {
-        if (!Checks.is(spec.get("hostUsers").value(), false)) {
+    static void ownUsers(Field spec, FieldValidator fieldValidator) {
+        if (!PodFieldChecks.is(spec.get("hostUsers").value(), false)) {
             return;
         }
         String detail = "when `hostUsers` is false";
         if (spec.get("hostNetwork").isTrue()) {
-            rules.forbidden(spec.get("hostNetwork"), detail);
+            fieldValidator.forbidden(spec.get("hostNetwork"), detail);
         }
         for (String flag : new String[] {"hostPID", "hostIPC"}) {
             if (spec.get(flag).isTrue()) {
                 // Kubernetes capitalizes these two field names here.
-                rules.errors().forbidden(spec.path().child("H" + flag.substring(1)), detail);
+                fieldValidator.errors().forbidden(spec.path().child("H" + flag.substring(1)), detail);
             }
         }
         for (Field container : Containers.all(spec)) {
             if (container.get("volumeDevices").size() > 0) {
-                rules.forbidden(container.get("volumeDevices"), detail);
+                fieldValidator.forbidden(container.get("volumeDevices"), detail);
             }
         }
     }

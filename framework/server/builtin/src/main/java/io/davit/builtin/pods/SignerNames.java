@@ -1,7 +1,7 @@
 package io.davit.builtin.pods;
 
 import io.davit.builtin.rules.Field;
-import io.davit.builtin.rules.Rules;
+import io.davit.builtin.rules.FieldValidator;
 import io.davit.model.json.Json;
 import io.davit.model.name.Names;
 import java.util.List;
@@ -15,38 +15,42 @@ public final class SignerNames {
 
     private SignerNames() {}
 
-    public static void check(Field signer, Rules rules) {
+    public static void check(Field signer, FieldValidator fieldValidator) {
         String name = signer.text();
         if (name.isEmpty()) {
-            rules.required(signer);
+            fieldValidator.required(signer);
             return;
         }
         String[] parts = name.split("/", -1);
         if (parts.length != 2) {
-            rules.invalid(signer, "must be a fully qualified domain and path of the form 'example.com/signer-name'");
+            fieldValidator.invalid(
+                    signer, "must be a fully qualified domain and path of the form 'example.com/signer-name'");
             return;
         }
         if (parts[0].length() > DOMAIN_MAX) {
-            rules.errors().tooLong(signer.path(), DOMAIN_MAX);
+            fieldValidator.errors().tooLong(signer.path(), DOMAIN_MAX);
         }
-        checkLabels(signer, parts[0], Names::dns1123Label, rules);
+        checkLabels(signer, parts[0], Names::dns1123Label, fieldValidator);
         if (parts[0].indexOf('.') < 0) {
-            rules.errors()
+            fieldValidator
+                    .errors()
                     .invalid(
                             signer.path(), parts[0], "should be a domain with at least two segments separated by dots");
         }
-        checkLabels(signer, parts[1], Names::dns1123Subdomain, rules);
+        checkLabels(signer, parts[1], Names::dns1123Subdomain, fieldValidator);
         if (name.length() > PATH_MAX) {
-            rules.errors().tooLong(signer.path(), PATH_MAX);
+            fieldValidator.errors().tooLong(signer.path(), PATH_MAX);
         }
     }
 
     /** Reports the first invalid label. */
-    private static void checkLabels(Field signer, String part, Function<String, List<String>> check, Rules rules) {
+    private static void checkLabels(
+            Field signer, String part, Function<String, List<String>> check, FieldValidator fieldValidator) {
         for (String label : part.split("\\.", -1)) {
             List<String> wrong = check.apply(label);
-            wrong.forEach(each ->
-                    rules.errors().invalid(signer.path(), part, "validating label " + Json.quote(label) + ": " + each));
+            wrong.forEach(each -> fieldValidator
+                    .errors()
+                    .invalid(signer.path(), part, "validating label " + Json.quote(label) + ": " + each));
             if (!wrong.isEmpty()) {
                 return;
             }

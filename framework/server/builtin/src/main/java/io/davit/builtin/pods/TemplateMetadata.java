@@ -1,7 +1,7 @@
 package io.davit.builtin.pods;
 
 import io.davit.builtin.rules.Field;
-import io.davit.builtin.rules.Rules;
+import io.davit.builtin.rules.FieldValidator;
 import io.davit.model.name.Labels;
 import java.util.Locale;
 
@@ -13,16 +13,16 @@ public final class TemplateMetadata {
     private TemplateMetadata() {}
 
     /** Checks that annotation keys are qualified names, ignoring case, and that the total size is within the limit. */
-    public static void annotations(Field annotations, Rules rules) {
+    public static void annotations(Field annotations, FieldValidator fieldValidator) {
         int size = 0;
         for (Field.Entry annotation : annotations.entries()) {
             for (String wrong : Labels.key(annotation.key().toLowerCase(Locale.ROOT))) {
-                rules.errors().invalid(annotations.path(), annotation.key(), wrong);
+                fieldValidator.errors().invalid(annotations.path(), annotation.key(), wrong);
             }
             size += annotation.key().length() + annotation.value().text().length();
         }
         if (size > ANNOTATIONS_MAX) {
-            rules.errors().tooLong(annotations.path(), ANNOTATIONS_MAX);
+            fieldValidator.errors().tooLong(annotations.path(), ANNOTATIONS_MAX);
         }
     }
 }

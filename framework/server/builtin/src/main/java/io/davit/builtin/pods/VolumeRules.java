@@ -1,7 +1,7 @@
 package io.davit.builtin.pods;
 
 import io.davit.builtin.rules.Field;
-import io.davit.builtin.rules.Rules;
+import io.davit.builtin.rules.FieldValidator;
 import io.davit.model.error.FieldErrors;
 import io.davit.model.name.Names;
 import java.util.HashMap;
@@ -61,7 +61,7 @@ final class VolumeRules {
     /**
      * Validates the volumes and returns the valid ones by name. Mounts of invalid volumes are reported as not found.
      */
-    static Map<String, Field> check(Field volumes, boolean isPod, String podName, Rules rules) {
+    static Map<String, Field> check(Field volumes, boolean isPod, String podName, FieldValidator fieldValidator) {
         Set<String> names = new HashSet<>();
         Set<String> claimsToCome = new HashSet<>();
         if (!podName.isEmpty()) {
@@ -73,7 +73,7 @@ final class VolumeRules {
         Map<String, Field> valid = new HashMap<>();
         for (Field volume : volumes.items()) {
             FieldErrors own = new FieldErrors();
-            Rules ownRules = Rules.into(own);
+            FieldValidator ownRules = FieldValidator.into(own);
             Field name = volume.get("name");
             source(volume, isPod, podName, ownRules);
             ownRules.neededText(name, Names::dns1123Label);
@@ -84,16 +84,16 @@ final class VolumeRules {
                 names.add(name.text());
                 valid.put(name.text(), volume);
             }
-            rules.errors().addAll(own.causes());
+            fieldValidator.errors().addAll(own.causes());
             Field claim = volume.get("persistentVolumeClaim").get("claimName");
             if (claim.isPresent() && claimsToCome.contains(claim.text())) {
-                rules.invalid(claim, "must not reference a PVC that gets created for an ephemeral volume");
+                fieldValidator.invalid(claim, "must not reference a PVC that gets created for an ephemeral volume");
             }
         }
         return valid;
     }
 
-    private static void source(Field volume, boolean isPod, String podName, Rules rules) {
+    private static void source(Field volume, boolean isPod, String podName, FieldValidator fieldValidator) {
         int sources = 0;
         for (String type : TYPES) {
             Field source = volume.get(type);
@@ -102,117 +102,117 @@ final class VolumeRules {
             }
             sources++;
             if (sources > 1) {
-                rules.errors().forbidden(volume.path().child(CALLED.getOrDefault(type, type)), ONE_TYPE);
+                fieldValidator.errors().forbidden(volume.path().child(CALLED.getOrDefault(type, type)), ONE_TYPE);
             } else {
-                check(type, source, isPod, rules);
+                check(type, source, isPod, fieldValidator);
                 if (type.equals("ephemeral")) {
-                    claimName(volume, podName, rules);
+                    claimName(volume, podName, fieldValidator);
                 }
             }
             if (type.equals("iscsi")) {
-                iscsiName(volume, source, rules);
+                iscsiName(volume, source, fieldValidator);
             }
         }
         if (sources == 0) {
-            rules.required(volume, "must specify a volume type");
+            fieldValidator.required(volume, "must specify a volume type");
         }
     }
 
-    private static void claimName(Field volume, String podName, Rules rules) {
+    private static void claimName(Field volume, String podName, FieldValidator fieldValidator) {
         Field name = volume.get("name");
         if (podName.isEmpty() || name.text().isEmpty()) {
             return;
         }
         String claim = podName + "-" + name.text();
         for (String wrong : Names.dns1123Subdomain(claim)) {
-            rules.invalid(name, "PVC name \"" + claim + "\": " + wrong);
+            fieldValidator.invalid(name, "PVC name \"" + claim + "\": " + wrong);
         }
     }
 
-    private static void iscsiName(Field volume, Field source, Rules rules) {
+    private static void iscsiName(Field volume, Field source, FieldValidator fieldValidator) {
         int length = volume.get("name").text().length()
                 + 1
                 + source.get("targetPortal").text().length();
         if (source.get("initiatorName").isPresent() && length > ISCSI_NAME_MAX) {
-            rules.invalid(
+            fieldValidator.invalid(
                     volume.get("name"),
                     "Total length of <volume name>:<iscsi.targetPortal> must be under 64 characters if"
                             + " iscsi.initiatorName is specified.");
         }
     }
 
-    private static void check(String type, Field source, boolean isPod, Rules rules) {
+    private static void check(String type, Field source, boolean isPod, FieldValidator fieldValidator) {
         switch (type) {
-            case "emptyDir" -> emptyDir(source, rules);
+            case "emptyDir" -> emptyDir(source, fieldValidator);
             case "secret" -> {
-                rules.needed(source.get("secretName"));
-                filesOf(source, rules);
+                fieldValidator.requireNonEmpty(source.get("secretName"));
+                filesOf(source, fieldValidator);
             }
             case "configMap" -> {
-                rules.needed(source.get("name"));
-                filesOf(source, rules);
+                fieldValidator.requireNonEmpty(source.get("name"));
+                filesOf(source, fieldValidator);
             }
-            case "persistentVolumeClaim" -> rules.needed(source.get("claimName"));
+            case "persistentVolumeClaim" -> fieldValidator.requireNonEmpty(source.get("claimName"));
             case "downwardAPI" -> {
-                Checks.mode(source.get("defaultMode"), rules);
-                ProjectedVolumeRules.downwardFiles(source, rules);
+                PodFieldChecks.mode(source.get("defaultMode"), fieldValidator);
+                ProjectedVolumeRules.downwardFiles(source, fieldValidator);
             }
-            case "projected" -> ProjectedVolumeRules.check(source, rules);
-            case "csi" -> csi(source, rules);
-            case "ephemeral" -> ephemeral(source, rules);
+            case "projected" -> ProjectedVolumeRules.check(source, fieldValidator);
+            case "csi" -> csi(source, fieldValidator);
+            case "ephemeral" -> ephemeral(source, fieldValidator);
             case "image" -> {
                 if (isPod) {
-                    rules.needed(source.get("reference"));
+                    fieldValidator.requireNonEmpty(source.get("reference"));
                 }
-                Checks.pullPolicy(source.get("pullPolicy"), rules);
+                PodFieldChecks.pullPolicy(source.get("pullPolicy"), fieldValidator);
             }
-            default -> VolumeSourceRules.ofPod(rules).check(type, source);
+            default -> VolumeSourceRules.ofPod(fieldValidator).check(type, source);
         }
     }
 
-    private static void emptyDir(Field source, Rules rules) {
+    private static void emptyDir(Field source, FieldValidator fieldValidator) {
         Field limit = source.get("sizeLimit");
         if (limit.quantity().signum() < 0) {
-            rules.forbidden(limit, "SizeLimit field must be a valid resource quantity");
+            fieldValidator.forbidden(limit, "SizeLimit field must be a valid resource quantity");
         }
     }
 
-    private static void filesOf(Field source, Rules rules) {
-        Checks.mode(source.get("defaultMode"), rules);
-        source.get("items").items().forEach(item -> keyToPath(item, rules));
+    private static void filesOf(Field source, FieldValidator fieldValidator) {
+        PodFieldChecks.mode(source.get("defaultMode"), fieldValidator);
+        source.get("items").items().forEach(item -> keyToPath(item, fieldValidator));
     }
 
-    static void keyToPath(Field item, Rules rules) {
-        rules.needed(item.get("key"));
-        rules.needed(item.get("path"));
-        Checks.relativeAndNotReserved(item.get("path"), rules);
-        Checks.mode(item.get("mode"), rules);
+    static void keyToPath(Field item, FieldValidator fieldValidator) {
+        fieldValidator.requireNonEmpty(item.get("key"));
+        fieldValidator.requireNonEmpty(item.get("path"));
+        PodFieldChecks.relativeAndNotReserved(item.get("path"), fieldValidator);
+        PodFieldChecks.mode(item.get("mode"), fieldValidator);
     }
 
-    private static void csi(Field source, Rules rules) {
+    private static void csi(Field source, FieldValidator fieldValidator) {
         Field driver = source.get("driver");
-        if (rules.needed(driver)) {
+        if (fieldValidator.requireNonEmpty(driver)) {
             if (driver.text().length() > Names.LABEL_MAX) {
-                rules.errors().tooLong(driver.path(), Names.LABEL_MAX);
+                fieldValidator.errors().tooLong(driver.path(), Names.LABEL_MAX);
             }
             String lower = driver.text().toLowerCase(java.util.Locale.ROOT);
             for (String wrong : Names.dns1123Subdomain(lower)) {
-                rules.invalid(driver, wrong);
+                fieldValidator.invalid(driver, wrong);
             }
         }
         Field secret = source.get("nodePublishSecretRef");
         if (secret.isPresent()) {
-            rules.needed(secret.get("name"));
+            fieldValidator.requireNonEmpty(secret.get("name"));
         }
     }
 
-    private static void ephemeral(Field source, Rules rules) {
+    private static void ephemeral(Field source, FieldValidator fieldValidator) {
         Field template = source.get("volumeClaimTemplate");
         if (template.isAbsent()) {
-            rules.required(template);
+            fieldValidator.required(template);
             return;
         }
-        ClaimTemplateRules.metadata(template.get("metadata"), rules);
-        ClaimTemplateRules.spec(template.get("spec"), rules);
+        VolumeClaimTemplateRules.metadata(template.get("metadata"), fieldValidator);
+        VolumeClaimTemplateRules.spec(template.get("spec"), fieldValidator);
     }
 }

@@ -1,7 +1,7 @@
 package io.davit.builtin.pods;
 
 import io.davit.builtin.rules.Field;
-import io.davit.builtin.rules.Rules;
+import io.davit.builtin.rules.FieldValidator;
 import io.davit.model.error.FieldPath;
 import io.davit.model.name.Names;
 import java.util.List;
@@ -20,24 +20,24 @@ public final class VolumeSourceRules {
             "https://{account-name}.blob.core.windows.net/{container-name}/{disk-name}.vhd";
 
     private final boolean persistent;
-    private final Rules rules;
+    private final FieldValidator fieldValidator;
 
-    private VolumeSourceRules(boolean persistent, Rules rules) {
+    private VolumeSourceRules(boolean persistent, FieldValidator fieldValidator) {
         this.persistent = persistent;
-        this.rules = rules;
+        this.fieldValidator = fieldValidator;
     }
 
     /** Creates the validator for pod volumes, whose Secrets are in the pod's namespace. */
-    static VolumeSourceRules ofPod(Rules rules) {
-        return new VolumeSourceRules(false, rules);
+    static VolumeSourceRules ofPod(FieldValidator fieldValidator) {
+        return new VolumeSourceRules(false, fieldValidator);
     }
 
     /**
      * Creates the validator for PersistentVolumes, which are cluster-scoped, so their Secret references need a
      * namespace.
      */
-    public static VolumeSourceRules ofPersistentVolume(Rules rules) {
-        return new VolumeSourceRules(true, rules);
+    public static VolumeSourceRules ofPersistentVolume(FieldValidator fieldValidator) {
+        return new VolumeSourceRules(true, fieldValidator);
     }
 
     /**
@@ -47,15 +47,15 @@ public final class VolumeSourceRules {
         switch (type) {
             case "hostPath" -> hostPath(source);
             case "gitRepo" -> {
-                rules.needed(source.get("repository"));
-                Checks.relative(source.get("directory"), rules);
+                fieldValidator.requireNonEmpty(source.get("repository"));
+                PodFieldChecks.relative(source.get("directory"), fieldValidator);
             }
             case "gcePersistentDisk" -> disk(source.as(renamed(source, type, "persistentDisk")), "pdName");
             case "awsElasticBlockStore" -> disk(source, "volumeID");
             case "nfs" -> {
                 need(source, "server", "path");
                 if (!source.get("path").text().startsWith("/")) {
-                    rules.invalidText(source.get("path"), "must be an absolute path");
+                    fieldValidator.invalidText(source.get("path"), "must be an absolute path");
                 }
             }
             case "iscsi" -> iscsi(source);
@@ -63,10 +63,10 @@ public final class VolumeSourceRules {
             case "flocker" -> flocker(source);
             case "rbd" -> {
                 needList(source.get("monitors"));
-                rules.needed(source.get("image"));
+                fieldValidator.requireNonEmpty(source.get("image"));
             }
             case "cinder" -> {
-                rules.needed(source.get("volumeID"));
+                fieldValidator.requireNonEmpty(source.get("volumeID"));
                 secret(source);
             }
             case "cephfs" -> needList(source.get("monitors"));
@@ -74,9 +74,9 @@ public final class VolumeSourceRules {
             case "fc" -> fibreChannel(source);
             case "flexVolume" -> flex(source);
             case "azureFile" -> azureFile(source);
-            case "vsphereVolume" -> rules.needed(source.get("volumePath"));
-            case "photonPersistentDisk" -> rules.needed(source.get("pdID"));
-            case "portworxVolume" -> rules.needed(source.get("volumeID"));
+            case "vsphereVolume" -> fieldValidator.requireNonEmpty(source.get("volumePath"));
+            case "photonPersistentDisk" -> fieldValidator.requireNonEmpty(source.get("pdID"));
+            case "portworxVolume" -> fieldValidator.requireNonEmpty(source.get("volumeID"));
             case "azureDisk" -> azureDisk(source);
             case "storageos" -> storageOs(source);
             case "scaleIO" -> need(source, "gateway", "system", "volumeName");
@@ -86,13 +86,13 @@ public final class VolumeSourceRules {
 
     private void need(Field source, String... fields) {
         for (String field : fields) {
-            rules.needed(source.get(field));
+            fieldValidator.requireNonEmpty(source.get(field));
         }
     }
 
     private void needList(Field list) {
         if (list.size() == 0) {
-            rules.required(list);
+            fieldValidator.required(list);
         }
     }
 
@@ -102,31 +102,31 @@ public final class VolumeSourceRules {
     }
 
     private void disk(Field source, String id) {
-        rules.needed(source.get(id));
+        fieldValidator.requireNonEmpty(source.get(id));
         Field partition = source.get("partition");
         if (partition.number() < 0 || partition.number() > 255) {
-            rules.invalid(partition, Checks.between(1, 255));
+            fieldValidator.invalid(partition, PodFieldChecks.between(1, 255));
         }
     }
 
     private void secret(Field source) {
         Field secret = source.get("secretRef");
         if (secret.isPresent()) {
-            rules.needed(secret.get("name"));
+            fieldValidator.requireNonEmpty(secret.get("name"));
             if (persistent) {
-                rules.needed(secret.get("namespace"));
+                fieldValidator.requireNonEmpty(secret.get("namespace"));
             }
         }
     }
 
     private void hostPath(Field source) {
-        if (!rules.needed(source.get("path"))) {
+        if (!fieldValidator.requireNonEmpty(source.get("path"))) {
             return;
         }
-        Checks.noBacksteps(source.get("path"), source.get("path").text(), rules);
-        Checks.oneOfIfSet(
+        PodFieldChecks.noBacksteps(source.get("path"), source.get("path").text(), fieldValidator);
+        PodFieldChecks.oneOfIfSet(
                 source.get("type"),
-                rules,
+                fieldValidator,
                 "",
                 "BlockDevice",
                 "CharDevice",
@@ -142,9 +142,9 @@ public final class VolumeSourceRules {
         Field namespace = source.get("endpointsNamespace");
         if (persistent && namespace.isPresent()) {
             if (namespace.text().isEmpty()) {
-                rules.invalid(namespace, "if the endpointnamespace is set, it must be a valid namespace name");
+                fieldValidator.invalid(namespace, "if the endpointnamespace is set, it must be a valid namespace name");
             } else {
-                rules.text(namespace, Names::dns1123Label);
+                fieldValidator.text(namespace, Names::dns1123Label);
             }
         }
     }
@@ -152,24 +152,24 @@ public final class VolumeSourceRules {
     private void azureFile(Field source) {
         need(source, "secretName", "shareName");
         if (persistent && source.get("secretNamespace").isPresent()) {
-            rules.needed(source.get("secretNamespace"));
+            fieldValidator.requireNonEmpty(source.get("secretNamespace"));
         }
     }
 
     private void iscsi(Field source) {
-        rules.needed(source.get("targetPortal"));
+        fieldValidator.requireNonEmpty(source.get("targetPortal"));
         Field iqn = source.get("iqn");
-        if (rules.needed(iqn)) {
+        if (fieldValidator.requireNonEmpty(iqn)) {
             iscsiName(iqn, iqn.text());
         }
-        Checks.inRange(source.get("lun"), 0, 255, rules);
+        PodFieldChecks.inRange(source.get("lun"), 0, 255, fieldValidator);
         boolean authenticates = source.get("chapAuthDiscovery").isTrue()
                 || source.get("chapAuthSession").isTrue();
         if (authenticates && source.get("secretRef").isAbsent()) {
-            rules.required(source.get("secretRef"));
+            fieldValidator.required(source.get("secretRef"));
         }
         if (persistent && source.get("secretRef").isPresent()) {
-            rules.needed(source.get("secretRef").get("name"));
+            fieldValidator.requireNonEmpty(source.get("secretRef").get("name"));
         }
         Field initiator = source.get("initiatorName");
         if (initiator.isPresent()) {
@@ -180,12 +180,12 @@ public final class VolumeSourceRules {
     private void iscsiName(Field place, String name) {
         if (!name.startsWith("iqn") && !name.startsWith("eui") && !name.startsWith("naa")) {
             String start = persistent ? "" : " starting with iqn, eui, or naa";
-            rules.errors().invalid(place.path(), name, "must be valid format" + start);
+            fieldValidator.errors().invalid(place.path(), name, "must be valid format" + start);
             return;
         }
         Pattern pattern = name.startsWith("iqn") ? IQN : name.startsWith("eui") ? EUI : NAA;
         if (!pattern.matcher(name).find()) {
-            rules.errors().invalid(place.path(), name, "must be valid format");
+            fieldValidator.errors().invalid(place.path(), name, "must be valid format");
         }
     }
 
@@ -193,17 +193,18 @@ public final class VolumeSourceRules {
         Field name = source.get("datasetName");
         Field uuid = source.get("datasetUUID");
         if (name.text().isEmpty() && uuid.text().isEmpty()) {
-            rules.required(source, "one of datasetName and datasetUUID is required");
+            fieldValidator.required(source, "one of datasetName and datasetUUID is required");
         }
         if (!name.text().isEmpty() && !uuid.text().isEmpty()) {
-            rules.errors()
+            fieldValidator
+                    .errors()
                     .invalid(
                             source.path(),
                             "resource",
                             "datasetName and datasetUUID can not be specified simultaneously");
         }
         if (name.text().indexOf('/') >= 0) {
-            rules.invalid(name, "must not contain '/'");
+            fieldValidator.invalid(name, "must not contain '/'");
         }
     }
 
@@ -211,17 +212,18 @@ public final class VolumeSourceRules {
         String hosts = "must be a host:port pair or multiple pairs separated by commas";
         Field registry = source.get("registry");
         if (registry.text().isEmpty()) {
-            rules.required(registry, hosts);
+            fieldValidator.required(registry, hosts);
         } else if (source.get("tenant").text().length() >= 65) {
-            rules.required(source.get("tenant"), "must be a UUID and may not exceed a length of 64 characters");
+            fieldValidator.required(
+                    source.get("tenant"), "must be a UUID and may not exceed a length of 64 characters");
         } else {
             for (String pair : registry.text().split(",", -1)) {
                 if (!isHostAndPort(pair)) {
-                    rules.invalid(registry, hosts);
+                    fieldValidator.invalid(registry, hosts);
                 }
             }
         }
-        rules.needed(source.get("volume"));
+        fieldValidator.requireNonEmpty(source.get("volume"));
     }
 
     private static boolean isHostAndPort(String pair) {
@@ -237,30 +239,31 @@ public final class VolumeSourceRules {
         Field names = source.get("targetWWNs");
         Field ids = source.get("wwids");
         if (names.size() == 0 && ids.size() == 0) {
-            rules.required(names, "must specify either targetWWNs or wwids, but not both");
+            fieldValidator.required(names, "must specify either targetWWNs or wwids, but not both");
         }
         if (names.size() > 0 && ids.size() > 0) {
-            rules.invalid(names, "targetWWNs and wwids can not be specified simultaneously");
+            fieldValidator.invalid(names, "targetWWNs and wwids can not be specified simultaneously");
         }
         if (names.size() > 0) {
             Field lun = source.get("lun");
             if (lun.isAbsent()) {
-                rules.required(lun, "lun is required if targetWWNs is specified");
+                fieldValidator.required(lun, "lun is required if targetWWNs is specified");
             } else {
-                Checks.inRange(lun, 0, 255, rules);
+                PodFieldChecks.inRange(lun, 0, 255, fieldValidator);
             }
         }
     }
 
     private void flex(Field source) {
-        rules.needed(source.get("driver"));
+        fieldValidator.requireNonEmpty(source.get("driver"));
         for (Field.Entry option : source.get("options").entries()) {
             String domain = "." + option.key().split("/", 2)[0].toLowerCase(Locale.ROOT);
             if (option.key().indexOf('/') < 0) {
                 domain = "." + option.key().toLowerCase(Locale.ROOT);
             }
             if (domain.endsWith(".kubernetes.io") || domain.endsWith(".k8s.io")) {
-                rules.errors()
+                fieldValidator
+                        .errors()
                         .invalid(
                                 option.value().path(),
                                 option.key(),
@@ -271,26 +274,26 @@ public final class VolumeSourceRules {
 
     private void azureDisk(Field source) {
         need(source, "diskName", "diskURI");
-        Checks.oneOfIfSet(source.get("cachingMode"), rules, "None", "ReadOnly", "ReadWrite");
+        PodFieldChecks.oneOfIfSet(source.get("cachingMode"), fieldValidator, "None", "ReadOnly", "ReadWrite");
         Field kind = source.get("kind");
-        Checks.oneOfIfSet(kind, rules, "Dedicated", "Managed", "Shared");
+        PodFieldChecks.oneOfIfSet(kind, fieldValidator, "Dedicated", "Managed", "Shared");
         Field uri = source.get("diskURI");
         if (kind.is("Managed") && !uri.text().startsWith("/subscriptions/")) {
-            rules.errors().notSupported(uri.path(), uri.text(), List.of(MANAGED_DISK));
+            fieldValidator.errors().notSupported(uri.path(), uri.text(), List.of(MANAGED_DISK));
         }
         if (kind.isPresent() && !kind.is("Managed") && !uri.text().startsWith("https://")) {
-            rules.errors().notSupported(uri.path(), uri.text(), List.of(BLOB_DISK));
+            fieldValidator.errors().notSupported(uri.path(), uri.text(), List.of(BLOB_DISK));
         }
     }
 
     private void storageOs(Field source) {
         Field name = source.get("volumeName");
-        if (rules.needed(name)) {
-            rules.text(name, Names::dns1123Label);
+        if (fieldValidator.requireNonEmpty(name)) {
+            fieldValidator.text(name, Names::dns1123Label);
         }
         Field namespace = source.get("volumeNamespace");
         if (!namespace.text().isEmpty()) {
-            rules.text(namespace, Names::dns1123Label);
+            fieldValidator.text(namespace, Names::dns1123Label);
         }
         secret(source);
     }

@@ -1,7 +1,7 @@
 package io.davit.builtin.pods;
 
 import io.davit.builtin.rules.Field;
-import io.davit.builtin.rules.Rules;
+import io.davit.builtin.rules.FieldValidator;
 import io.davit.model.name.Names;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -25,46 +25,46 @@ final class WindowsRules {
 
     private WindowsRules() {}
 
-    static void options(Field options, Rules rules) {
+    static void options(Field options, FieldValidator fieldValidator) {
         Field specName = options.get("gmsaCredentialSpecName");
         if (specName.isPresent()) {
-            rules.text(specName, Names::dns1123Subdomain);
+            fieldValidator.text(specName, Names::dns1123Subdomain);
         }
         Field spec = options.get("gmsaCredentialSpec");
         if (spec.isPresent() && spec.text().isEmpty()) {
-            rules.invalid(spec, "gmsaCredentialSpec cannot be an empty string");
+            fieldValidator.invalid(spec, "gmsaCredentialSpec cannot be an empty string");
         } else if (spec.text().length() > CREDENTIAL_SPEC_KIB * 1024) {
-            rules.invalid(spec, "gmsaCredentialSpec size must be under " + CREDENTIAL_SPEC_KIB + " KiB");
+            fieldValidator.invalid(spec, "gmsaCredentialSpec size must be under " + CREDENTIAL_SPEC_KIB + " KiB");
         }
         Field user = options.get("runAsUserName");
         if (user.isPresent()) {
-            user(user, rules);
+            user(user, fieldValidator);
         }
     }
 
-    private static void user(Field name, Rules rules) {
+    private static void user(Field name, FieldValidator fieldValidator) {
         String text = name.text();
         String[] parts = text.split("\\\\", -1);
         if (text.isEmpty()) {
-            rules.invalid(name, "runAsUserName cannot be an empty string");
+            fieldValidator.invalid(name, "runAsUserName cannot be an empty string");
         } else if (CONTROL.matcher(text).find()) {
-            rules.invalid(name, "runAsUserName cannot contain control characters");
+            fieldValidator.invalid(name, "runAsUserName cannot contain control characters");
         } else if (parts.length > 2) {
-            rules.invalid(name, "runAsUserName cannot contain more than one backslash");
+            fieldValidator.invalid(name, "runAsUserName cannot contain more than one backslash");
         } else {
             if (parts.length == 2) {
-                domain(name, parts[0], rules);
+                domain(name, parts[0], fieldValidator);
             }
-            account(name, parts[parts.length - 1], rules);
+            account(name, parts[parts.length - 1], fieldValidator);
         }
     }
 
-    private static void domain(Field name, String domain, Rules rules) {
+    private static void domain(Field name, String domain, FieldValidator fieldValidator) {
         if (domain.length() >= DOMAIN_MAX) {
-            rules.invalid(name, "runAsUserName's Domain length must be under " + DOMAIN_MAX + " characters");
+            fieldValidator.invalid(name, "runAsUserName's Domain length must be under " + DOMAIN_MAX + " characters");
         }
         if (!NET_BIOS.matcher(domain).matches() && !isDns(domain)) {
-            rules.invalid(name, "runAsUserName's Domain doesn't match the NetBios nor the DNS format");
+            fieldValidator.invalid(name, "runAsUserName's Domain doesn't match the NetBios nor the DNS format");
         }
     }
 
@@ -72,17 +72,19 @@ final class WindowsRules {
         return domain.length() < DOMAIN_MAX && DNS.matcher(domain).matches();
     }
 
-    private static void account(Field name, String user, Rules rules) {
+    private static void account(Field name, String user, FieldValidator fieldValidator) {
         if (user.isEmpty()) {
-            rules.invalid(name, "runAsUserName's User cannot be empty");
+            fieldValidator.invalid(name, "runAsUserName's User cannot be empty");
         } else if (user.length() > USER_MAX) {
-            rules.invalid(name, "runAsUserName's User length must not be longer than " + USER_MAX + " characters");
+            fieldValidator.invalid(
+                    name, "runAsUserName's User length must not be longer than " + USER_MAX + " characters");
         }
         if (DOTS_OR_BLANKS.matcher(user).matches()) {
-            rules.invalid(name, "runAsUserName's User cannot contain only periods or spaces");
+            fieldValidator.invalid(name, "runAsUserName's User cannot contain only periods or spaces");
         }
         if (BAD_IN_USER.matcher(user).find()) {
-            rules.invalid(name, "runAsUserName's User cannot contain the following characters: \"/\\:;|=,+*?<>@[]");
+            fieldValidator.invalid(
+                    name, "runAsUserName's User cannot contain the following characters: \"/\\:;|=,+*?<>@[]");
         }
     }
 
@@ -90,7 +92,7 @@ final class WindowsRules {
      * Validates HostProcess containers: either all containers or none must be one, and they require {@code
      * hostNetwork}.
      */
-    static void hostProcess(Field spec, Rules rules) {
+    static void hostProcess(Field spec, FieldValidator fieldValidator) {
         Field ofPod = spec.get("securityContext").get("windowsOptions").get("hostProcess");
         int containers = 0;
         int hostProcesses = 0;
@@ -98,7 +100,7 @@ final class WindowsRules {
             containers++;
             Field own = container.get("securityContext").get("windowsOptions").get("hostProcess");
             if (ofPod.isPresent() && own.isPresent() && ofPod.isTrue() != own.isTrue()) {
-                rules.invalid(
+                fieldValidator.invalid(
                         own, "pod hostProcess value must be identical if both are specified, was " + ofPod.isTrue());
             }
             if (own.isTrue() || own.isAbsent() && ofPod.isTrue()) {
@@ -109,7 +111,8 @@ final class WindowsRules {
             return;
         }
         if (hostProcesses != containers) {
-            rules.errors()
+            fieldValidator
+                    .errors()
                     .invalid(
                             spec.path(),
                             "",
@@ -117,7 +120,8 @@ final class WindowsRules {
                                     + " containers");
         }
         if (!spec.get("hostNetwork").isTrue()) {
-            rules.errors()
+            fieldValidator
+                    .errors()
                     .invalid(
                             spec.get("hostNetwork").path(),
                             false,
@@ -125,49 +129,49 @@ final class WindowsRules {
         }
     }
 
-    static void operatingSystem(Field spec, Rules rules) {
+    static void operatingSystem(Field spec, FieldValidator fieldValidator) {
         Field os = spec.get("os");
         if (os.isAbsent()) {
             return;
         }
         String name = os.get("name").text();
         switch (name) {
-            case "" -> rules.required(os.get("name"));
-            case "linux" -> linux(spec, rules);
-            case "windows" -> windows(spec, rules);
-            default -> rules.errors().notSupported(os.path(), name, List.of("linux", "windows"));
+            case "" -> fieldValidator.required(os.get("name"));
+            case "linux" -> linux(spec, fieldValidator);
+            case "windows" -> windows(spec, fieldValidator);
+            default -> fieldValidator.errors().notSupported(os.path(), name, List.of("linux", "windows"));
         }
     }
 
-    private static void linux(Field spec, Rules rules) {
+    private static void linux(Field spec, FieldValidator fieldValidator) {
         String detail = "windows options cannot be set for a linux pod";
-        Checks.forbidIfSet(spec.get("securityContext").get("windowsOptions"), detail, rules);
+        PodFieldChecks.forbidIfSet(spec.get("securityContext").get("windowsOptions"), detail, fieldValidator);
         for (Field container : Containers.all(spec)) {
-            Checks.forbidIfSet(container.get("securityContext").get("windowsOptions"), detail, rules);
+            PodFieldChecks.forbidIfSet(container.get("securityContext").get("windowsOptions"), detail, fieldValidator);
         }
     }
 
-    private static void windows(Field spec, Rules rules) {
+    private static void windows(Field spec, FieldValidator fieldValidator) {
         Field context = spec.get("securityContext");
         String detail = "cannot be set for a windows pod";
-        Checks.forbidIfSet(context.get("appArmorProfile"), detail, rules);
-        Checks.forbidIfSet(context.get("seLinuxOptions"), detail, rules);
-        Checks.forbidIfSet(spec.get("hostUsers"), detail, rules);
+        PodFieldChecks.forbidIfSet(context.get("appArmorProfile"), detail, fieldValidator);
+        PodFieldChecks.forbidIfSet(context.get("seLinuxOptions"), detail, fieldValidator);
+        PodFieldChecks.forbidIfSet(spec.get("hostUsers"), detail, fieldValidator);
         for (String flag : List.of("hostPID", "hostIPC")) {
             if (spec.get(flag).isTrue()) {
-                rules.forbidden(spec.get(flag), detail);
+                fieldValidator.forbidden(spec.get(flag), detail);
             }
         }
         for (String field : List.of("seccompProfile", "fsGroup", "fsGroupChangePolicy")) {
-            Checks.forbidIfSet(context.get(field), detail, rules);
+            PodFieldChecks.forbidIfSet(context.get(field), detail, fieldValidator);
         }
         if (context.get("sysctls").size() > 0) {
-            rules.forbidden(context.get("sysctls"), detail);
+            fieldValidator.forbidden(context.get("sysctls"), detail);
         }
-        Checks.forbidIfSet(spec.get("shareProcessNamespace"), detail, rules);
+        PodFieldChecks.forbidIfSet(spec.get("shareProcessNamespace"), detail, fieldValidator);
         for (String field : List.of(
                 "runAsUser", "runAsGroup", "supplementalGroups", "supplementalGroupsPolicy", "seLinuxChangePolicy")) {
-            Checks.forbidIfSet(context.get(field), detail, rules);
+            PodFieldChecks.forbidIfSet(context.get(field), detail, fieldValidator);
         }
         for (Field container : Containers.all(spec)) {
             for (String field : List.of(
@@ -181,7 +185,7 @@ final class WindowsRules {
                     "procMount",
                     "runAsUser",
                     "runAsGroup")) {
-                Checks.forbidIfSet(container.get("securityContext").get(field), detail, rules);
+                PodFieldChecks.forbidIfSet(container.get("securityContext").get(field), detail, fieldValidator);
             }
         }
     }

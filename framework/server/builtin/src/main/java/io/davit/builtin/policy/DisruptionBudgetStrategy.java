@@ -2,8 +2,8 @@ package io.davit.builtin.policy;
 
 import io.davit.builtin.kind.KindStrategy;
 import io.davit.builtin.rules.Field;
-import io.davit.builtin.rules.Rules;
-import io.davit.builtin.rules.Shown;
+import io.davit.builtin.rules.FieldValidator;
+import io.davit.builtin.rules.GoStructFormat;
 import io.davit.model.error.FieldErrors;
 import io.davit.model.name.Names;
 import java.util.List;
@@ -18,41 +18,41 @@ final class DisruptionBudgetStrategy extends KindStrategy {
 
     @Override
     public void validate(ObjectNode object, FieldErrors errors) {
-        Rules rules = Rules.into(errors);
+        FieldValidator fieldValidator = FieldValidator.into(errors);
         Field spec = Field.of(object).get("spec");
         if (spec.get("minAvailable").isPresent() && spec.get("maxUnavailable").isPresent()) {
             errors.invalid(
                     spec.path(),
-                    Shown.of("PodDisruptionBudgetSpec", spec.value()),
+                    GoStructFormat.of("PodDisruptionBudgetSpec", spec.value()),
                     "minAvailable and maxUnavailable cannot be both set");
         }
-        amount(spec.get("minAvailable"), rules);
-        amount(spec.get("maxUnavailable"), rules);
-        rules.labelSelector(spec.get("selector"));
+        amount(spec.get("minAvailable"), fieldValidator);
+        amount(spec.get("maxUnavailable"), fieldValidator);
+        fieldValidator.labelSelector(spec.get("selector"));
         if (spec.get("unhealthyPodEvictionPolicy").isPresent()) {
-            rules.oneOf(spec.get("unhealthyPodEvictionPolicy"), "AlwaysAllow", "IfHealthyBudget");
+            fieldValidator.oneOf(spec.get("unhealthyPodEvictionPolicy"), "AlwaysAllow", "IfHealthyBudget");
         }
     }
 
-    private static void amount(Field amount, Rules rules) {
+    private static void amount(Field amount, FieldValidator fieldValidator) {
         if (!amount.value().isString()) {
-            rules.notNegative(amount);
+            fieldValidator.notNegative(amount);
             return;
         }
-        boolean percent = rules.text(amount, Names::percent);
+        boolean percent = fieldValidator.text(amount, Names::percent);
         String digits = amount.text().replace("%", "");
         if (percent && (digits.length() > 9 || Integer.parseInt(digits) > 100)) {
-            rules.invalid(amount, "must not be greater than 100%");
+            fieldValidator.invalid(amount, "must not be greater than 100%");
         }
     }
 
     @Override
     protected void validateStatus(ObjectNode object, ObjectNode old, FieldErrors errors) {
-        Rules rules = Rules.into(errors);
+        FieldValidator fieldValidator = FieldValidator.into(errors);
         Field status = Field.of(object).get("status");
-        rules.conditions(status.get("conditions"));
+        fieldValidator.conditions(status.get("conditions"));
         for (String count : List.of("disruptionsAllowed", "currentHealthy", "desiredHealthy", "expectedPods")) {
-            rules.notNegative(status.get(count));
+            fieldValidator.notNegative(status.get(count));
         }
     }
 }

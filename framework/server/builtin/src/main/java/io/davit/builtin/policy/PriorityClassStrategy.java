@@ -1,9 +1,9 @@
 package io.davit.builtin.policy;
 
 import io.davit.builtin.kind.KindStrategy;
+import io.davit.builtin.rules.Defaulting;
 import io.davit.builtin.rules.Field;
-import io.davit.builtin.rules.Fill;
-import io.davit.builtin.rules.Rules;
+import io.davit.builtin.rules.FieldValidator;
 import io.davit.model.error.FieldErrors;
 import io.davit.model.error.FieldPath;
 import io.davit.model.meta.Meta;
@@ -25,7 +25,7 @@ final class PriorityClassStrategy extends KindStrategy {
 
     @Override
     public void defaults(ObjectNode object) {
-        Fill.pointer(object, "preemptionPolicy", "PreemptLowerPriority");
+        Defaulting.pointer(object, "preemptionPolicy", "PreemptLowerPriority");
     }
 
     @Override
@@ -49,8 +49,8 @@ final class PriorityClassStrategy extends KindStrategy {
             errors.forbidden(FieldPath.of("value"), "maximum allowed value of a user defined priority is " + HIGHEST);
         }
         Field policy = priority.get("preemptionPolicy");
-        if (policy.isPresent() && Rules.into(errors).needed(policy)) {
-            Rules.into(errors).oneOf(policy, "PreemptLowerPriority", "Never");
+        if (policy.isPresent() && FieldValidator.into(errors).requireNonEmpty(policy)) {
+            FieldValidator.into(errors).oneOf(policy, "PreemptLowerPriority", "Never");
         }
     }
 
@@ -72,6 +72,6 @@ final class PriorityClassStrategy extends KindStrategy {
         if (now.get("value").number() != before.get("value").number()) {
             errors.forbidden(FieldPath.of("value"), "may not be changed in an update.");
         }
-        Rules.into(errors).immutable(now.get("preemptionPolicy"), before.get("preemptionPolicy"));
+        FieldValidator.into(errors).immutable(now.get("preemptionPolicy"), before.get("preemptionPolicy"));
     }
 }

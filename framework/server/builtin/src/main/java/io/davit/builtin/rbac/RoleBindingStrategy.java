@@ -1,10 +1,10 @@
 package io.davit.builtin.rbac;
 
 import io.davit.builtin.kind.KindStrategy;
+import io.davit.builtin.rules.Defaulting;
 import io.davit.builtin.rules.Field;
-import io.davit.builtin.rules.Fill;
-import io.davit.builtin.rules.Rules;
-import io.davit.builtin.rules.Shown;
+import io.davit.builtin.rules.FieldValidator;
+import io.davit.builtin.rules.GoStructFormat;
 import io.davit.model.error.FieldErrors;
 import io.davit.model.name.Names;
 import tools.jackson.databind.node.ObjectNode;
@@ -23,46 +23,46 @@ final class RoleBindingStrategy extends KindStrategy {
 
     @Override
     public void defaults(ObjectNode object) {
-        Fill.text(Fill.object(object, "roleRef"), "apiGroup", GROUP);
-        for (ObjectNode subject : Fill.objects(object, "subjects")) {
+        Defaulting.text(Defaulting.object(object, "roleRef"), "apiGroup", GROUP);
+        for (ObjectNode subject : Defaulting.objects(object, "subjects")) {
             String kind = Field.of(subject).get("kind").text();
             if (kind.equals("User") || kind.equals("Group")) {
-                Fill.text(subject, "apiGroup", GROUP);
+                Defaulting.text(subject, "apiGroup", GROUP);
             }
         }
     }
 
     @Override
     public void validate(ObjectNode object, FieldErrors errors) {
-        Rules rules = Rules.into(errors);
+        FieldValidator fieldValidator = FieldValidator.into(errors);
         Field role = Field.of(object).get("roleRef");
-        rules.oneOf(role.get("apiGroup"), GROUP);
+        fieldValidator.oneOf(role.get("apiGroup"), GROUP);
         if (namespaced) {
-            rules.oneOf(role.get("kind"), "Role", "ClusterRole");
+            fieldValidator.oneOf(role.get("kind"), "Role", "ClusterRole");
         } else {
-            rules.oneOf(role.get("kind"), "ClusterRole");
+            fieldValidator.oneOf(role.get("kind"), "ClusterRole");
         }
-        rules.neededText(role.get("name"), Names::pathSegment);
-        Field.of(object).get("subjects").items().forEach(subject -> subject(subject, rules));
+        fieldValidator.neededText(role.get("name"), Names::pathSegment);
+        Field.of(object).get("subjects").items().forEach(subject -> subject(subject, fieldValidator));
     }
 
-    private void subject(Field subject, Rules rules) {
+    private void subject(Field subject, FieldValidator fieldValidator) {
         Field name = subject.get("name");
-        rules.needed(name);
+        fieldValidator.requireNonEmpty(name);
         switch (subject.get("kind").text()) {
             case "ServiceAccount" -> {
                 if (!name.isZero()) {
-                    rules.text(name, Names::dns1123Subdomain);
+                    fieldValidator.text(name, Names::dns1123Subdomain);
                 }
                 if (!subject.get("apiGroup").isZero()) {
-                    rules.oneOf(subject.get("apiGroup"), "");
+                    fieldValidator.oneOf(subject.get("apiGroup"), "");
                 }
                 if (!namespaced) {
-                    rules.needed(subject.get("namespace"));
+                    fieldValidator.requireNonEmpty(subject.get("namespace"));
                 }
             }
-            case "User", "Group" -> rules.oneOf(subject.get("apiGroup"), GROUP);
-            default -> rules.oneOf(subject.get("kind"), "ServiceAccount", "User", "Group");
+            case "User", "Group" -> fieldValidator.oneOf(subject.get("apiGroup"), GROUP);
+            default -> fieldValidator.oneOf(subject.get("kind"), "ServiceAccount", "User", "Group");
         }
     }
 
@@ -71,7 +71,7 @@ final class RoleBindingStrategy extends KindStrategy {
         validate(object, errors);
         Field role = Field.of(object).get("roleRef");
         if (!role.same(Field.of(old).get("roleRef"))) {
-            errors.invalid(role.path(), Shown.of("RoleRef", role.value()), "cannot change roleRef");
+            errors.invalid(role.path(), GoStructFormat.of("RoleRef", role.value()), "cannot change roleRef");
         }
     }
 }

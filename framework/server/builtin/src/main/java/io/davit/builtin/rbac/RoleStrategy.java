@@ -2,7 +2,7 @@ package io.davit.builtin.rbac;
 
 import io.davit.builtin.kind.KindStrategy;
 import io.davit.builtin.rules.Field;
-import io.davit.builtin.rules.Rules;
+import io.davit.builtin.rules.FieldValidator;
 import io.davit.model.error.ApiException;
 import io.davit.model.error.FieldErrors;
 import io.davit.model.name.Names;
@@ -21,48 +21,49 @@ final class RoleStrategy extends KindStrategy {
 
     @Override
     public void validate(ObjectNode object, FieldErrors errors) {
-        Rules rules = Rules.into(errors);
-        Field.of(object).get("rules").items().forEach(rule -> rule(rule, rules));
+        FieldValidator fieldValidator = FieldValidator.into(errors);
+        Field.of(object).get("rules").items().forEach(rule -> rule(rule, fieldValidator));
         Field aggregation = Field.of(object).get("aggregationRule");
         if (!namespaced && aggregation.isPresent()) {
             Field selectors = aggregation.get("clusterRoleSelectors");
             if (selectors.size() == 0) {
-                rules.required(selectors, "at least one clusterRoleSelector required if aggregationRule is non-nil");
+                fieldValidator.required(
+                        selectors, "at least one clusterRoleSelector required if aggregationRule is non-nil");
             }
-            selectors.items().forEach(selector -> selector(selector, rules));
+            selectors.items().forEach(selector -> selector(selector, fieldValidator));
         }
     }
 
-    private static void selector(Field selector, Rules rules) {
-        rules.labelSelector(selector);
+    private static void selector(Field selector, FieldValidator fieldValidator) {
+        fieldValidator.labelSelector(selector);
         try {
             LabelSelector.of(selector.value());
         } catch (ApiException notValid) {
-            rules.errors().invalid(selector.path(), null, "invalid label selector.");
+            fieldValidator.errors().invalid(selector.path(), null, "invalid label selector.");
         }
     }
 
-    private void rule(Field rule, Rules rules) {
+    private void rule(Field rule, FieldValidator fieldValidator) {
         Field groups = rule.get("apiGroups");
         Field resources = rule.get("resources");
         Field paths = rule.get("nonResourceURLs");
         if (rule.get("verbs").size() == 0) {
-            rules.required(rule.get("verbs"), "verbs must contain at least one value");
+            fieldValidator.required(rule.get("verbs"), "verbs must contain at least one value");
         }
         if (paths.size() > 0) {
             if (namespaced) {
-                rules.invalid(paths, "namespaced rules cannot apply to non-resource URLs");
+                fieldValidator.invalid(paths, "namespaced rules cannot apply to non-resource URLs");
             }
             if (groups.size() + resources.size() + rule.get("resourceNames").size() > 0) {
-                rules.invalid(paths, "rules cannot apply to both regular resources and non-resource URLs");
+                fieldValidator.invalid(paths, "rules cannot apply to both regular resources and non-resource URLs");
             }
             return;
         }
         if (groups.size() == 0) {
-            rules.required(groups, "resource rules must supply at least one api group");
+            fieldValidator.required(groups, "resource rules must supply at least one api group");
         }
         if (resources.size() == 0) {
-            rules.required(resources, "resource rules must supply at least one resource");
+            fieldValidator.required(resources, "resource rules must supply at least one resource");
         }
     }
 }

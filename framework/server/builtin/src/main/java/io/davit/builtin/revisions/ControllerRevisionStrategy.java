@@ -2,7 +2,7 @@ package io.davit.builtin.revisions;
 
 import io.davit.builtin.kind.KindStrategy;
 import io.davit.builtin.rules.Field;
-import io.davit.builtin.rules.Rules;
+import io.davit.builtin.rules.FieldValidator;
 import io.davit.model.error.FieldErrors;
 import io.davit.model.name.Names;
 import tools.jackson.databind.node.ObjectNode;
@@ -17,7 +17,7 @@ public final class ControllerRevisionStrategy extends KindStrategy {
     @Override
     public void validate(ObjectNode object, FieldErrors errors) {
         Field data = Field.of(object).get("data");
-        Rules.into(errors).notNegative(Field.of(object).get("revision"));
+        FieldValidator.into(errors).notNegative(Field.of(object).get("revision"));
         if (data.isAbsent()) {
             errors.required(data.path(), "data is mandatory");
         } else if (!data.value().isObject()) {
@@ -27,7 +27,8 @@ public final class ControllerRevisionStrategy extends KindStrategy {
 
     @Override
     public void validateUpdate(ObjectNode object, ObjectNode old, FieldErrors errors) {
-        Rules.into(errors).notNegative(Field.of(object).get("revision"));
-        Rules.into(errors).immutable(Field.of(object).get("data"), Field.of(old).get("data"));
+        FieldValidator.into(errors).notNegative(Field.of(object).get("revision"));
+        FieldValidator.into(errors)
+                .immutable(Field.of(object).get("data"), Field.of(old).get("data"));
     }
 }

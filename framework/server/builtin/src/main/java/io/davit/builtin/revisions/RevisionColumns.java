@@ -1,8 +1,8 @@
 package io.davit.builtin.revisions;
 
-import io.davit.kinds.table.Columns;
-import io.davit.kinds.table.Read;
+import io.davit.kinds.table.Cells;
 import io.davit.kinds.table.TablePrinter;
+import io.davit.kinds.table.TablePrinterBuilder;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -15,9 +15,9 @@ final class RevisionColumns {
     private RevisionColumns() {}
 
     static TablePrinter controllerRevisions() {
-        return Columns.named()
+        return TablePrinterBuilder.named()
                 .text("Controller", "The controller that owns the revision.", RevisionColumns::controller)
-                .number("Revision", "The revision number.", r -> Read.integer(r, "revision"))
+                .number("Revision", "The revision number.", r -> Cells.integer(r, "revision"))
                 .age()
                 .build();
     }
@@ -25,14 +25,14 @@ final class RevisionColumns {
     /** Returns the kind, group and name of the object's controller owner. */
     private static String controller(ObjectNode object) {
         List<String> found = new ArrayList<>();
-        for (JsonNode owner : Read.at(object, "metadata", "ownerReferences")) {
-            if (Read.flag(owner, "controller")) {
-                String version = Read.text(owner, "apiVersion");
-                String kind = Read.text(owner, "kind");
+        for (JsonNode owner : Cells.at(object, "metadata", "ownerReferences")) {
+            if (Cells.flag(owner, "controller")) {
+                String version = Cells.text(owner, "apiVersion");
+                String kind = Cells.text(owner, "kind");
                 String group = version.contains("/") ? "." + version.substring(0, version.indexOf('/')) : "";
-                found.add((kind + group).toLowerCase(Locale.ROOT) + "/" + Read.text(owner, "name"));
+                found.add((kind + group).toLowerCase(Locale.ROOT) + "/" + Cells.text(owner, "name"));
             }
         }
-        return found.isEmpty() ? Read.NONE : found.getFirst();
+        return found.isEmpty() ? Cells.NONE : found.getFirst();
     }
 }

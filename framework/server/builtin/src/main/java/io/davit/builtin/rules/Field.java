@@ -143,7 +143,7 @@ public final class Field {
      * absent one.
      */
     public boolean same(Field other) {
-        return Same.same(value, other.value);
+        return SemanticEquality.same(value, other.value);
     }
 
     /** Returns the value as an object, or null if it is not one. */

@@ -1,8 +1,8 @@
 package io.davit.builtin.services;
 
-import io.davit.builtin.rules.Addresses;
 import io.davit.builtin.rules.Field;
-import io.davit.builtin.rules.Rules;
+import io.davit.builtin.rules.FieldValidator;
+import io.davit.builtin.rules.IpValidation;
 import io.davit.model.error.FieldErrors;
 import io.davit.model.name.Ip;
 import java.util.HashSet;
@@ -20,36 +20,36 @@ final class ClusterIpRules {
             return;
         }
         Field spec = ServiceFields.spec(service);
-        Rules rules = Rules.into(errors);
-        inStep(spec, rules);
+        FieldValidator fieldValidator = FieldValidator.into(errors);
+        inStep(spec, fieldValidator);
         Set<String> seen = new HashSet<>();
         for (Field family : spec.get("ipFamilies").items()) {
-            rules.oneOf(family, "IPv4", "IPv6");
+            fieldValidator.oneOf(family, "IPv4", "IPv6");
             if (!seen.add(family.text())) {
                 errors.duplicate(family.path(), family.text());
             }
         }
         if (spec.get("ipFamilyPolicy").isPresent()) {
-            rules.oneOf(spec.get("ipFamilyPolicy"), "PreferDualStack", "RequireDualStack", "SingleStack");
+            fieldValidator.oneOf(spec.get("ipFamilyPolicy"), "PreferDualStack", "RequireDualStack", "SingleStack");
         }
-        addresses(service, spec, rules);
+        addresses(service, spec, fieldValidator);
     }
 
-    private static void inStep(Field spec, Rules rules) {
+    private static void inStep(Field spec, FieldValidator fieldValidator) {
         Field one = spec.get("clusterIP");
         Field all = spec.get("clusterIPs");
         if (one.isZero()) {
             if (all.size() > 0) {
-                rules.invalid(all, "must be empty when `clusterIP` is not specified");
+                fieldValidator.invalid(all, "must be empty when `clusterIP` is not specified");
             }
         } else if (all.size() == 0) {
-            rules.required(all);
+            fieldValidator.required(all);
         } else if (!all.texts().getFirst().equals(one.text())) {
-            rules.invalid(all, "first value must match `clusterIP`");
+            fieldValidator.invalid(all, "first value must match `clusterIP`");
         }
     }
 
-    private static void addresses(ObjectNode service, Field spec, Rules rules) {
+    private static void addresses(ObjectNode service, Field spec, FieldValidator fieldValidator) {
         Field all = spec.get("clusterIPs");
         boolean valid = true;
         List<Field> items = all.items();
@@ -57,33 +57,33 @@ final class ClusterIpRules {
             if (i == 0 && items.get(i).is(ServiceFields.NONE)) {
                 if (items.size() > 1) {
                     valid = false;
-                    rules.invalid(all, "'None' must be the first and only value");
+                    fieldValidator.invalid(all, "'None' must be the first and only value");
                 }
                 continue;
             }
-            valid &= rules.text(items.get(i), Addresses::address);
+            valid &= fieldValidator.text(items.get(i), IpValidation::address);
         }
         if (items.size() > 2) {
-            rules.invalid(all, "may only hold up to 2 values");
+            fieldValidator.invalid(all, "may only hold up to 2 values");
         }
         if (!valid) {
             return;
         }
-        if (items.size() > 1 && !Addresses.bothFamilies(all.texts())) {
-            rules.invalid(all, "may specify no more than one IP for each IP family");
+        if (items.size() > 1 && !IpValidation.bothFamilies(all.texts())) {
+            fieldValidator.invalid(all, "may specify no more than one IP for each IP family");
         }
         if (!ServiceFields.isHeadless(service)) {
-            families(items, spec.get("ipFamilies").texts(), rules);
+            families(items, spec.get("ipFamilies").texts(), fieldValidator);
         }
     }
 
-    private static void families(List<Field> addresses, List<String> families, Rules rules) {
+    private static void families(List<Field> addresses, List<String> families, FieldValidator fieldValidator) {
         for (int i = 0; i < Math.min(addresses.size(), families.size()); i++) {
             Ip address = Ip.lenient(addresses.get(i).text());
             String family = families.get(i);
             boolean known = family.equals("IPv4") || family.equals("IPv6");
-            if (address != null && known && !Addresses.family(address).equals(family)) {
-                rules.invalid(
+            if (address != null && known && !IpValidation.family(address).equals(family)) {
+                fieldValidator.invalid(
                         addresses.get(i), "expected an " + family + " value as indicated by `ipFamilies[" + i + "]`");
             }
         }

@@ -1,7 +1,7 @@
 package io.davit.builtin.services;
 
+import io.davit.builtin.rules.Defaulting;
 import io.davit.builtin.rules.Field;
-import io.davit.builtin.rules.Fill;
 import io.davit.model.error.ApiException;
 import io.davit.model.error.FieldErrors;
 import io.davit.model.json.Json;
@@ -18,7 +18,7 @@ import tools.jackson.databind.node.ObjectNode;
  * Allocates the cluster IPs, IP families and node ports of a Service.
  *
  * <p>It runs after defaulting and admission, and before {@code prepareForCreate} or {@code prepareForUpdate}. If the
- * write fails, the caller must release the newly allocated values, which it finds by comparing {@link ServiceHoldings}.
+ * write fails, the caller must release the newly allocated values, which it finds by comparing {@link AllocatedValues}.
  *
  * @see <a href="https://kubernetes.io/docs/concepts/services-networking/cluster-ip-allocation/">Service ClusterIP
  *     allocation</a>
@@ -27,9 +27,9 @@ public final class ServiceAllocation {
 
     private final ObjectNode service;
     private final @Nullable ObjectNode old;
-    private final ServiceRanges ranges;
+    private final ServiceAllocators ranges;
 
-    private ServiceAllocation(ObjectNode service, @Nullable ObjectNode old, ServiceRanges ranges) {
+    private ServiceAllocation(ObjectNode service, @Nullable ObjectNode old, ServiceAllocators ranges) {
         this.service = service;
         this.old = old;
         this.ranges = ranges;
@@ -38,17 +38,17 @@ public final class ServiceAllocation {
     /**
      * @throws ApiException 422 if a requested IP or port cannot be allocated
      */
-    public static void create(ObjectNode service, ServiceRanges ranges) {
-        ServiceUpdates.bringIntoStep(service);
+    public static void create(ObjectNode service, ServiceAllocators ranges) {
+        ServiceUpdates.syncClusterIps(service);
         new ServiceAllocation(service, null, ranges).run();
     }
 
     /**
      * @throws ApiException 422 if a requested IP or port cannot be allocated
      */
-    public static void update(ObjectNode service, ObjectNode old, ServiceRanges ranges) {
-        ServiceUpdates.keepGiven(service, old);
-        ServiceUpdates.bringIntoStep(service, old);
+    public static void update(ObjectNode service, ObjectNode old, ServiceAllocators ranges) {
+        ServiceUpdates.keepAllocatedValues(service, old);
+        ServiceUpdates.syncClusterIps(service, old);
         new ServiceAllocation(service, old, ranges).run();
     }
 
@@ -72,7 +72,7 @@ public final class ServiceAllocation {
     }
 
     private ObjectNode specNode() {
-        return Fill.object(service, "spec");
+        return Defaulting.object(service, "spec");
     }
 
     /** Infers {@code ipFamilies} and {@code ipFamilyPolicy} from each other and from the cluster IPs. */
@@ -104,10 +104,10 @@ public final class ServiceAllocation {
         boolean single = spec().get("ipFamilyPolicy").is("SingleStack")
                 && !was.get("ipFamilyPolicy").is("SingleStack");
         if (spec().get("ipFamilyPolicy").isAbsent()) {
-            Fill.keep("ipFamilyPolicy", specNode(), Fill.object(before, "spec"));
+            Defaulting.keep("ipFamilyPolicy", specNode(), Defaulting.object(before, "spec"));
         }
         if (spec().get("ipFamilies").size() == 0) {
-            Fill.keep("ipFamilies", specNode(), Fill.object(before, "spec"));
+            Defaulting.keep("ipFamilies", specNode(), Defaulting.object(before, "spec"));
         }
         if (single) {
             for (String field : List.of("clusterIPs", "ipFamilies")) {
@@ -157,7 +157,7 @@ public final class ServiceAllocation {
         if (families.size() == 1 && !spec().get("ipFamilyPolicy").is("SingleStack")) {
             families.add(other(families.getFirst()));
         }
-        Fill.text(specNode(), "ipFamilyPolicy", "RequireDualStack");
+        Defaulting.text(specNode(), "ipFamilyPolicy", "RequireDualStack");
         return families;
     }
 
@@ -229,9 +229,9 @@ public final class ServiceAllocation {
     }
 
     private void nodePorts() {
-        ServiceHoldings held = old == null ? null : ServiceHoldings.of(old);
+        AllocatedValues held = old == null ? null : AllocatedValues.of(old);
         Map<Integer, Integer> byPort = new HashMap<>();
-        List<ObjectNode> ports = Fill.objects(specNode(), "ports");
+        List<ObjectNode> ports = Defaulting.objects(specNode(), "ports");
         for (int i = 0; i < ports.size(); i++) {
             ObjectNode port = ports.get(i);
             int number = port.path("port").asInt(0);
@@ -258,8 +258,8 @@ public final class ServiceAllocation {
         if (!ServiceFields.type(service).equals(ServiceFields.LOAD_BALANCER)) {
             return;
         }
-        ServiceHoldings held = old == null ? null : ServiceHoldings.of(old);
-        List<ObjectNode> ports = Fill.objects(specNode(), "ports");
+        AllocatedValues held = old == null ? null : AllocatedValues.of(old);
+        List<ObjectNode> ports = Defaulting.objects(specNode(), "ports");
         List<Integer> taken = new ArrayList<>();
         for (int i = 0; i < ports.size(); i++) {
             int wanted = ports.get(i).path("nodePort").asInt(0);
@@ -299,7 +299,7 @@ public final class ServiceAllocation {
         // Validation rejects a change of the port, so there is nothing to allocate for one.
         boolean kept = old != null
                 && (ServiceFields.needsHealthCheckPort(old)
-                        || ServiceHoldings.of(old).ports().contains(wanted));
+                        || AllocatedValues.of(old).ports().contains(wanted));
         if (wanted == 0) {
             specNode().put("healthCheckNodePort", ranges.takePort());
         } else if (!kept) {

@@ -1,9 +1,9 @@
 package io.davit.builtin.services;
 
 import io.davit.kinds.table.Ages;
-import io.davit.kinds.table.Columns;
-import io.davit.kinds.table.Read;
+import io.davit.kinds.table.Cells;
 import io.davit.kinds.table.TablePrinter;
+import io.davit.kinds.table.TablePrinterBuilder;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeSet;
@@ -16,28 +16,31 @@ public final class ServiceColumns {
     private ServiceColumns() {}
 
     static TablePrinter services() {
-        return Columns.named()
-                .text("Type", "The type of the service.", s -> Read.text(s, "spec", "type"))
+        return TablePrinterBuilder.named()
+                .text("Type", "The type of the service.", s -> Cells.text(s, "spec", "type"))
                 .text("Cluster-IP", "The cluster IP address.", ServiceColumns::clusterAddress)
                 .text("External-IP", "The external addresses.", ServiceColumns::externalAddress)
                 .text("Port(s)", "The ports, each followed by its node port if it has one.", ServiceColumns::ports)
                 .age()
                 .wide()
-                .text("Selector", "The label selector for the backing pods.", s -> Read.labels(Read.at(s, "spec", "selector")))
+                .text(
+                        "Selector",
+                        "The label selector for the backing pods.",
+                        s -> Cells.labels(Cells.at(s, "spec", "selector")))
                 .build();
     }
 
     private static String clusterAddress(ObjectNode service) {
-        String first = Read.at(service, "spec", "clusterIPs").path(0).asString("");
-        return first.isEmpty() ? Read.textOr(Read.NONE, service, "spec", "clusterIP") : first;
+        String first = Cells.at(service, "spec", "clusterIPs").path(0).asString("");
+        return first.isEmpty() ? Cells.textOr(Cells.NONE, service, "spec", "clusterIP") : first;
     }
 
     private static String externalAddress(ObjectNode service) {
-        String fixed = Read.joined(Read.at(service, "spec", "externalIPs"));
-        return switch (Read.text(service, "spec", "type")) {
-            case "ClusterIP", "NodePort" -> fixed.isEmpty() ? Read.NONE : fixed;
+        String fixed = Cells.joined(Cells.at(service, "spec", "externalIPs"));
+        return switch (Cells.text(service, "spec", "type")) {
+            case "ClusterIP", "NodePort" -> fixed.isEmpty() ? Cells.NONE : fixed;
             case "LoadBalancer" -> balanced(loadBalancer(service), fixed);
-            case "ExternalName" -> Read.text(service, "spec", "externalName");
+            case "ExternalName" -> Cells.text(service, "spec", "externalName");
             default -> Ages.UNKNOWN;
         };
     }
@@ -52,8 +55,8 @@ public final class ServiceColumns {
     /** Returns the sorted IP addresses or host names of a load balancer. */
     public static String loadBalancer(ObjectNode object) {
         TreeSet<String> all = new TreeSet<>();
-        for (JsonNode each : Read.at(object, "status", "loadBalancer", "ingress")) {
-            all.add(Read.textOr(Read.text(each, "hostname"), each, "ip"));
+        for (JsonNode each : Cells.at(object, "status", "loadBalancer", "ingress")) {
+            all.add(Cells.textOr(Cells.text(each, "hostname"), each, "ip"));
         }
         all.remove("");
         return String.join(",", all);
@@ -61,10 +64,10 @@ public final class ServiceColumns {
 
     private static String ports(ObjectNode service) {
         List<String> all = new ArrayList<>();
-        for (JsonNode port : Read.at(service, "spec", "ports")) {
-            long node = Read.integer(port, "nodePort");
-            all.add(Read.integer(port, "port") + (node > 0 ? ":" + node : "") + "/" + Read.text(port, "protocol"));
+        for (JsonNode port : Cells.at(service, "spec", "ports")) {
+            long node = Cells.integer(port, "nodePort");
+            all.add(Cells.integer(port, "port") + (node > 0 ? ":" + node : "") + "/" + Cells.text(port, "protocol"));
         }
-        return all.isEmpty() ? Read.NONE : String.join(",", all);
+        return all.isEmpty() ? Cells.NONE : String.join(",", all);
     }
 }

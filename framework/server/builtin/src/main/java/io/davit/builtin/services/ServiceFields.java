@@ -1,7 +1,7 @@
 package io.davit.builtin.services;
 
 import io.davit.builtin.rules.Field;
-import io.davit.builtin.rules.Same;
+import io.davit.builtin.rules.SemanticEquality;
 import java.util.List;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -60,6 +60,7 @@ final class ServiceFields {
     }
 
     static boolean same(String field, ObjectNode service, ObjectNode old) {
-        return Same.same(spec(service).get(field).value(), spec(old).get(field).value());
+        return SemanticEquality.same(
+                spec(service).get(field).value(), spec(old).get(field).value());
     }
 }

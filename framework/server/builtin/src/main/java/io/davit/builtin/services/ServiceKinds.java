@@ -18,7 +18,7 @@ public final class ServiceKinds {
                 .selectable("spec.clusterIP", "spec.type")
                 .columns(ServiceColumns::services)
                 .createdByPut()
-                .answersWithDeleted()
+                .returnsDeletedObject()
                 .rules(new ServiceStrategy()));
     }
 }

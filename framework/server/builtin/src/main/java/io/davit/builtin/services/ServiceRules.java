@@ -1,9 +1,9 @@
 package io.davit.builtin.services;
 
-import io.davit.builtin.rules.Addresses;
 import io.davit.builtin.rules.Field;
-import io.davit.builtin.rules.Rules;
-import io.davit.builtin.rules.Shown;
+import io.davit.builtin.rules.FieldValidator;
+import io.davit.builtin.rules.GoStructFormat;
+import io.davit.builtin.rules.IpValidation;
 import io.davit.model.error.FieldErrors;
 import io.davit.model.error.FieldPath;
 import io.davit.model.json.Json;
@@ -29,35 +29,35 @@ final class ServiceRules {
     private final ObjectNode service;
     private final Field spec;
     private final String type;
-    private final Rules rules;
+    private final FieldValidator fieldValidator;
 
     ServiceRules(ObjectNode service, FieldErrors errors) {
         this.service = service;
         this.spec = ServiceFields.spec(service);
         this.type = ServiceFields.type(service);
-        this.rules = Rules.into(errors);
+        this.fieldValidator = FieldValidator.into(errors);
     }
 
     void check() {
         topology();
         byType();
         ports();
-        rules.labels(spec.get("selector"));
+        fieldValidator.labels(spec.get("selector"));
         affinity();
-        ClusterIpRules.check(service, rules.errors());
+        ClusterIpRules.check(service, fieldValidator.errors());
         externalIps();
-        if (rules.needed(spec.get("type"))) {
-            rules.oneOf(spec.get("type"), "ClusterIP", "ExternalName", "LoadBalancer", "NodePort");
+        if (fieldValidator.requireNonEmpty(spec.get("type"))) {
+            fieldValidator.oneOf(spec.get("type"), "ClusterIP", "ExternalName", "LoadBalancer", "NodePort");
         }
         nodePorts();
         samePorts();
         sourceRanges();
         Field allocate = spec.get("allocateLoadBalancerNodePorts");
         if (allocate.isPresent() && !isBalanced()) {
-            rules.forbidden(allocate, ONLY_BALANCED);
+            fieldValidator.forbidden(allocate, ONLY_BALANCED);
         }
         if (allocate.isAbsent() && isBalanced()) {
-            rules.required(allocate);
+            fieldValidator.required(allocate);
         }
         balancerClass();
         trafficPolicies();
@@ -72,7 +72,7 @@ final class ServiceRules {
         Field mode = annotations.key(MODE);
         Field hints = annotations.key(HINTS);
         if (mode.isPresent() && hints.isPresent() && !mode.text().equals(hints.text())) {
-            rules.invalidText(mode, "must match annotations[" + HINTS + "] when both are specified");
+            fieldValidator.invalidText(mode, "must match annotations[" + HINTS + "] when both are specified");
         }
     }
 
@@ -80,13 +80,14 @@ final class ServiceRules {
         Field ports = spec.get("ports");
         boolean headless = ServiceFields.isHeadless(service);
         if (ports.size() == 0 && !headless && !type.equals(ServiceFields.EXTERNAL_NAME)) {
-            rules.required(ports);
+            fieldValidator.required(ports);
         }
         switch (type) {
             case ServiceFields.LOAD_BALANCER -> {
                 for (Field port : ports.items()) {
                     if (port.get("port").number() == KUBELET) {
-                        rules.errors()
+                        fieldValidator
+                                .errors()
                                 .invalid(
                                         port.path(),
                                         KUBELET,
@@ -103,7 +104,8 @@ final class ServiceRules {
 
     private void notHeadless(boolean headless) {
         if (headless) {
-            rules.errors()
+            fieldValidator
+                    .errors()
                     .invalid(
                             spec.get("clusterIPs").path().index(0),
                             ServiceFields.NONE,
@@ -114,16 +116,17 @@ final class ServiceRules {
     private void external() {
         for (String field : List.of("clusterIPs", "ipFamilies", "ipFamilyPolicy")) {
             if (spec.get(field).size() > 0 || spec.get(field).value().isString()) {
-                rules.forbidden(spec.get(field), "may not be set for ExternalName services");
+                fieldValidator.forbidden(spec.get(field), "may not be set for ExternalName services");
             }
         }
         Field name = spec.get("externalName");
         String text =
                 name.text().endsWith(".") ? name.text().substring(0, name.text().length() - 1) : name.text();
         if (text.isEmpty()) {
-            rules.required(name);
+            fieldValidator.required(name);
         } else {
-            Names.dns1123Subdomain(text).forEach(wrong -> rules.errors().invalid(name.path(), text, wrong));
+            Names.dns1123Subdomain(text)
+                    .forEach(wrong -> fieldValidator.errors().invalid(name.path(), text, wrong));
         }
     }
 
@@ -134,33 +137,33 @@ final class ServiceRules {
             Field name = port.get("name");
             if (name.isZero()) {
                 if (ports.size() > 1) {
-                    rules.required(name);
+                    fieldValidator.required(name);
                 }
             } else {
-                rules.text(name, Names::dns1123Label);
+                fieldValidator.text(name, Names::dns1123Label);
                 if (!names.add(name.text())) {
-                    rules.errors().duplicate(name.path(), name.text());
+                    fieldValidator.errors().duplicate(name.path(), name.text());
                 }
             }
-            rules.port(port.get("port"));
-            if (rules.needed(port.get("protocol"))) {
-                rules.oneOf(port.get("protocol"), "SCTP", "TCP", "UDP");
+            fieldValidator.port(port.get("port"));
+            if (fieldValidator.requireNonEmpty(port.get("protocol"))) {
+                fieldValidator.oneOf(port.get("protocol"), "SCTP", "TCP", "UDP");
             }
-            rules.portNumberOrName(port.get("targetPort"));
+            fieldValidator.portNumberOrName(port.get("targetPort"));
             if (port.get("appProtocol").isPresent()) {
-                rules.qualifiedName(port.get("appProtocol"));
+                fieldValidator.qualifiedName(port.get("appProtocol"));
             }
         }
     }
 
     private void affinity() {
         Field affinity = spec.get("sessionAffinity");
-        if (rules.needed(affinity)) {
-            rules.oneOf(affinity, "ClientIP", "None");
+        if (fieldValidator.requireNonEmpty(affinity)) {
+            fieldValidator.oneOf(affinity, "ClientIP", "None");
         }
         Field config = spec.get("sessionAffinityConfig");
         if (affinity.is(ServiceFields.NONE) && config.isPresent()) {
-            rules.forbidden(config, "must not be set when session affinity is None");
+            fieldValidator.forbidden(config, "must not be set when session affinity is None");
         }
         if (affinity.is("ClientIP")) {
             affinityConfig(config);
@@ -173,19 +176,19 @@ final class ServiceRules {
         Field seconds = client.get("timeoutSeconds");
         for (Field needed : List.of(config, client, seconds)) {
             if (needed.isAbsent()) {
-                rules.required(needed, when);
+                fieldValidator.required(needed, when);
                 return;
             }
         }
         if (seconds.number() <= 0 || seconds.number() > LONGEST_AFFINITY) {
-            rules.invalid(seconds, "must be greater than 0 and less than " + LONGEST_AFFINITY);
+            fieldValidator.invalid(seconds, "must be greater than 0 and less than " + LONGEST_AFFINITY);
         }
     }
 
     private void externalIps() {
         for (Field address : spec.get("externalIPs").items()) {
-            if (rules.text(address, Addresses::address)) {
-                rules.text(address, Addresses::special);
+            if (fieldValidator.text(address, IpValidation::address)) {
+                fieldValidator.text(address, IpValidation::special);
             }
         }
     }
@@ -195,14 +198,14 @@ final class ServiceRules {
         if (type.equals(ServiceFields.CLUSTER_IP)) {
             for (Field port : spec.get("ports").items()) {
                 if (!port.get("nodePort").isZero()) {
-                    rules.forbidden(port.get("nodePort"), "may not be used when `type` is 'ClusterIP'");
+                    fieldValidator.forbidden(port.get("nodePort"), "may not be used when `type` is 'ClusterIP'");
                 }
             }
         }
         for (Field port : spec.get("ports").items()) {
             Field number = port.get("nodePort");
             if (!number.isZero() && !seen.add(port.get("protocol").text() + number.number())) {
-                rules.errors().duplicate(number.path(), number.value());
+                fieldValidator.errors().duplicate(number.path(), number.value());
             }
         }
     }
@@ -213,9 +216,9 @@ final class ServiceRules {
             String protocol = port.get("protocol").text();
             int number = (int) port.get("port").number();
             if (!seen.add(protocol + number)) {
-                JsonNode key = Shown.of(
+                JsonNode key = GoStructFormat.of(
                         "ServicePort", Json.object().put("protocol", protocol).put("port", number));
-                rules.errors().duplicate(port.path(), key);
+                fieldValidator.errors().duplicate(port.path(), key);
             }
         }
     }
@@ -226,12 +229,12 @@ final class ServiceRules {
         Field ranges = spec.get("loadBalancerSourceRanges").as(FieldPath.of("spec", "LoadBalancerSourceRanges"));
         if (ranges.size() > 0) {
             if (!isBalanced()) {
-                rules.forbidden(ranges, ONLY_BALANCED);
+                fieldValidator.forbidden(ranges, ONLY_BALANCED);
             }
             ranges.items().forEach(range -> block(range.path(), range.text()));
         } else if (annotation.isPresent()) {
             if (!isBalanced()) {
-                rules.forbidden(annotation, ONLY_BALANCED);
+                fieldValidator.forbidden(annotation, ONLY_BALANCED);
             }
             if (!annotation.text().isBlank()) {
                 for (String range : annotation.text().strip().split(",", -1)) {
@@ -242,7 +245,8 @@ final class ServiceRules {
     }
 
     private void block(FieldPath path, String text) {
-        Addresses.block(text.strip()).forEach(wrong -> rules.errors().invalid(path, text.strip(), wrong));
+        IpValidation.block(text.strip())
+                .forEach(wrong -> fieldValidator.errors().invalid(path, text.strip(), wrong));
     }
 
     void balancerClass() {
@@ -251,9 +255,9 @@ final class ServiceRules {
             return;
         }
         if (isBalanced()) {
-            rules.text(loadBalancerClass, Labels::key);
+            fieldValidator.text(loadBalancerClass, Labels::key);
         } else {
-            rules.forbidden(loadBalancerClass, ONLY_BALANCED);
+            fieldValidator.forbidden(loadBalancerClass, ONLY_BALANCED);
         }
     }
 
@@ -261,30 +265,30 @@ final class ServiceRules {
         Field external = spec.get("externalTrafficPolicy");
         if (!ServiceFields.isExternallyAccessible(service)) {
             if (!external.isZero()) {
-                rules.invalid(external, "may only be set for externally-accessible services");
+                fieldValidator.invalid(external, "may only be set for externally-accessible services");
             }
-        } else if (rules.needed(external)) {
-            rules.oneOf(external, "Cluster", "Local");
+        } else if (fieldValidator.requireNonEmpty(external)) {
+            fieldValidator.oneOf(external, "Cluster", "Local");
         }
         Field health = spec.get("healthCheckNodePort");
         if (ServiceFields.needsHealthCheckPort(service)) {
             if (health.isZero()) {
-                rules.required(health);
+                fieldValidator.required(health);
             } else {
-                rules.port(health);
+                fieldValidator.port(health);
             }
         } else if (!health.isZero()) {
-            rules.invalid(
+            fieldValidator.invalid(
                     health, "may only be set when `type` is 'LoadBalancer' and `externalTrafficPolicy` is 'Local'");
         }
         Field internal = spec.get("internalTrafficPolicy");
         if (internal.isPresent()) {
-            rules.oneOf(internal, "Cluster", "Local");
+            fieldValidator.oneOf(internal, "Cluster", "Local");
         } else if (ServiceFields.needsClusterIp(service)) {
-            rules.required(internal);
+            fieldValidator.required(internal);
         }
         if (spec.get("trafficDistribution").isPresent()) {
-            rules.oneOf(spec.get("trafficDistribution"), "PreferClose", "PreferSameZone", "PreferSameNode");
+            fieldValidator.oneOf(spec.get("trafficDistribution"), "PreferClose", "PreferSameZone", "PreferSameNode");
         }
     }
 
@@ -292,27 +296,27 @@ final class ServiceRules {
     void checkStatus() {
         Field ingresses = Field.of(service).get("status", "loadBalancer", "ingress");
         if (!isBalanced() && ingresses.size() > 0) {
-            rules.forbidden(ingresses, "may only be used when `spec.type` is 'LoadBalancer'");
+            fieldValidator.forbidden(ingresses, "may only be used when `spec.type` is 'LoadBalancer'");
             return;
         }
         for (Field ingress : ingresses.items()) {
             Field address = ingress.get("ip");
             Field mode = ingress.get("ipMode");
             if (!address.isZero()) {
-                rules.text(address, Addresses::address);
+                fieldValidator.text(address, IpValidation::address);
             }
             if (mode.isAbsent() && !address.isZero()) {
-                rules.required(mode, "must be specified when `ip` is set");
+                fieldValidator.required(mode, "must be specified when `ip` is set");
             } else if (mode.isPresent() && address.isZero()) {
-                rules.forbidden(mode, "may not be specified when `ip` is not set");
+                fieldValidator.forbidden(mode, "may not be specified when `ip` is not set");
             } else if (mode.isPresent()) {
-                rules.oneOf(mode, "Proxy", "VIP");
+                fieldValidator.oneOf(mode, "Proxy", "VIP");
             }
             Field host = ingress.get("hostname");
             if (!host.isZero()) {
-                rules.text(host, Names::dns1123Subdomain);
+                fieldValidator.text(host, Names::dns1123Subdomain);
                 if (Ip.lenient(host.text()) != null) {
-                    rules.invalid(host, "must be a DNS name, not an IP address");
+                    fieldValidator.invalid(host, "must be a DNS name, not an IP address");
                 }
             }
         }

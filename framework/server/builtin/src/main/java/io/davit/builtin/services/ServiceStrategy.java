@@ -1,9 +1,9 @@
 package io.davit.builtin.services;
 
 import io.davit.builtin.kind.KindStrategy;
-import io.davit.builtin.rules.Addresses;
+import io.davit.builtin.rules.Defaulting;
 import io.davit.builtin.rules.Field;
-import io.davit.builtin.rules.Fill;
+import io.davit.builtin.rules.IpValidation;
 import io.davit.kinds.HiddenFields;
 import io.davit.model.error.FieldErrors;
 import io.davit.model.json.Json;
@@ -47,7 +47,7 @@ final class ServiceStrategy extends KindStrategy implements HiddenFields {
      */
     @Override
     public boolean hide(ObjectNode object) {
-        ObjectNode spec = Fill.existing(object, "spec");
+        ObjectNode spec = Defaulting.existing(object, "spec");
         return spec != null && !ServiceFields.needsClusterIp(object) && spec.remove("internalTrafficPolicy") != null;
     }
 
@@ -97,9 +97,9 @@ final class ServiceStrategy extends KindStrategy implements HiddenFields {
         }
         addresses(spec.get("externalIPs"), warn);
         Field balancer = spec.get("loadBalancerIP");
-        Addresses.addressWarning(balancer.path().toString(), balancer.text()).forEach(warn);
+        IpValidation.addressWarning(balancer.path().toString(), balancer.text()).forEach(warn);
         for (Field range : spec.get("loadBalancerSourceRanges").items()) {
-            Addresses.blockWarning(range.path().toString(), range.text()).forEach(warn);
+            IpValidation.blockWarning(range.path().toString(), range.text()).forEach(warn);
         }
         boolean external = spec.get("type").is(ServiceFields.EXTERNAL_NAME);
         if (external && spec.get("externalIPs").size() > 0) {
@@ -124,7 +124,8 @@ final class ServiceStrategy extends KindStrategy implements HiddenFields {
 
     private static void addresses(Field list, Consumer<String> warn) {
         for (Field address : list.items()) {
-            Addresses.addressWarning(address.path().toString(), address.text()).forEach(warn);
+            IpValidation.addressWarning(address.path().toString(), address.text())
+                    .forEach(warn);
         }
     }
 }

@@ -1,7 +1,7 @@
 package io.davit.builtin.services;
 
+import io.davit.builtin.rules.Defaulting;
 import io.davit.builtin.rules.Field;
-import io.davit.builtin.rules.Fill;
 import io.davit.model.json.Json;
 import java.util.Set;
 import java.util.TreeSet;
@@ -19,16 +19,16 @@ final class ServiceUpdates {
     private ServiceUpdates() {}
 
     /** Keeps the server-allocated values that an update omits. */
-    static void keepGiven(ObjectNode service, ObjectNode old) {
-        ObjectNode spec = Fill.object(service, "spec");
-        ObjectNode before = Fill.object(old, "spec");
+    static void keepAllocatedValues(ObjectNode service, ObjectNode old) {
+        ObjectNode spec = Defaulting.object(service, "spec");
+        ObjectNode before = Defaulting.object(old, "spec");
         if (ServiceFields.needsClusterIp(old) && ServiceFields.needsClusterIp(service)) {
             if (ServiceFields.spec(service).get("clusterIP").isZero()) {
-                Fill.keep("clusterIP", spec, before);
+                Defaulting.keep("clusterIP", spec, before);
             }
             if (ServiceFields.spec(service).get("clusterIPs").isZero()
                     && ServiceFields.same("clusterIP", service, old)) {
-                Fill.keep("clusterIPs", spec, before);
+                Defaulting.keep("clusterIPs", spec, before);
             }
         }
         if (ServiceFields.needsNodePorts(old) && ServiceFields.needsNodePorts(service)) {
@@ -37,7 +37,7 @@ final class ServiceUpdates {
         if (ServiceFields.needsHealthCheckPort(old)
                 && ServiceFields.needsHealthCheckPort(service)
                 && ServiceFields.spec(service).get("healthCheckNodePort").isZero()) {
-            Fill.keep("healthCheckNodePort", spec, before);
+            Defaulting.keep("healthCheckNodePort", spec, before);
         }
     }
 
@@ -45,16 +45,16 @@ final class ServiceUpdates {
     private static void keepNodePorts(ObjectNode spec, ObjectNode before) {
         Set<Long> used = nodePorts(spec);
         used.retainAll(nodePorts(before));
-        for (ObjectNode port : Fill.objects(spec, "ports")) {
+        for (ObjectNode port : Defaulting.objects(spec, "ports")) {
             Field now = Field.of(port);
             if (!now.get("nodePort").isZero()) {
                 continue;
             }
-            for (ObjectNode earlier : Fill.objects(before, "ports")) {
+            for (ObjectNode earlier : Defaulting.objects(before, "ports")) {
                 Field was = Field.of(earlier);
                 boolean match = was.get("name").text().equals(now.get("name").text());
                 if (match && !used.contains(was.get("nodePort").number())) {
-                    Fill.keep("nodePort", port, earlier);
+                    Defaulting.keep("nodePort", port, earlier);
                 }
             }
         }
@@ -71,14 +71,14 @@ final class ServiceUpdates {
     }
 
     /** Synchronizes {@code clusterIP} and {@code clusterIPs} if the client set only one of them. */
-    static void bringIntoStep(ObjectNode service) {
+    static void syncClusterIps(ObjectNode service) {
         Field spec = ServiceFields.spec(service);
         if (!spec.get("clusterIP").isZero() && spec.get("clusterIPs").size() == 0) {
             setAddresses(service);
         }
     }
 
-    static void bringIntoStep(ObjectNode service, ObjectNode old) {
+    static void syncClusterIps(ObjectNode service, ObjectNode old) {
         Field spec = ServiceFields.spec(service);
         if (!ServiceFields.same("clusterIP", service, old)) {
             if (ServiceFields.same("clusterIPs", service, old)
@@ -87,12 +87,12 @@ final class ServiceUpdates {
             }
         } else if (!ServiceFields.same("clusterIPs", service, old)
                 && spec.get("clusterIPs").size() == 0) {
-            Fill.object(service, "spec").remove("clusterIP");
+            Defaulting.object(service, "spec").remove("clusterIP");
         }
     }
 
     private static void setAddresses(ObjectNode service) {
-        ObjectNode spec = Fill.object(service, "spec");
+        ObjectNode spec = Defaulting.object(service, "spec");
         String address = ServiceFields.spec(service).get("clusterIP").text();
         if (address.isEmpty()) {
             spec.remove("clusterIP");
@@ -104,7 +104,7 @@ final class ServiceUpdates {
 
     /** Drops the fields that the new Service type does not use, if the client left them unchanged. */
     static void dropUnfit(ObjectNode service, ObjectNode old) {
-        ObjectNode spec = Fill.object(service, "spec");
+        ObjectNode spec = Defaulting.object(service, "spec");
         if (ServiceFields.needsClusterIp(old) && !ServiceFields.needsClusterIp(service)) {
             if (ServiceFields.same("clusterIP", service, old) && ServiceFields.same("clusterIPs", service, old)) {
                 spec.remove("clusterIP");
@@ -119,8 +119,8 @@ final class ServiceUpdates {
             dropIfSame("ipFamilyPolicy", service, old);
         }
         boolean portsGone = ServiceFields.allowsNodePorts(old) && !ServiceFields.allowsNodePorts(service);
-        if (portsGone && nodePorts(Fill.object(old, "spec")).containsAll(nodePorts(spec))) {
-            Fill.objects(spec, "ports").forEach(port -> port.remove("nodePort"));
+        if (portsGone && nodePorts(Defaulting.object(old, "spec")).containsAll(nodePorts(spec))) {
+            Defaulting.objects(spec, "ports").forEach(port -> port.remove("nodePort"));
         }
         if (ServiceFields.needsHealthCheckPort(old) && !ServiceFields.needsHealthCheckPort(service)) {
             dropIfSame("healthCheckNodePort", service, old);
@@ -134,13 +134,13 @@ final class ServiceUpdates {
             dropIfSame("externalTrafficPolicy", service, old);
         }
         if (!ServiceFields.type(service).equals(ServiceFields.LOAD_BALANCER)) {
-            Fill.object(service, "status").set("loadBalancer", Json.object());
+            Defaulting.object(service, "status").set("loadBalancer", Json.object());
         }
     }
 
     private static void dropIfSame(String field, ObjectNode service, ObjectNode old) {
         if (ServiceFields.same(field, service, old)) {
-            Fill.object(service, "spec").remove(field);
+            Defaulting.object(service, "spec").remove(field);
         }
     }
 }

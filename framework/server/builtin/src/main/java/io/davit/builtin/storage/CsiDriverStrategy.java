@@ -1,9 +1,9 @@
 package io.davit.builtin.storage;
 
 import io.davit.builtin.kind.KindStrategy;
+import io.davit.builtin.rules.Defaulting;
 import io.davit.builtin.rules.Field;
-import io.davit.builtin.rules.Fill;
-import io.davit.builtin.rules.Rules;
+import io.davit.builtin.rules.FieldValidator;
 import io.davit.model.error.FieldErrors;
 import io.davit.model.error.FieldPath;
 import io.davit.model.meta.Meta;
@@ -37,14 +37,14 @@ final class CsiDriverStrategy extends KindStrategy {
 
     @Override
     public void defaults(ObjectNode object) {
-        ObjectNode spec = Fill.object(object, "spec");
-        Fill.flag(spec, "attachRequired", true);
-        Fill.flag(spec, "podInfoOnMount", false);
-        Fill.flag(spec, "storageCapacity", false);
-        Fill.pointer(spec, "fsGroupPolicy", "ReadWriteOnceWithFSType");
-        Fill.texts(spec, "volumeLifecycleModes", "Persistent");
-        Fill.flag(spec, "requiresRepublish", false);
-        Fill.flag(spec, "seLinuxMount", false);
+        ObjectNode spec = Defaulting.object(object, "spec");
+        Defaulting.flag(spec, "attachRequired", true);
+        Defaulting.flag(spec, "podInfoOnMount", false);
+        Defaulting.flag(spec, "storageCapacity", false);
+        Defaulting.pointer(spec, "fsGroupPolicy", "ReadWriteOnceWithFSType");
+        Defaulting.texts(spec, "volumeLifecycleModes", "Persistent");
+        Defaulting.flag(spec, "requiresRepublish", false);
+        Defaulting.flag(spec, "seLinuxMount", false);
     }
 
     @Override
@@ -59,43 +59,43 @@ final class CsiDriverStrategy extends KindStrategy {
     @Override
     public void validate(ObjectNode object, FieldErrors errors) {
         Field spec = Field.of(object).get("spec");
-        Rules rules = Rules.into(errors);
-        settings(spec, rules);
+        FieldValidator fieldValidator = FieldValidator.into(errors);
+        settings(spec, fieldValidator);
     }
 
-    private static void modes(Field modes, Rules rules) {
+    private static void modes(Field modes, FieldValidator fieldValidator) {
         for (Field mode : modes.items()) {
             if (!mode.is("Persistent") && !mode.is("Ephemeral")) {
-                rules.errors().notSupported(modes.path(), mode.text(), List.of("Persistent", "Ephemeral"));
+                fieldValidator.errors().notSupported(modes.path(), mode.text(), List.of("Persistent", "Ephemeral"));
             }
         }
     }
 
-    private static void settings(Field spec, Rules rules) {
-        rules.oneOf(spec.get("fsGroupPolicy"), "File", "None", "ReadWriteOnceWithFSType");
-        tokens(spec.get("tokenRequests"), rules);
-        modes(spec.get("volumeLifecycleModes"), rules);
+    private static void settings(Field spec, FieldValidator fieldValidator) {
+        fieldValidator.oneOf(spec.get("fsGroupPolicy"), "File", "None", "ReadWriteOnceWithFSType");
+        tokens(spec.get("tokenRequests"), fieldValidator);
+        modes(spec.get("volumeLifecycleModes"), fieldValidator);
         Field period = spec.get("nodeAllocatableUpdatePeriodSeconds");
         if (period.isPresent() && period.number() < SHORTEST_PERIOD) {
-            rules.invalid(period, "must be greater than or equal to " + SHORTEST_PERIOD + " seconds");
+            fieldValidator.invalid(period, "must be greater than or equal to " + SHORTEST_PERIOD + " seconds");
         }
         Field inSecrets = spec.get("serviceAccountTokenInSecrets");
         if (inSecrets.isPresent() && spec.get("tokenRequests").size() == 0) {
-            rules.invalid(inSecrets, "serviceAccountTokenInSecrets is set but no tokenRequests are specified");
+            fieldValidator.invalid(inSecrets, "serviceAccountTokenInSecrets is set but no tokenRequests are specified");
         }
     }
 
-    private static void tokens(Field requests, Rules rules) {
+    private static void tokens(Field requests, FieldValidator fieldValidator) {
         Set<String> audiences = new HashSet<>();
         for (Field request : requests.items()) {
             Field audience = request.get("audience");
             Field seconds = request.get("expirationSeconds");
             if (!audiences.add(audience.text())) {
-                rules.errors().duplicate(audience.path(), audience.text());
+                fieldValidator.errors().duplicate(audience.path(), audience.text());
             } else if (seconds.isPresent() && seconds.number() < SHORTEST_TOKEN) {
-                rules.invalid(seconds, "may not specify a duration less than 10 minutes");
+                fieldValidator.invalid(seconds, "may not specify a duration less than 10 minutes");
             } else if (seconds.number() > LONGEST_TOKEN) {
-                rules.invalid(seconds, "may not specify a duration larger than 2^32 seconds");
+                fieldValidator.invalid(seconds, "may not specify a duration larger than 2^32 seconds");
             }
         }
     }
@@ -115,11 +115,11 @@ final class CsiDriverStrategy extends KindStrategy {
     public void validateUpdate(ObjectNode object, ObjectNode old, FieldErrors errors) {
         Field now = Field.of(object).get("spec");
         Field before = Field.of(old).get("spec");
-        Rules rules = Rules.into(errors);
+        FieldValidator fieldValidator = FieldValidator.into(errors);
         // The error paths match Kubernetes' spelling.
-        settings(now, rules);
-        rules.immutable(
+        settings(now, fieldValidator);
+        fieldValidator.immutable(
                 now.get("attachRequired").as(FieldPath.of("spec", "attachedRequired")), before.get("attachRequired"));
-        rules.immutable(now.get("volumeLifecycleModes"), before.get("volumeLifecycleModes"));
+        fieldValidator.immutable(now.get("volumeLifecycleModes"), before.get("volumeLifecycleModes"));
     }
 }

@@ -2,8 +2,8 @@ package io.davit.builtin.storage;
 
 import io.davit.builtin.kind.KindStrategy;
 import io.davit.builtin.rules.Field;
-import io.davit.builtin.rules.Rules;
-import io.davit.builtin.rules.Shown;
+import io.davit.builtin.rules.FieldValidator;
+import io.davit.builtin.rules.GoStructFormat;
 import io.davit.model.error.FieldErrors;
 import io.davit.model.name.Labels;
 import io.davit.model.name.Names;
@@ -26,32 +26,32 @@ final class CsiNodeStrategy extends KindStrategy {
 
     @Override
     public void validate(ObjectNode object, FieldErrors errors) {
-        Rules rules = Rules.into(errors);
+        FieldValidator fieldValidator = FieldValidator.into(errors);
         Set<String> names = new HashSet<>();
         for (Field driver : Field.of(object).get("spec", "drivers").items()) {
-            StorageRules.driverName(driver.get("name"), rules);
+            StorageRules.driverName(driver.get("name"), fieldValidator);
             Field nodeId = driver.get("nodeID");
-            if (rules.needed(nodeId) && nodeId.text().length() > LONGEST_NODE_ID) {
-                rules.invalid(nodeId, "must be " + LONGEST_NODE_ID + " characters or less");
+            if (fieldValidator.requireNonEmpty(nodeId) && nodeId.text().length() > LONGEST_NODE_ID) {
+                fieldValidator.invalid(nodeId, "must be " + LONGEST_NODE_ID + " characters or less");
             }
-            rules.notNegative(driver.get("allocatable", "count"));
+            fieldValidator.notNegative(driver.get("allocatable", "count"));
             if (!names.add(driver.get("name").text())) {
                 errors.duplicate(driver.get("name").path(), driver.get("name").text());
             }
-            topologyKeys(driver, rules);
+            topologyKeys(driver, fieldValidator);
         }
     }
 
-    private static void topologyKeys(Field driver, Rules rules) {
+    private static void topologyKeys(Field driver, FieldValidator fieldValidator) {
         Set<String> seen = new HashSet<>();
         for (String key : driver.get("topologyKeys").texts()) {
             if (key.isEmpty()) {
-                rules.required(driver);
+                fieldValidator.required(driver);
             }
             if (!seen.add(key)) {
-                rules.errors().duplicate(driver.path(), key);
+                fieldValidator.errors().duplicate(driver.path(), key);
             }
-            Labels.key(key).forEach(wrong -> rules.errors().invalid(driver.path(), key, wrong));
+            Labels.key(key).forEach(wrong -> fieldValidator.errors().invalid(driver.path(), key, wrong));
         }
     }
 
@@ -65,7 +65,8 @@ final class CsiNodeStrategy extends KindStrategy {
                 boolean kept = List.of("nodeID", "topologyKeys").stream()
                         .allMatch(field -> now.get(field).same(before.get(field)));
                 if (same && !kept) {
-                    errors.invalid(drivers.path(), Shown.of("CSINodeDriver", now.value()), "field is immutable");
+                    errors.invalid(
+                            drivers.path(), GoStructFormat.of("CSINodeDriver", now.value()), "field is immutable");
                 }
             }
         }

@@ -2,7 +2,7 @@ package io.davit.builtin.storage;
 
 import io.davit.builtin.kind.KindStrategy;
 import io.davit.builtin.rules.Field;
-import io.davit.builtin.rules.Rules;
+import io.davit.builtin.rules.FieldValidator;
 import io.davit.model.error.FieldErrors;
 import io.davit.model.name.Names;
 import tools.jackson.databind.node.ObjectNode;
@@ -17,17 +17,19 @@ final class CsiStorageCapacityStrategy extends KindStrategy {
     @Override
     public void validate(ObjectNode object, FieldErrors errors) {
         Field capacity = Field.of(object);
-        Rules rules = Rules.into(errors);
-        rules.labelSelector(capacity.get("nodeTopology"));
-        rules.text(capacity.get("storageClassName"), Names::dns1123Subdomain);
-        rules.notNegativeQuantity(capacity.get("capacity"));
+        FieldValidator fieldValidator = FieldValidator.into(errors);
+        fieldValidator.labelSelector(capacity.get("nodeTopology"));
+        fieldValidator.text(capacity.get("storageClassName"), Names::dns1123Subdomain);
+        fieldValidator.notNegativeQuantity(capacity.get("capacity"));
     }
 
     @Override
     public void validateUpdate(ObjectNode object, ObjectNode old, FieldErrors errors) {
-        Rules rules = Rules.into(errors);
+        FieldValidator fieldValidator = FieldValidator.into(errors);
         validate(object, errors);
-        rules.immutable(Field.of(object).get("nodeTopology"), Field.of(old).get("nodeTopology"));
-        rules.immutable(Field.of(object).get("storageClassName"), Field.of(old).get("storageClassName"));
+        fieldValidator.immutable(
+                Field.of(object).get("nodeTopology"), Field.of(old).get("nodeTopology"));
+        fieldValidator.immutable(
+                Field.of(object).get("storageClassName"), Field.of(old).get("storageClassName"));
     }
 }

@@ -1,10 +1,10 @@
 package io.davit.builtin.storage;
 
 import io.davit.builtin.kind.KindStrategy;
+import io.davit.builtin.rules.Defaulting;
 import io.davit.builtin.rules.Field;
-import io.davit.builtin.rules.Fill;
-import io.davit.builtin.rules.Rules;
-import io.davit.builtin.rules.Shown;
+import io.davit.builtin.rules.FieldValidator;
+import io.davit.builtin.rules.GoStructFormat;
 import io.davit.kinds.CompletedByUpdate;
 import io.davit.model.error.FieldErrors;
 import io.davit.model.error.FieldPath;
@@ -44,8 +44,8 @@ final class PersistentVolumeClaimStrategy extends KindStrategy implements Comple
 
     @Override
     public void defaults(ObjectNode object) {
-        Fill.pointer(Fill.object(object, "spec"), "volumeMode", "Filesystem");
-        Fill.text(Fill.object(object, "status"), "phase", "Pending");
+        Defaulting.pointer(Defaulting.object(object, "spec"), "volumeMode", "Filesystem");
+        Defaulting.text(Defaulting.object(object, "status"), "phase", "Pending");
     }
 
     @Override
@@ -55,38 +55,38 @@ final class PersistentVolumeClaimStrategy extends KindStrategy implements Comple
 
     @Override
     protected void created(ObjectNode object) {
-        ClaimDataSources.bringIntoStep(Fill.object(object, "spec"), null);
+        PvcDataSources.normalize(Defaulting.object(object, "spec"), null);
     }
 
     @Override
     protected void updated(ObjectNode object, ObjectNode old) {
-        ClaimDataSources.bringIntoStep(Fill.object(object, "spec"), Fill.existing(old, "spec"));
+        PvcDataSources.normalize(Defaulting.object(object, "spec"), Defaulting.existing(old, "spec"));
     }
 
     @Override
     public void validate(ObjectNode object, FieldErrors errors) {
-        check(Field.of(object).get("spec"), Rules.into(errors));
+        check(Field.of(object).get("spec"), FieldValidator.into(errors));
     }
 
     /** Validates a PVC spec, in a PVC or in a template. */
-    static void check(Field spec, Rules rules) {
+    static void check(Field spec, FieldValidator fieldValidator) {
         Field modes = spec.get("accessModes");
         if (modes.size() == 0) {
-            rules.required(modes, "at least 1 access mode is required");
+            fieldValidator.required(modes, "at least 1 access mode is required");
         }
-        rules.labelSelector(spec.get("selector"));
-        StorageRules.accessModes(modes, rules);
+        fieldValidator.labelSelector(spec.get("selector"));
+        StorageRules.accessModes(modes, fieldValidator);
         Field size = spec.get("resources", "requests", "storage");
         FieldPath path = spec.get("resources").path().key("storage");
         if (size.isAbsent()) {
-            rules.errors().required(path, "");
+            fieldValidator.errors().required(path, "");
         } else {
-            rules.positiveQuantity(size.as(path));
+            fieldValidator.positiveQuantity(size.as(path));
         }
-        StorageRules.className(spec.get("storageClassName"), rules);
-        StorageRules.volumeMode(spec.get("volumeMode"), rules);
-        ClaimDataSources.check(spec, rules);
-        StorageRules.className(spec.get("volumeAttributesClassName"), rules);
+        StorageRules.className(spec.get("storageClassName"), fieldValidator);
+        StorageRules.volumeMode(spec.get("volumeMode"), fieldValidator);
+        PvcDataSources.check(spec, fieldValidator);
+        StorageRules.className(spec.get("volumeAttributesClassName"), fieldValidator);
     }
 
     @Override
@@ -95,32 +95,34 @@ final class PersistentVolumeClaimStrategy extends KindStrategy implements Comple
         Field now = Field.of(object).get("spec");
         Field before = Field.of(old).get("spec");
         classAnnotation(object, old, errors);
-        ObjectNode spec = Fill.object(object.deepCopy(), "spec");
-        ObjectNode earlier = Fill.object(old.deepCopy(), "spec");
+        ObjectNode spec = Defaulting.object(object.deepCopy(), "spec");
+        ObjectNode earlier = Defaulting.object(old.deepCopy(), "spec");
         if (before.get("volumeName").isZero()) {
-            Fill.keep("volumeName", earlier, spec);
+            Defaulting.keep("volumeName", earlier, spec);
         }
         if (before.get("storageClassName").isAbsent()
                 && Field.of(old)
                         .get("metadata", "annotations", VolumeClasses.CLASS_ANNOTATION)
                         .isAbsent()) {
             // A PVC without a storage class may be assigned one.
-            Fill.keep("storageClassName", earlier, spec);
+            Defaulting.keep("storageClassName", earlier, spec);
         }
-        ObjectNode requests = Fill.existing(Fill.existing(spec, "resources"), "requests");
+        ObjectNode requests = Defaulting.existing(Defaulting.existing(spec, "resources"), "requests");
         boolean bound = Field.of(object).get("status", "phase").is("Bound");
         if (bound && requests != null) {
-            Fill.keep("storage", requests, Fill.existing(Fill.existing(earlier, "resources"), "requests"));
+            Defaulting.keep(
+                    "storage", requests, Defaulting.existing(Defaulting.existing(earlier, "resources"), "requests"));
         }
         if (bound) {
-            Fill.keep("volumeAttributesClassName", spec, earlier);
+            Defaulting.keep("volumeAttributesClassName", spec, earlier);
         }
         if (!Field.of(spec).same(Field.of(earlier))) {
-            String difference = Shown.difference("PersistentVolumeClaimSpec", earlier, spec);
+            String difference = GoStructFormat.difference("PersistentVolumeClaimSpec", earlier, spec);
             errors.forbidden(FieldPath.of("spec"), IMMUTABLE + difference);
         }
         size(object, old, errors);
-        Rules.into(errors).immutable(now.get("volumeMode").as(FieldPath.of("volumeMode")), before.get("volumeMode"));
+        FieldValidator.into(errors)
+                .immutable(now.get("volumeMode").as(FieldPath.of("volumeMode")), before.get("volumeMode"));
         VolumeClasses.checkClaimChange(now, Field.of(old), errors);
     }
 
@@ -146,30 +148,30 @@ final class PersistentVolumeClaimStrategy extends KindStrategy implements Comple
     @Override
     protected void validateStatus(ObjectNode object, ObjectNode old, FieldErrors errors) {
         Field status = Field.of(object).get("status");
-        Rules rules = Rules.into(errors);
-        status.get("capacity").entries().forEach(entry -> StorageRules.basicResource(entry.value(), rules));
+        FieldValidator fieldValidator = FieldValidator.into(errors);
+        status.get("capacity").entries().forEach(entry -> StorageRules.basicResource(entry.value(), fieldValidator));
         Field statuses = status.get("allocatedResourceStatuses");
         for (Field.Entry entry : statuses.entries()) {
-            resourceName(statuses, entry.key(), rules);
+            resourceName(statuses, entry.key(), fieldValidator);
             if (!RESIZES.contains(entry.value().text())) {
                 errors.notSupported(statuses.path(), entry.key(), RESIZES);
             }
         }
         Field amounts = status.get("allocatedResources");
         for (Field.Entry entry : amounts.entries()) {
-            if (resourceName(amounts, entry.key(), rules)) {
-                StorageRules.basicResource(entry.value(), rules);
+            if (resourceName(amounts, entry.key(), fieldValidator)) {
+                StorageRules.basicResource(entry.value(), fieldValidator);
             }
         }
     }
 
-    private static boolean resourceName(Field map, String name, Rules rules) {
+    private static boolean resourceName(Field map, String name, FieldValidator fieldValidator) {
         if (!name.contains("/") && !name.equals("storage")) {
-            rules.errors().notSupported(map.path(), name, List.of("storage"));
+            fieldValidator.errors().notSupported(map.path(), name, List.of("storage"));
             return false;
         }
         List<String> wrong = Labels.key(name);
-        wrong.forEach(each -> rules.errors().invalid(map.path(), name, each));
+        wrong.forEach(each -> fieldValidator.errors().invalid(map.path(), name, each));
         return wrong.isEmpty();
     }
 

@@ -2,7 +2,7 @@ package io.davit.builtin.storage;
 
 import io.davit.builtin.pods.SchedulingRules;
 import io.davit.builtin.rules.Field;
-import io.davit.builtin.rules.Rules;
+import io.davit.builtin.rules.FieldValidator;
 import io.davit.model.name.Names;
 import java.util.List;
 
@@ -13,12 +13,12 @@ final class PersistentVolumeRules {
 
     private final Field spec;
     private final boolean inline;
-    private final Rules rules;
+    private final FieldValidator fieldValidator;
 
-    PersistentVolumeRules(Field spec, boolean inline, Rules rules) {
+    PersistentVolumeRules(Field spec, boolean inline, FieldValidator fieldValidator) {
         this.spec = spec;
         this.inline = inline;
-        this.rules = rules;
+        this.fieldValidator = fieldValidator;
     }
 
     void check() {
@@ -26,23 +26,23 @@ final class PersistentVolumeRules {
             notInline("claimRef");
             notInline("capacity");
             if (spec.get("csi").isAbsent()) {
-                rules.required(spec.get("csi"), "has to be specified in the context of inline volumes");
+                fieldValidator.required(spec.get("csi"), "has to be specified in the context of inline volumes");
             }
         }
         if (spec.get("accessModes").size() == 0) {
-            rules.required(spec.get("accessModes"));
+            fieldValidator.required(spec.get("accessModes"));
         }
-        StorageRules.accessModes(spec.get("accessModes"), rules);
+        StorageRules.accessModes(spec.get("accessModes"), fieldValidator);
         if (!inline) {
             capacity();
         }
         reclaimPolicy();
         nodeAffinity();
-        PersistentVolumeSources.check(spec, rules);
+        PersistentVolumeSources.check(spec, fieldValidator);
         boolean everything = spec.get("hostPath", "path").text().matches("(/\\.?)+")
                 && spec.get("hostPath").isPresent();
         if (everything && spec.get("persistentVolumeReclaimPolicy").is("Recycle")) {
-            rules.forbidden(
+            fieldValidator.forbidden(
                     spec.get("persistentVolumeReclaimPolicy"), "may not be 'recycle' for a hostPath mount of '/'");
         }
         classAndMode();
@@ -50,21 +50,21 @@ final class PersistentVolumeRules {
 
     private void notInline(String field) {
         if (!spec.get(field).isZero()) {
-            rules.forbidden(spec.get(field), INLINE);
+            fieldValidator.forbidden(spec.get(field), INLINE);
         }
     }
 
     private void capacity() {
         Field capacity = spec.get("capacity");
         if (capacity.size() == 0) {
-            rules.required(capacity);
+            fieldValidator.required(capacity);
         }
         if (capacity.get("storage").isAbsent() || capacity.size() > 1) {
-            rules.errors().notSupported(capacity.path(), capacity.shown(), List.of("storage"));
+            fieldValidator.errors().notSupported(capacity.path(), capacity.shown(), List.of("storage"));
         }
         for (Field.Entry entry : capacity.entries()) {
-            StorageRules.basicResource(entry.value(), rules);
-            rules.positiveQuantity(entry.value());
+            StorageRules.basicResource(entry.value(), fieldValidator);
+            fieldValidator.positiveQuantity(entry.value());
         }
     }
 
@@ -74,9 +74,9 @@ final class PersistentVolumeRules {
             return;
         }
         if (!inline) {
-            rules.oneOf(policy, "Delete", "Recycle", "Retain");
+            fieldValidator.oneOf(policy, "Delete", "Recycle", "Retain");
         } else if (!policy.is("Retain")) {
-            rules.forbidden(policy, "may only be Retain in the context of inline volumes");
+            fieldValidator.forbidden(policy, "may only be Retain in the context of inline volumes");
         }
     }
 
@@ -86,11 +86,11 @@ final class PersistentVolumeRules {
             return;
         }
         if (inline) {
-            rules.forbidden(affinity, INLINE);
+            fieldValidator.forbidden(affinity, INLINE);
         } else if (affinity.get("required").isPresent()) {
-            SchedulingRules.nodeSelector(affinity.get("required"), rules);
+            SchedulingRules.nodeSelector(affinity.get("required"), fieldValidator);
         } else {
-            rules.required(affinity.get("required"), "must specify required node constraints");
+            fieldValidator.required(affinity.get("required"), "must specify required node constraints");
         }
     }
 
@@ -99,20 +99,21 @@ final class PersistentVolumeRules {
         if (inline) {
             notInline("storageClassName");
         } else {
-            StorageRules.className(storageClass, rules);
+            StorageRules.className(storageClass, fieldValidator);
         }
         Field mode = spec.get("volumeMode");
         if (!inline) {
-            StorageRules.volumeMode(mode, rules);
+            StorageRules.volumeMode(mode, fieldValidator);
         } else if (!mode.isZero() && !mode.is("Filesystem")) {
-            rules.forbidden(mode, "may not specify volumeMode other than Filesystem in the context of inline volumes");
+            fieldValidator.forbidden(
+                    mode, "may not specify volumeMode other than Filesystem in the context of inline volumes");
         }
         Field attributes = spec.get("volumeAttributesClassName");
         if (attributes.isPresent()) {
             if (attributes.isZero()) {
-                rules.required(attributes, "an empty string is disallowed");
+                fieldValidator.required(attributes, "an empty string is disallowed");
             } else {
-                rules.text(attributes, Names::dns1123Subdomain);
+                fieldValidator.text(attributes, Names::dns1123Subdomain);
             }
         }
     }

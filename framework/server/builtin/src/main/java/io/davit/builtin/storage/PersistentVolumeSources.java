@@ -2,7 +2,7 @@ package io.davit.builtin.storage;
 
 import io.davit.builtin.pods.VolumeSourceRules;
 import io.davit.builtin.rules.Field;
-import io.davit.builtin.rules.Rules;
+import io.davit.builtin.rules.FieldValidator;
 import io.davit.model.name.Names;
 import java.util.List;
 
@@ -41,7 +41,7 @@ final class PersistentVolumeSources {
         return TYPES.stream().allMatch(type -> spec.get(type).same(other.get(type)));
     }
 
-    static void check(Field spec, Rules rules) {
+    static void check(Field spec, FieldValidator fieldValidator) {
         boolean found = false;
         for (String type : TYPES) {
             Field source = spec.get(type);
@@ -49,41 +49,41 @@ final class PersistentVolumeSources {
                 continue;
             }
             if (found) {
-                rules.forbidden(source, "may not specify more than 1 volume type");
+                fieldValidator.forbidden(source, "may not specify more than 1 volume type");
                 continue;
             }
             found = true;
             switch (type) {
-                case "local" -> local(source, spec.get("nodeAffinity"), rules);
-                case "csi" -> csi(source, rules);
-                default -> VolumeSourceRules.ofPersistentVolume(rules).check(type, source);
+                case "local" -> local(source, spec.get("nodeAffinity"), fieldValidator);
+                case "csi" -> csi(source, fieldValidator);
+                default -> VolumeSourceRules.ofPersistentVolume(fieldValidator).check(type, source);
             }
         }
         if (!found) {
-            rules.required(spec, "must specify a volume type");
+            fieldValidator.required(spec, "must specify a volume type");
         }
     }
 
-    private static void local(Field source, Field nodeAffinity, Rules rules) {
-        if (rules.needed(source.get("path"))) {
-            StorageRules.noBacksteps(source.get("path"), rules);
+    private static void local(Field source, Field nodeAffinity, FieldValidator fieldValidator) {
+        if (fieldValidator.requireNonEmpty(source.get("path"))) {
+            StorageRules.noBacksteps(source.get("path"), fieldValidator);
         }
         if (nodeAffinity.isAbsent()) {
-            rules.required(nodeAffinity, "Local volume requires node affinity");
+            fieldValidator.required(nodeAffinity, "Local volume requires node affinity");
         }
     }
 
-    private static void csi(Field source, Rules rules) {
-        StorageRules.driverName(source.get("driver"), rules);
-        rules.needed(source.get("volumeHandle"));
+    private static void csi(Field source, FieldValidator fieldValidator) {
+        StorageRules.driverName(source.get("driver"), fieldValidator);
+        fieldValidator.requireNonEmpty(source.get("volumeHandle"));
         for (String secret : List.of(
                 "controllerPublishSecretRef",
                 "controllerExpandSecretRef",
                 "nodePublishSecretRef",
                 "nodeExpandSecretRef")) {
             if (source.get(secret).isPresent()) {
-                rules.neededText(source.get(secret, "name"), Names::dns1123Subdomain);
-                rules.neededText(source.get(secret, "namespace"), Names::dns1123Label);
+                fieldValidator.neededText(source.get(secret, "name"), Names::dns1123Subdomain);
+                fieldValidator.neededText(source.get(secret, "namespace"), Names::dns1123Label);
             }
         }
     }

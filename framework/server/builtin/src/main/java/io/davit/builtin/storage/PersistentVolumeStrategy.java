@@ -1,10 +1,10 @@
 package io.davit.builtin.storage;
 
 import io.davit.builtin.kind.KindStrategy;
+import io.davit.builtin.rules.Defaulting;
 import io.davit.builtin.rules.Field;
-import io.davit.builtin.rules.Fill;
-import io.davit.builtin.rules.Rules;
-import io.davit.builtin.rules.Shown;
+import io.davit.builtin.rules.FieldValidator;
+import io.davit.builtin.rules.GoStructFormat;
 import io.davit.model.error.FieldErrors;
 import io.davit.model.error.FieldPath;
 import io.davit.model.json.Json;
@@ -49,8 +49,8 @@ final class PersistentVolumeStrategy extends KindStrategy {
 
     @Override
     public void defaults(ObjectNode object) {
-        PersistentVolumeDefaults.apply(Fill.object(object, "spec"));
-        Fill.text(Fill.object(object, "status"), "phase", "Pending");
+        PersistentVolumeDefaults.apply(Defaulting.object(object, "spec"));
+        Defaulting.text(Defaulting.object(object, "status"), "phase", "Pending");
     }
 
     @Override
@@ -65,7 +65,7 @@ final class PersistentVolumeStrategy extends KindStrategy {
         Field time = now.get("lastPhaseTransitionTime");
         boolean silent = time.isAbsent() || time.same(before.get("lastPhaseTransitionTime"));
         if (silent && !now.get("phase").same(before.get("phase"))) {
-            Fill.object(object, "status").put("lastPhaseTransitionTime", now());
+            Defaulting.object(object, "status").put("lastPhaseTransitionTime", now());
         }
     }
 
@@ -75,7 +75,7 @@ final class PersistentVolumeStrategy extends KindStrategy {
 
     @Override
     public void validate(ObjectNode object, FieldErrors errors) {
-        new PersistentVolumeRules(Field.of(object).get("spec"), false, Rules.into(errors)).check();
+        new PersistentVolumeRules(Field.of(object).get("spec"), false, FieldValidator.into(errors)).check();
         requireCsiForAttributesClass(Field.of(object).get("spec"), errors);
     }
 
@@ -91,13 +91,14 @@ final class PersistentVolumeStrategy extends KindStrategy {
         Field before = Field.of(old).get("spec");
         // kube-apiserver validates the spec twice, and reports each error twice.
         for (int i = 0; i < 2; i++) {
-            new PersistentVolumeRules(now, false, Rules.into(errors)).check();
+            new PersistentVolumeRules(now, false, FieldValidator.into(errors)).check();
             if (!now.get("volumeAttributesClassName").same(before.get("volumeAttributesClassName"))) {
                 requireCsiForAttributesClass(now, errors);
             }
         }
         source(now, before, errors);
-        Rules.into(errors).immutable(now.get("volumeMode").as(FieldPath.of("volumeMode")), before.get("volumeMode"));
+        FieldValidator.into(errors)
+                .immutable(now.get("volumeMode").as(FieldPath.of("volumeMode")), before.get("volumeMode"));
         Field affinity = now.get("nodeAffinity");
         boolean kept = before.get("nodeAffinity").isAbsent()
                 || affinity.same(before.get("nodeAffinity"))
@@ -105,7 +106,7 @@ final class PersistentVolumeStrategy extends KindStrategy {
         if (!kept) {
             errors.invalid(
                     FieldPath.of("nodeAffinity"),
-                    affinity.isAbsent() ? null : Shown.of("VolumeNodeAffinity", affinity.value()),
+                    affinity.isAbsent() ? null : GoStructFormat.of("VolumeNodeAffinity", affinity.value()),
                     "field is immutable, except for updating from beta label to GA");
         }
         VolumeClasses.checkVolumeChange(now, before, errors);
@@ -120,7 +121,7 @@ final class PersistentVolumeStrategy extends KindStrategy {
             kept.remove(GROWING);
         }
         if (!PersistentVolumeSources.same(Field.of(spec), before)) {
-            String difference = Shown.difference("PersistentVolumeSource", before.value(), spec);
+            String difference = GoStructFormat.difference("PersistentVolumeSource", before.value(), spec);
             errors.forbidden(
                     FieldPath.of("spec", "persistentvolumesource"),
                     "spec.persistentvolumesource is immutable after creation\n" + difference);

@@ -1,9 +1,9 @@
 package io.davit.builtin.storage;
 
 import io.davit.builtin.kind.KindStrategy;
+import io.davit.builtin.rules.Defaulting;
 import io.davit.builtin.rules.Field;
-import io.davit.builtin.rules.Fill;
-import io.davit.builtin.rules.Rules;
+import io.davit.builtin.rules.FieldValidator;
 import io.davit.model.error.FieldErrors;
 import io.davit.model.name.Labels;
 import io.davit.model.name.Names;
@@ -29,24 +29,24 @@ final class StorageClassStrategy extends KindStrategy {
 
     @Override
     public void defaults(ObjectNode object) {
-        Fill.pointer(object, "reclaimPolicy", "Delete");
-        Fill.pointer(object, "volumeBindingMode", "Immediate");
+        Defaulting.pointer(object, "reclaimPolicy", "Delete");
+        Defaulting.pointer(object, "volumeBindingMode", "Immediate");
     }
 
     @Override
     public void validate(ObjectNode object, FieldErrors errors) {
         Field storageClass = Field.of(object);
-        Rules rules = Rules.into(errors);
-        StorageRules.provisioner(storageClass.get("provisioner"), rules);
-        StorageRules.parameters(storageClass.get("parameters"), rules);
+        FieldValidator fieldValidator = FieldValidator.into(errors);
+        StorageRules.provisioner(storageClass.get("provisioner"), fieldValidator);
+        StorageRules.parameters(storageClass.get("parameters"), fieldValidator);
         if (!storageClass.get("reclaimPolicy").isZero()) {
-            rules.oneOf(storageClass.get("reclaimPolicy"), "Delete", "Retain");
+            fieldValidator.oneOf(storageClass.get("reclaimPolicy"), "Delete", "Retain");
         }
-        rules.oneOf(storageClass.get("volumeBindingMode"), "Immediate", "WaitForFirstConsumer");
-        topologies(storageClass.get("allowedTopologies"), rules);
+        fieldValidator.oneOf(storageClass.get("volumeBindingMode"), "Immediate", "WaitForFirstConsumer");
+        topologies(storageClass.get("allowedTopologies"), fieldValidator);
     }
 
-    private static void topologies(Field topologies, Rules rules) {
+    private static void topologies(Field topologies, FieldValidator fieldValidator) {
         // Kubernetes starts this list with one empty entry per term, so a term without expressions counts as a
         // duplicate.
         List<Map<String, Set<String>>> seen = new ArrayList<>(Collections.nCopies(topologies.size(), Map.of()));
@@ -57,15 +57,17 @@ final class StorageClassStrategy extends KindStrategy {
                 Field key = expression.get("key");
                 Field values = expression.get("values");
                 if (values.size() == 0) {
-                    rules.required(values);
+                    fieldValidator.required(values);
                 }
-                rules.noDuplicates(values.items());
-                rules.text(key, Labels::key);
+                fieldValidator.noDuplicates(values.items());
+                fieldValidator.text(key, Labels::key);
                 if (meaning.put(key.text(), new TreeSet<>(new HashSet<>(values.texts()))) != null) {
-                    rules.errors().duplicate(key.path(), key.text());
+                    fieldValidator.errors().duplicate(key.path(), key.text());
                 }
             }
-            seen.stream().filter(meaning::equals).forEach(_ -> rules.errors().duplicate(expressions.path(), ""));
+            seen.stream()
+                    .filter(meaning::equals)
+                    .forEach(_ -> fieldValidator.errors().duplicate(expressions.path(), ""));
             seen.add(meaning);
         }
     }
@@ -73,15 +75,15 @@ final class StorageClassStrategy extends KindStrategy {
     @Override
     public void validateUpdate(ObjectNode object, ObjectNode old, FieldErrors errors) {
         validate(object, errors);
-        Rules rules = Rules.into(errors);
+        FieldValidator fieldValidator = FieldValidator.into(errors);
         Field now = Field.of(object);
         Field before = Field.of(old);
         boolean none = now.get("parameters").size() + before.get("parameters").size() == 0;
         if (!none) {
-            rules.immutable(now.get("parameters"), before.get("parameters"));
+            fieldValidator.immutable(now.get("parameters"), before.get("parameters"));
         }
         for (String field : List.of("provisioner", "reclaimPolicy", "volumeBindingMode")) {
-            rules.immutable(now.get(field), before.get(field));
+            fieldValidator.immutable(now.get(field), before.get(field));
         }
     }
 }

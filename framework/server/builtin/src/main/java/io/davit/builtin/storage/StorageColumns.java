@@ -1,8 +1,8 @@
 package io.davit.builtin.storage;
 
-import io.davit.kinds.table.Columns;
-import io.davit.kinds.table.Read;
+import io.davit.kinds.table.Cells;
 import io.davit.kinds.table.TablePrinter;
+import io.davit.kinds.table.TablePrinterBuilder;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -17,79 +17,85 @@ final class StorageColumns {
     private StorageColumns() {}
 
     static TablePrinter volumes() {
-        return Columns.named()
-                .text("Capacity", "The capacity of the volume.", v -> Read.textOr("0", v, "spec", "capacity", "storage"))
-                .text("Access Modes", "The access modes of the volume.", v -> accessModes(Read.at(v, "spec", "accessModes")))
+        return TablePrinterBuilder.named()
+                .text(
+                        "Capacity",
+                        "The capacity of the volume.",
+                        v -> Cells.textOr("0", v, "spec", "capacity", "storage"))
+                .text(
+                        "Access Modes",
+                        "The access modes of the volume.",
+                        v -> accessModes(Cells.at(v, "spec", "accessModes")))
                 .text(
                         "Reclaim Policy",
                         "What happens to the volume when its claim is deleted.",
-                        v -> Read.text(v, "spec", "persistentVolumeReclaimPolicy"))
+                        v -> Cells.text(v, "spec", "persistentVolumeReclaimPolicy"))
                 .text("Status", "The phase of the volume.", StorageColumns::phase)
                 .text("Claim", "The claim to which the volume is bound.", StorageColumns::claim)
                 .text("StorageClass", "The name of the StorageClass.", StorageColumns::className)
                 .text(
                         "VolumeAttributesClass",
                         "The name of the VolumeAttributesClass.",
-                        v -> Read.textOr(Read.UNSET, v, "spec", "volumeAttributesClassName"))
-                .text("Reason", "The reason for a failure of the volume.", v -> Read.text(v, "status", "reason"))
+                        v -> Cells.textOr(Cells.UNSET, v, "spec", "volumeAttributesClassName"))
+                .text("Reason", "The reason for a failure of the volume.", v -> Cells.text(v, "status", "reason"))
                 .age()
                 .wide()
                 .text(
                         "VolumeMode",
                         "The volume mode: Filesystem or Block.",
-                        v -> Read.textOr(Read.UNSET, v, "spec", "volumeMode"))
+                        v -> Cells.textOr(Cells.UNSET, v, "spec", "volumeMode"))
                 .build();
     }
 
     static TablePrinter claims() {
-        return Columns.named()
+        return TablePrinterBuilder.named()
                 .text("Status", "The phase of the claim.", StorageColumns::phase)
-                .text("Volume", "The volume to which the claim is bound.", c -> Read.text(c, "spec", "volumeName"))
+                .text("Volume", "The volume to which the claim is bound.", c -> Cells.text(c, "spec", "volumeName"))
                 .text(
                         "Capacity",
                         "The capacity of the bound volume.",
-                        c -> bound(c) ? Read.textOr("0", c, "status", "capacity", "storage") : "")
+                        c -> bound(c) ? Cells.textOr("0", c, "status", "capacity", "storage") : "")
                 .text(
                         "Access Modes",
                         "The access modes of the bound volume.",
-                        c -> bound(c) ? accessModes(Read.at(c, "status", "accessModes")) : "")
+                        c -> bound(c) ? accessModes(Cells.at(c, "status", "accessModes")) : "")
                 .text("StorageClass", "The name of the requested StorageClass.", StorageColumns::className)
                 .text(
                         "VolumeAttributesClass",
                         "The name of the requested VolumeAttributesClass.",
-                        c -> Read.textOr(Read.UNSET, c, "spec", "volumeAttributesClassName"))
+                        c -> Cells.textOr(Cells.UNSET, c, "spec", "volumeAttributesClassName"))
                 .age()
                 .wide()
                 .text(
                         "VolumeMode",
                         "The requested volume mode: Filesystem or Block.",
-                        c -> Read.textOr(Read.UNSET, c, "spec", "volumeMode"))
+                        c -> Cells.textOr(Cells.UNSET, c, "spec", "volumeMode"))
                 .build();
     }
 
     private static boolean bound(ObjectNode claim) {
-        return !Read.text(claim, "spec", "volumeName").isEmpty();
+        return !Cells.text(claim, "spec", "volumeName").isEmpty();
     }
 
     private static String phase(ObjectNode object) {
-        return Read.terminating(object) ? "Terminating" : Read.text(object, "status", "phase");
+        return Cells.terminating(object) ? "Terminating" : Cells.text(object, "status", "phase");
     }
 
     private static String claim(ObjectNode volume) {
-        JsonNode claim = Read.at(volume, "spec", "claimRef");
-        return claim.isObject() ? Read.text(claim, "namespace") + "/" + Read.text(claim, "name") : "";
+        JsonNode claim = Cells.at(volume, "spec", "claimRef");
+        return claim.isObject() ? Cells.text(claim, "namespace") + "/" + Cells.text(claim, "name") : "";
     }
 
     /** Returns the storage class name. The beta annotation takes precedence over the field. */
     private static String className(ObjectNode object) {
         String[] annotation = {"metadata", "annotations", "volume.beta.kubernetes.io/storage-class"};
-        return Read.has(object, annotation)
-                ? Read.text(object, annotation)
-                : Read.text(object, "spec", "storageClassName");
+        return Cells.has(object, annotation)
+                ? Cells.text(object, annotation)
+                : Cells.text(object, "spec", "storageClassName");
     }
 
     private static String accessModes(JsonNode modes) {
-        List<String> given = Read.texts(modes);
+        List<String> given = Cells.texts(modes);
         List<String> shown = new ArrayList<>();
         Map<String, String> words = Map.of(
                 "ReadWriteOnce", "RWO", "ReadOnlyMany", "ROX", "ReadWriteMany", "RWX", "ReadWriteOncePod", "RWOP");
@@ -102,32 +108,32 @@ final class StorageColumns {
     }
 
     static TablePrinter storageClasses() {
-        return Columns.named(c -> marked(
+        return TablePrinterBuilder.named(c -> marked(
                         c,
                         "storageclass.kubernetes.io/is-default-class",
                         "storageclass.beta.kubernetes.io/is-default-class"))
-                .text("Provisioner", "The provisioner that creates the volumes.", c -> Read.text(c, "provisioner"))
+                .text("Provisioner", "The provisioner that creates the volumes.", c -> Cells.text(c, "provisioner"))
                 .text(
                         "ReclaimPolicy",
                         "What happens to a volume when its claim is deleted.",
-                        c -> Read.textOr("Delete", c, "reclaimPolicy"))
+                        c -> Cells.textOr("Delete", c, "reclaimPolicy"))
                 .text(
                         "VolumeBindingMode",
                         "When volumes are provisioned and bound.",
-                        c -> Read.textOr("Immediate", c, "volumeBindingMode"))
+                        c -> Cells.textOr("Immediate", c, "volumeBindingMode"))
                 .column(
                         "AllowVolumeExpansion",
                         "string",
                         "",
                         "Whether volumes can be expanded.",
-                        (c, now) -> BooleanNode.valueOf(Read.flag(c, "allowVolumeExpansion")))
+                        (c, now) -> BooleanNode.valueOf(Cells.flag(c, "allowVolumeExpansion")))
                 .age()
                 .build();
     }
 
     static TablePrinter attributesClasses() {
-        return Columns.named(c -> marked(c, "volumeattributesclass.alpha.kubernetes.io/is-default-class"))
-                .text("DriverName", "The name of the CSI driver.", c -> Read.text(c, "driverName"))
+        return TablePrinterBuilder.named(c -> marked(c, "volumeattributesclass.alpha.kubernetes.io/is-default-class"))
+                .text("DriverName", "The name of the CSI driver.", c -> Cells.text(c, "driverName"))
                 .age()
                 .build();
     }
@@ -137,66 +143,72 @@ final class StorageColumns {
         boolean isDefault = false;
         for (String each : annotations) {
             isDefault = isDefault
-                    || Read.text(object, "metadata", "annotations", each).equals("true");
+                    || Cells.text(object, "metadata", "annotations", each).equals("true");
         }
-        return Read.name(object) + (isDefault ? " (default)" : "");
+        return Cells.name(object) + (isDefault ? " (default)" : "");
     }
 
     static TablePrinter attachments() {
-        return Columns.named()
+        return TablePrinterBuilder.named()
                 .column(
                         "Attacher",
                         "string",
                         "name",
                         "The driver that attaches the volume.",
-                        (a, now) -> StringNode.valueOf(Read.text(a, "spec", "attacher")))
-                .text("PV", "The name of the PersistentVolume.", a -> Read.text(a, "spec", "source", "persistentVolumeName"))
-                .text("Node", "The node to which the volume is attached.", a -> Read.text(a, "spec", "nodeName"))
-                .flag("Attached", "Whether the volume is attached.", a -> Read.flag(a, "status", "attached"))
+                        (a, now) -> StringNode.valueOf(Cells.text(a, "spec", "attacher")))
+                .text(
+                        "PV",
+                        "The name of the PersistentVolume.",
+                        a -> Cells.text(a, "spec", "source", "persistentVolumeName"))
+                .text("Node", "The node to which the volume is attached.", a -> Cells.text(a, "spec", "nodeName"))
+                .flag("Attached", "Whether the volume is attached.", a -> Cells.flag(a, "status", "attached"))
                 .age()
                 .build();
     }
 
     static TablePrinter drivers() {
-        return Columns.named()
+        return TablePrinterBuilder.named()
                 .flag(
                         "AttachRequired",
                         "Whether volumes have to be attached.",
-                        d -> Read.at(d, "spec", "attachRequired").asBoolean(true))
+                        d -> Cells.at(d, "spec", "attachRequired").asBoolean(true))
                 .flag(
                         "PodInfoOnMount",
                         "Whether the driver receives pod information on mount.",
-                        d -> Read.flag(d, "spec", "podInfoOnMount"))
+                        d -> Cells.flag(d, "spec", "podInfoOnMount"))
                 .flag(
                         "StorageCapacity",
                         "Whether the scheduler considers the driver's storage capacity.",
-                        d -> Read.flag(d, "spec", "storageCapacity"))
-                .text("TokenRequests", "The audiences of the service account tokens that the driver receives.", StorageColumns::audiences)
+                        d -> Cells.flag(d, "spec", "storageCapacity"))
+                .text(
+                        "TokenRequests",
+                        "The audiences of the service account tokens that the driver receives.",
+                        StorageColumns::audiences)
                 .flag(
                         "RequiresRepublish",
                         "Whether volumes are republished periodically.",
-                        d -> Read.flag(d, "spec", "requiresRepublish"))
+                        d -> Cells.flag(d, "spec", "requiresRepublish"))
                 .text("Modes", "The supported volume lifecycle modes.", StorageColumns::modes)
                 .age()
                 .build();
     }
 
     private static String audiences(ObjectNode driver) {
-        JsonNode requests = Read.at(driver, "spec", "tokenRequests");
-        return requests.isArray() ? Read.joined(requests, "audience") : Read.UNSET;
+        JsonNode requests = Cells.at(driver, "spec", "tokenRequests");
+        return requests.isArray() ? Cells.joined(requests, "audience") : Cells.UNSET;
     }
 
     private static String modes(ObjectNode driver) {
-        String modes = Read.joined(Read.at(driver, "spec", "volumeLifecycleModes"));
-        return modes.isEmpty() ? Read.NONE : modes;
+        String modes = Cells.joined(Cells.at(driver, "spec", "volumeLifecycleModes"));
+        return modes.isEmpty() ? Cells.NONE : modes;
     }
 
     static TablePrinter driverNodes() {
-        return Columns.named()
+        return TablePrinterBuilder.named()
                 .integer(
                         "Drivers",
                         "The number of CSI drivers on the node.",
-                        n -> Read.at(n, "spec", "drivers").size())
+                        n -> Cells.at(n, "spec", "drivers").size())
                 .age()
                 .build();
     }

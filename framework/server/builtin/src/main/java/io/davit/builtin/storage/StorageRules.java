@@ -1,7 +1,7 @@
 package io.davit.builtin.storage;
 
 import io.davit.builtin.rules.Field;
-import io.davit.builtin.rules.Rules;
+import io.davit.builtin.rules.FieldValidator;
 import io.davit.model.name.Labels;
 import io.davit.model.name.Names;
 import java.nio.charset.StandardCharsets;
@@ -20,12 +20,13 @@ final class StorageRules {
 
     private StorageRules() {}
 
-    static void accessModes(Field modes, Rules rules) {
+    static void accessModes(Field modes, FieldValidator fieldValidator) {
         boolean once = false;
         boolean other = false;
         for (String mode : modes.texts()) {
             if (!MODES.contains(mode)) {
-                rules.errors()
+                fieldValidator
+                        .errors()
                         .notSupported(
                                 modes.path(), mode, MODES.stream().sorted().toList());
             } else if (mode.equals("ReadWriteOncePod")) {
@@ -35,71 +36,72 @@ final class StorageRules {
             }
         }
         if (once && other) {
-            rules.forbidden(modes, "may not use ReadWriteOncePod with other access modes");
+            fieldValidator.forbidden(modes, "may not use ReadWriteOncePod with other access modes");
         }
     }
 
-    static void volumeMode(Field mode, Rules rules) {
+    static void volumeMode(Field mode, FieldValidator fieldValidator) {
         if (mode.isPresent()) {
-            rules.oneOf(mode, "Block", "Filesystem");
+            fieldValidator.oneOf(mode, "Block", "Filesystem");
         }
     }
 
-    static void className(Field name, Rules rules) {
+    static void className(Field name, FieldValidator fieldValidator) {
         if (!name.isZero()) {
-            rules.text(name, Names::dns1123Subdomain);
+            fieldValidator.text(name, Names::dns1123Subdomain);
         }
     }
 
     /** Validates a CSI driver name: a case-insensitive DNS subdomain of at most 63 characters. */
-    static void driverName(Field name, Rules rules) {
-        if (!rules.needed(name)) {
+    static void driverName(Field name, FieldValidator fieldValidator) {
+        if (!fieldValidator.requireNonEmpty(name)) {
             return;
         }
-        rules.tooLong(name, Names.LABEL_MAX);
-        Names.dns1123Subdomain(name.text().toLowerCase(Locale.ROOT)).forEach(wrong -> rules.invalid(name, wrong));
+        fieldValidator.tooLong(name, Names.LABEL_MAX);
+        Names.dns1123Subdomain(name.text().toLowerCase(Locale.ROOT))
+                .forEach(wrong -> fieldValidator.invalid(name, wrong));
     }
 
-    static void provisioner(Field name, Rules rules) {
-        if (!rules.needed(name)) {
+    static void provisioner(Field name, FieldValidator fieldValidator) {
+        if (!fieldValidator.requireNonEmpty(name)) {
             return;
         }
         String lower = name.text().toLowerCase(Locale.ROOT);
-        Labels.key(lower).forEach(wrong -> rules.errors().invalid(name.path(), lower, wrong));
+        Labels.key(lower).forEach(wrong -> fieldValidator.errors().invalid(name.path(), lower, wrong));
     }
 
-    static void parameters(Field parameters, Rules rules) {
+    static void parameters(Field parameters, FieldValidator fieldValidator) {
         if (parameters.size() > MOST_PARAMETERS) {
-            rules.errors().tooLong(parameters.path(), MOST_PARAMETERS);
+            fieldValidator.errors().tooLong(parameters.path(), MOST_PARAMETERS);
             return;
         }
-        sizedMap(parameters, rules);
+        sizedMap(parameters, fieldValidator);
     }
 
-    static void sizedMap(Field map, Rules rules) {
+    static void sizedMap(Field map, FieldValidator fieldValidator) {
         long bytes = 0;
         for (Field.Entry entry : map.entries()) {
             if (entry.key().isEmpty()) {
-                rules.errors().invalid(map.path(), "", "field can not be empty.");
+                fieldValidator.errors().invalid(map.path(), "", "field can not be empty.");
             }
             bytes += bytes(entry.key()) + bytes(entry.value().text());
         }
         if (bytes > MOST_PARAMETER_BYTES) {
-            rules.errors().tooLong(map.path(), MOST_PARAMETER_BYTES);
+            fieldValidator.errors().tooLong(map.path(), MOST_PARAMETER_BYTES);
         }
     }
 
-    static void noBacksteps(Field path, Rules rules) {
+    static void noBacksteps(Field path, FieldValidator fieldValidator) {
         if (List.of(path.text().split("/", -1)).contains("..")) {
-            rules.invalid(path, "must not contain '..'");
+            fieldValidator.invalid(path, "must not contain '..'");
         }
     }
 
     /** Rejects a negative quantity. */
-    static void basicResource(Field quantity, Rules rules) {
+    static void basicResource(Field quantity, FieldValidator fieldValidator) {
         long value = quantity.quantity().value();
         if (value < 0) {
-            rules.errors().invalid(quantity.path(), value, "must be a valid resource quantity");
+            fieldValidator.errors().invalid(quantity.path(), value, "must be a valid resource quantity");
         }
     }
 

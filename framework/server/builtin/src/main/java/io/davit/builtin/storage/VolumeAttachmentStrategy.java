@@ -2,8 +2,8 @@ package io.davit.builtin.storage;
 
 import io.davit.builtin.kind.KindStrategy;
 import io.davit.builtin.rules.Field;
-import io.davit.builtin.rules.Rules;
-import io.davit.builtin.rules.Shown;
+import io.davit.builtin.rules.FieldValidator;
+import io.davit.builtin.rules.GoStructFormat;
 import io.davit.model.error.FieldErrors;
 import io.davit.model.json.Json;
 import io.davit.model.name.Names;
@@ -28,61 +28,61 @@ final class VolumeAttachmentStrategy extends KindStrategy {
     @Override
     public void validate(ObjectNode object, FieldErrors errors) {
         Field spec = Field.of(object).get("spec");
-        Rules rules = Rules.into(errors);
-        StorageRules.driverName(spec.get("attacher"), rules);
-        source(spec.get("source"), rules);
-        rules.text(spec.get("nodeName"), Names::dns1123Subdomain);
-        status(Field.of(object).get("status"), rules);
+        FieldValidator fieldValidator = FieldValidator.into(errors);
+        StorageRules.driverName(spec.get("attacher"), fieldValidator);
+        source(spec.get("source"), fieldValidator);
+        fieldValidator.text(spec.get("nodeName"), Names::dns1123Subdomain);
+        status(Field.of(object).get("status"), fieldValidator);
         Field volume = spec.get("source", "persistentVolumeName");
         if (volume.isPresent()) {
-            rules.text(volume, Names::dns1123Subdomain);
+            fieldValidator.text(volume, Names::dns1123Subdomain);
         }
     }
 
-    private static void source(Field source, Rules rules) {
+    private static void source(Field source, FieldValidator fieldValidator) {
         Field name = source.get("persistentVolumeName");
         Field inline = source.get("inlineVolumeSpec");
         if (name.isPresent() && inline.isPresent()) {
-            rules.forbidden(source, ONE);
+            fieldValidator.forbidden(source, ONE);
         } else if (name.isAbsent() && inline.isAbsent()) {
-            rules.required(source, ONE);
+            fieldValidator.required(source, ONE);
         } else if (name.isPresent()) {
             if (name.isZero()) {
-                rules.required(name, "must specify non empty persistentVolumeName");
+                fieldValidator.required(name, "must specify non empty persistentVolumeName");
             }
         } else {
-            new PersistentVolumeRules(inline, true, rules).check();
+            new PersistentVolumeRules(inline, true, fieldValidator).check();
         }
     }
 
-    private static void status(Field status, Rules rules) {
-        StorageRules.sizedMap(status.get("attachmentMetadata"), rules);
+    private static void status(Field status, FieldValidator fieldValidator) {
+        StorageRules.sizedMap(status.get("attachmentMetadata"), fieldValidator);
         for (String error : List.of("attachError", "detachError")) {
-            rules.tooLong(status.get(error, "message"), LONGEST_MESSAGE);
+            fieldValidator.tooLong(status.get(error, "message"), LONGEST_MESSAGE);
         }
     }
 
     @Override
     public void validateUpdate(ObjectNode object, ObjectNode old, FieldErrors errors) {
         Field now = Field.of(object).get("spec");
-        Rules rules = Rules.into(errors);
-        rules.needed(now.get("attacher"));
-        source(now.get("source"), rules);
-        rules.text(now.get("nodeName"), Names::dns1123Subdomain);
+        FieldValidator fieldValidator = FieldValidator.into(errors);
+        fieldValidator.requireNonEmpty(now.get("attacher"));
+        source(now.get("source"), fieldValidator);
+        fieldValidator.text(now.get("nodeName"), Names::dns1123Subdomain);
         if (!now.same(Field.of(old).get("spec"))) {
-            errors.invalid(now.path(), Shown.of("VolumeAttachmentSpec", now.value()), "field is immutable");
+            errors.invalid(now.path(), GoStructFormat.of("VolumeAttachmentSpec", now.value()), "field is immutable");
         }
     }
 
     @Override
     protected void validateStatus(ObjectNode object, ObjectNode old, FieldErrors errors) {
         Field status = Field.of(object).get("status");
-        Rules rules = Rules.into(errors);
-        status(status, rules);
+        FieldValidator fieldValidator = FieldValidator.into(errors);
+        status(status, fieldValidator);
         for (String error : List.of("attachError", "detachError")) {
             Field code = status.get(error, "errorCode");
             if (code.number() < 0 && !code.same(Field.of(old).get("status", error, "errorCode"))) {
-                rules.invalid(code, "must be between 0 and " + Integer.MAX_VALUE + ", inclusive");
+                fieldValidator.invalid(code, "must be between 0 and " + Integer.MAX_VALUE + ", inclusive");
             }
         }
     }

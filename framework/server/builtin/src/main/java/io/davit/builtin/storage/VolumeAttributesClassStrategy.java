@@ -2,7 +2,7 @@ package io.davit.builtin.storage;
 
 import io.davit.builtin.kind.KindStrategy;
 import io.davit.builtin.rules.Field;
-import io.davit.builtin.rules.Rules;
+import io.davit.builtin.rules.FieldValidator;
 import io.davit.model.error.FieldErrors;
 import io.davit.model.name.Names;
 import java.util.List;
@@ -17,13 +17,13 @@ final class VolumeAttributesClassStrategy extends KindStrategy {
 
     @Override
     public void validate(ObjectNode object, FieldErrors errors) {
-        Rules rules = Rules.into(errors);
+        FieldValidator fieldValidator = FieldValidator.into(errors);
         Field parameters = Field.of(object).get("parameters");
-        StorageRules.provisioner(Field.of(object).get("driverName"), rules);
+        StorageRules.provisioner(Field.of(object).get("driverName"), fieldValidator);
         if (parameters.size() == 0) {
-            rules.required(parameters, "must contain at least one key/value pair");
+            fieldValidator.required(parameters, "must contain at least one key/value pair");
         }
-        StorageRules.parameters(parameters, rules);
+        StorageRules.parameters(parameters, fieldValidator);
     }
 
     @Override

@@ -2,12 +2,12 @@ package io.davit.builtin.workloads;
 
 import io.davit.builtin.pods.PodSpecDefaults;
 import io.davit.builtin.pods.PodTemplateRules;
+import io.davit.builtin.rules.Defaulting;
 import io.davit.builtin.rules.Field;
-import io.davit.builtin.rules.Fill;
-import io.davit.builtin.rules.Rules;
-import io.davit.builtin.rules.Same;
-import io.davit.builtin.rules.Shown;
-import io.davit.kinds.ReadableBody;
+import io.davit.builtin.rules.FieldValidator;
+import io.davit.builtin.rules.GoStructFormat;
+import io.davit.builtin.rules.SemanticEquality;
+import io.davit.kinds.DecodingCheck;
 import io.davit.model.error.FieldErrors;
 import io.davit.model.error.FieldPath;
 import io.davit.model.meta.Meta;
@@ -21,7 +21,7 @@ import tools.jackson.databind.node.ObjectNode;
  *
  * @see <a href="https://kubernetes.io/docs/concepts/workloads/controllers/daemonset/">DaemonSet</a>
  */
-final class DaemonSetStrategy extends WorkloadStrategy implements ReadableBody {
+final class DaemonSetStrategy extends WorkloadStrategy implements DecodingCheck {
 
     private static final String TEMPLATE_GENERATION = "deprecated.daemonset.template.generation";
     private static final List<String> COUNTS = List.of(
@@ -41,17 +41,18 @@ final class DaemonSetStrategy extends WorkloadStrategy implements ReadableBody {
 
     @Override
     public void defaults(ObjectNode object) {
-        ObjectNode spec = Fill.object(object, "spec");
-        ObjectNode strategy = Fill.object(spec, "updateStrategy");
-        Fill.text(strategy, "type", "RollingUpdate");
+        ObjectNode spec = Defaulting.object(object, "spec");
+        ObjectNode strategy = Defaulting.object(spec, "updateStrategy");
+        Defaulting.text(strategy, "type", "RollingUpdate");
         boolean rolls = strategy.path("type").asString("").equals("RollingUpdate");
-        ObjectNode rolling = rolls ? Fill.object(strategy, "rollingUpdate") : Fill.existing(strategy, "rollingUpdate");
+        ObjectNode rolling =
+                rolls ? Defaulting.object(strategy, "rollingUpdate") : Defaulting.existing(strategy, "rollingUpdate");
         if (rolling != null) {
             fill(rolling, "maxUnavailable", rolls ? 1 : 0);
             fill(rolling, "maxSurge", 0);
         }
-        Fill.number(spec, "revisionHistoryLimit", 10);
-        PodSpecDefaults.apply(Fill.object(Fill.object(spec, "template"), "spec"));
+        Defaulting.number(spec, "revisionHistoryLimit", 10);
+        PodSpecDefaults.apply(Defaulting.object(Defaulting.object(spec, "template"), "spec"));
         // Kubernetes keeps this number in its internal type, and always writes it to the annotation.
         if (!Meta.of(object).annotations().containsKey(TEMPLATE_GENERATION)) {
             Meta.of(object).annotation(TEMPLATE_GENERATION, "0");
@@ -81,8 +82,8 @@ final class DaemonSetStrategy extends WorkloadStrategy implements ReadableBody {
     protected void updated(ObjectNode object, ObjectNode old) {
         super.updated(object, old);
         long before = templateGeneration(old);
-        boolean changed =
-                !Same.same(object.path("spec").get("template"), old.path("spec").get("template"));
+        boolean changed = !SemanticEquality.same(
+                object.path("spec").get("template"), old.path("spec").get("template"));
         Meta.of(object).annotation(TEMPLATE_GENERATION, Long.toString(changed ? before + 1 : before));
     }
 
@@ -94,77 +95,78 @@ final class DaemonSetStrategy extends WorkloadStrategy implements ReadableBody {
     @Override
     public String unreadable(ObjectNode body) {
         String text = Meta.of(body).annotations().get(TEMPLATE_GENERATION);
-        return text == null ? "" : AnnotatedNumber.problem(text);
+        return text == null ? "" : NumericAnnotation.problem(text);
     }
 
     private static long templateGeneration(ObjectNode object) {
-        return AnnotatedNumber.of(Meta.of(object).annotations().getOrDefault(TEMPLATE_GENERATION, ""));
+        return NumericAnnotation.of(Meta.of(object).annotations().getOrDefault(TEMPLATE_GENERATION, ""));
     }
 
     @Override
     public void validate(ObjectNode object, FieldErrors errors) {
-        Rules rules = Rules.into(errors);
+        FieldValidator fieldValidator = FieldValidator.into(errors);
         Field spec = Field.of(object).get("spec");
         Field template = spec.get("template");
         Field selectorField = spec.get("selector");
-        rules.labelSelector(selectorField);
+        fieldValidator.labelSelector(selectorField);
         LabelSelector selector = WorkloadRules.parsed(selectorField);
         if (selector != null) {
-            WorkloadRules.matches(selector, template, rules);
+            WorkloadRules.matches(selector, template, fieldValidator);
         }
         if (selectorField.isPresent()) {
-            WorkloadRules.notEmpty(selectorField, "daemonset", rules);
+            WorkloadRules.notEmpty(selectorField, "daemonset", fieldValidator);
         }
         PodTemplateRules.check(template, errors);
-        PodTemplateRules.restartsAlways(template, "DaemonSet", rules);
-        rules.notNegative(spec.get("minReadySeconds"));
-        rules.notNegative(FieldPath.of("spec", "templateGeneration"), templateGeneration(object));
-        strategy(spec.get("updateStrategy"), rules);
-        rules.notNegative(spec.get("revisionHistoryLimit"));
+        PodTemplateRules.restartsAlways(template, "DaemonSet", fieldValidator);
+        fieldValidator.notNegative(spec.get("minReadySeconds"));
+        fieldValidator.notNegative(FieldPath.of("spec", "templateGeneration"), templateGeneration(object));
+        strategy(spec.get("updateStrategy"), fieldValidator);
+        fieldValidator.notNegative(spec.get("revisionHistoryLimit"));
     }
 
-    private static void strategy(Field strategy, Rules rules) {
+    private static void strategy(Field strategy, FieldValidator fieldValidator) {
         switch (strategy.get("type").text()) {
             case "OnDelete" -> {
                 // The rolling update parameters are ignored.
             }
-            case "RollingUpdate" -> rolling(strategy.get("rollingUpdate"), rules);
+            case "RollingUpdate" -> rolling(strategy.get("rollingUpdate"), fieldValidator);
             default ->
-                rules.errors()
+                fieldValidator
+                        .errors()
                         .notSupported(
                                 strategy.path(),
-                                Shown.of("DaemonSetUpdateStrategy", strategy.value()),
+                                GoStructFormat.of("DaemonSetUpdateStrategy", strategy.value()),
                                 List.of("RollingUpdate", "OnDelete"));
         }
     }
 
-    private static void rolling(Field rolling, Rules rules) {
+    private static void rolling(Field rolling, FieldValidator fieldValidator) {
         Field unavailable = rolling.get("maxUnavailable");
         Field surge = rolling.get("maxSurge");
-        WorkloadRules.amount(unavailable, rules);
-        WorkloadRules.amount(surge, rules);
+        WorkloadRules.amount(unavailable, fieldValidator);
+        WorkloadRules.amount(surge, fieldValidator);
         boolean some = WorkloadRules.amountOf(unavailable) != 0;
         boolean more = WorkloadRules.amountOf(surge) != 0;
         if (some && more) {
-            rules.invalid(surge, "may not be set when maxUnavailable is non-zero");
+            fieldValidator.invalid(surge, "may not be set when maxUnavailable is non-zero");
         } else if (!some && !more) {
-            rules.required(unavailable, "cannot be 0 when maxSurge is 0");
+            fieldValidator.required(unavailable, "cannot be 0 when maxSurge is 0");
         }
-        WorkloadRules.atMostAll(unavailable, rules);
-        WorkloadRules.atMostAll(surge, rules);
+        WorkloadRules.atMostAll(unavailable, fieldValidator);
+        WorkloadRules.atMostAll(surge, fieldValidator);
     }
 
     /** Unlike for other workloads, errors for immutable fields are reported first. */
     @Override
     public void validateUpdate(ObjectNode object, ObjectNode old, FieldErrors errors) {
         Field before = Field.of(old).get("spec");
-        WorkloadRules.immutable("selector", Field.of(object).get("spec"), before, Rules.into(errors));
+        WorkloadRules.immutable("selector", Field.of(object).get("spec"), before, FieldValidator.into(errors));
         validate(object, errors);
     }
 
     @Override
-    void validateCounts(Field status, Field old, Rules rules) {
-        ReplicaCounts.collisions(status, old, rules);
+    void validateCounts(Field status, Field old, FieldValidator fieldValidator) {
+        ReplicaCounts.collisions(status, old, fieldValidator);
     }
 
     @Override

@@ -1,7 +1,7 @@
 package io.davit.builtin.workloads;
 
 import io.davit.builtin.rules.Field;
-import io.davit.builtin.rules.Rules;
+import io.davit.builtin.rules.FieldValidator;
 import java.util.List;
 
 /** Validates the replica counts in a status: none may be negative or exceed the total. */
@@ -11,33 +11,34 @@ final class ReplicaCounts {
 
     private ReplicaCounts() {}
 
-    static void notNegative(Field status, List<String> fields, Rules rules) {
-        fields.forEach(field -> rules.notNegative(status.get(field)));
+    static void notNegative(Field status, List<String> fields, FieldValidator fieldValidator) {
+        fields.forEach(field -> fieldValidator.notNegative(status.get(field)));
     }
 
-    static void atMostAll(Field status, List<String> fields, Rules rules) {
+    static void atMostAll(Field status, List<String> fields, FieldValidator fieldValidator) {
         for (String field : fields) {
             if (status.get(field).number() > status.get("replicas").number()) {
-                rules.errors()
+                fieldValidator
+                        .errors()
                         .invalid(status.get(field).path(), status.get(field).number(), MORE_THAN_ALL);
             }
         }
     }
 
-    static void availableAtMost(Field status, String more, String called, Rules rules) {
+    static void availableAtMost(Field status, String more, String called, FieldValidator fieldValidator) {
         Field available = status.get("availableReplicas");
         if (available.number() > status.get(more).number()) {
-            rules.errors().invalid(available.path(), available.number(), "cannot be greater than " + called);
+            fieldValidator.errors().invalid(available.path(), available.number(), "cannot be greater than " + called);
         }
     }
 
     /** Rejects a decrease of {@code collisionCount}. */
-    static void collisions(Field status, Field old, Rules rules) {
+    static void collisions(Field status, Field old, FieldValidator fieldValidator) {
         Field count = status.get("collisionCount");
         Field before = old.get("collisionCount");
         boolean less = before.isPresent() && (count.isAbsent() || count.number() < before.number());
         if (less) {
-            rules.errors().invalid(count.path(), count.number(), "cannot be decremented");
+            fieldValidator.errors().invalid(count.path(), count.number(), "cannot be decremented");
         }
     }
 }

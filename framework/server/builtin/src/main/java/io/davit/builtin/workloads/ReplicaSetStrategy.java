@@ -1,9 +1,9 @@
 package io.davit.builtin.workloads;
 
 import io.davit.builtin.pods.PodSpecDefaults;
+import io.davit.builtin.rules.Defaulting;
 import io.davit.builtin.rules.Field;
-import io.davit.builtin.rules.Fill;
-import io.davit.builtin.rules.Rules;
+import io.davit.builtin.rules.FieldValidator;
 import io.davit.model.error.FieldErrors;
 import io.davit.model.name.Names;
 import java.util.List;
@@ -26,9 +26,9 @@ final class ReplicaSetStrategy extends WorkloadStrategy {
 
     @Override
     public void defaults(ObjectNode object) {
-        ObjectNode spec = Fill.object(object, "spec");
-        Fill.number(spec, "replicas", 1);
-        PodSpecDefaults.apply(Fill.object(Fill.object(spec, "template"), "spec"));
+        ObjectNode spec = Defaulting.object(object, "spec");
+        Defaulting.number(spec, "replicas", 1);
+        PodSpecDefaults.apply(Defaulting.object(Defaulting.object(spec, "template"), "spec"));
     }
 
     @Override
@@ -38,18 +38,19 @@ final class ReplicaSetStrategy extends WorkloadStrategy {
 
     @Override
     public void validate(ObjectNode object, FieldErrors errors) {
-        Rules rules = Rules.into(errors);
+        FieldValidator fieldValidator = FieldValidator.into(errors);
         Field spec = Field.of(object).get("spec");
-        rules.notNegative(spec.get("replicas"));
-        rules.notNegative(spec.get("minReadySeconds"));
+        fieldValidator.notNegative(spec.get("replicas"));
+        fieldValidator.notNegative(spec.get("minReadySeconds"));
         // The message says "deployment", as in Kubernetes.
-        WorkloadRules.neededSelector(spec.get("selector"), "deployment", rules);
-        WorkloadRules.template(spec, "ReplicaSet", rules);
+        WorkloadRules.neededSelector(spec.get("selector"), "deployment", fieldValidator);
+        WorkloadRules.template(spec, "ReplicaSet", fieldValidator);
     }
 
     @Override
-    void validateCounts(Field status, Field old, Rules rules) {
-        ReplicaCounts.atMostAll(status, List.of("fullyLabeledReplicas", "readyReplicas", "availableReplicas"), rules);
-        ReplicaCounts.availableAtMost(status, "readyReplicas", "readyReplicas", rules);
+    void validateCounts(Field status, Field old, FieldValidator fieldValidator) {
+        ReplicaCounts.atMostAll(
+                status, List.of("fullyLabeledReplicas", "readyReplicas", "availableReplicas"), fieldValidator);
+        ReplicaCounts.availableAtMost(status, "readyReplicas", "readyReplicas", fieldValidator);
     }
 }

@@ -2,9 +2,9 @@ package io.davit.builtin.workloads;
 
 import io.davit.builtin.pods.PodSpecDefaults;
 import io.davit.builtin.pods.PodTemplateRules;
+import io.davit.builtin.rules.Defaulting;
 import io.davit.builtin.rules.Field;
-import io.davit.builtin.rules.Fill;
-import io.davit.builtin.rules.Rules;
+import io.davit.builtin.rules.FieldValidator;
 import io.davit.kinds.DeletionRules;
 import io.davit.model.error.FieldErrors;
 import io.davit.model.meta.Meta;
@@ -29,8 +29,8 @@ final class ReplicationControllerStrategy extends WorkloadStrategy implements De
 
     @Override
     public void defaults(ObjectNode object) {
-        ObjectNode spec = Fill.object(object, "spec");
-        ObjectNode template = Fill.existing(spec, "template");
+        ObjectNode spec = Defaulting.object(object, "spec");
+        ObjectNode template = Defaulting.existing(spec, "template");
         if (template != null) {
             JsonNode labels = template.path("metadata").path("labels");
             if (labels.isObject() && !labels.isEmpty()) {
@@ -41,9 +41,9 @@ final class ReplicationControllerStrategy extends WorkloadStrategy implements De
                     Meta.of(object).node().set("labels", labels.deepCopy());
                 }
             }
-            PodSpecDefaults.apply(Fill.object(template, "spec"));
+            PodSpecDefaults.apply(Defaulting.object(template, "spec"));
         }
-        Fill.number(spec, "replicas", 1);
+        Defaulting.number(spec, "replicas", 1);
     }
 
     @Override
@@ -58,24 +58,24 @@ final class ReplicationControllerStrategy extends WorkloadStrategy implements De
 
     @Override
     public void validate(ObjectNode object, FieldErrors errors) {
-        Rules rules = Rules.into(errors);
+        FieldValidator fieldValidator = FieldValidator.into(errors);
         Field spec = Field.of(object).get("spec");
-        rules.notNegative(spec.get("minReadySeconds"));
+        fieldValidator.notNegative(spec.get("minReadySeconds"));
         if (spec.get("selector").size() == 0) {
-            rules.required(spec.get("selector"));
+            fieldValidator.required(spec.get("selector"));
         }
-        rules.notNegative(spec.get("replicas"));
+        fieldValidator.notNegative(spec.get("replicas"));
         Field template = spec.get("template");
         if (template.isAbsent()) {
-            rules.required(template);
+            fieldValidator.required(template);
             return;
         }
         LabelSelector selector = LabelSelector.ofLabels(WorkloadRules.texts(spec.get("selector")));
         if (!selector.isEverything()) {
-            WorkloadRules.matches(selector, template, rules);
+            WorkloadRules.matches(selector, template, fieldValidator);
         }
         PodTemplateRules.check(template, errors);
-        PodTemplateRules.restartsAlways(template, "ReplicationController", rules);
+        PodTemplateRules.restartsAlways(template, "ReplicationController", fieldValidator);
     }
 
     /** Unlike for other workloads, the selector is mutable. */
@@ -85,9 +85,10 @@ final class ReplicationControllerStrategy extends WorkloadStrategy implements De
     }
 
     @Override
-    void validateCounts(Field status, Field old, Rules rules) {
-        ReplicaCounts.atMostAll(status, List.of("fullyLabeledReplicas", "readyReplicas", "availableReplicas"), rules);
-        ReplicaCounts.availableAtMost(status, "readyReplicas", "readyReplicas", rules);
+    void validateCounts(Field status, Field old, FieldValidator fieldValidator) {
+        ReplicaCounts.atMostAll(
+                status, List.of("fullyLabeledReplicas", "readyReplicas", "availableReplicas"), fieldValidator);
+        ReplicaCounts.availableAtMost(status, "readyReplicas", "readyReplicas", fieldValidator);
     }
 
     @Override

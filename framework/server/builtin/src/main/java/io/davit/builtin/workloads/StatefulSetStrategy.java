@@ -2,15 +2,15 @@ package io.davit.builtin.workloads;
 
 import io.davit.builtin.kind.KindStrategy;
 import io.davit.builtin.pods.AlphaFields;
-import io.davit.builtin.pods.ClaimTemplateRules;
 import io.davit.builtin.pods.PodSpecDefaults;
 import io.davit.builtin.pods.PodTemplateRules;
 import io.davit.builtin.pods.PodWarnings;
+import io.davit.builtin.pods.VolumeClaimTemplateRules;
+import io.davit.builtin.rules.Defaulting;
 import io.davit.builtin.rules.Field;
-import io.davit.builtin.rules.Fill;
-import io.davit.builtin.rules.Rules;
-import io.davit.builtin.rules.Same;
-import io.davit.builtin.rules.Shown;
+import io.davit.builtin.rules.FieldValidator;
+import io.davit.builtin.rules.GoStructFormat;
+import io.davit.builtin.rules.SemanticEquality;
 import io.davit.model.error.FieldErrors;
 import io.davit.model.json.Json;
 import io.davit.model.name.Names;
@@ -54,31 +54,31 @@ final class StatefulSetStrategy extends KindStrategy {
 
     @Override
     public void defaults(ObjectNode object) {
-        ObjectNode spec = Fill.object(object, "spec");
-        Fill.text(spec, "podManagementPolicy", "OrderedReady");
-        updateStrategy(Fill.object(spec, "updateStrategy"));
-        ObjectNode retention = Fill.object(spec, "persistentVolumeClaimRetentionPolicy");
-        Fill.text(retention, "whenDeleted", "Retain");
-        Fill.text(retention, "whenScaled", "Retain");
-        Fill.number(spec, "replicas", 1);
-        Fill.number(spec, "revisionHistoryLimit", 10);
-        for (ObjectNode claim : Fill.objects(spec, "volumeClaimTemplates")) {
+        ObjectNode spec = Defaulting.object(object, "spec");
+        Defaulting.text(spec, "podManagementPolicy", "OrderedReady");
+        updateStrategy(Defaulting.object(spec, "updateStrategy"));
+        ObjectNode retention = Defaulting.object(spec, "persistentVolumeClaimRetentionPolicy");
+        Defaulting.text(retention, "whenDeleted", "Retain");
+        Defaulting.text(retention, "whenScaled", "Retain");
+        Defaulting.number(spec, "replicas", 1);
+        Defaulting.number(spec, "revisionHistoryLimit", 10);
+        for (ObjectNode claim : Defaulting.objects(spec, "volumeClaimTemplates")) {
             claim.put("apiVersion", "v1");
             claim.put("kind", "PersistentVolumeClaim");
-            Fill.pointer(Fill.object(claim, "spec"), "volumeMode", "Filesystem");
-            Fill.text(Fill.object(claim, "status"), "phase", "Pending");
+            Defaulting.pointer(Defaulting.object(claim, "spec"), "volumeMode", "Filesystem");
+            Defaulting.text(Defaulting.object(claim, "status"), "phase", "Pending");
         }
-        PodSpecDefaults.apply(Fill.object(Fill.object(spec, "template"), "spec"));
+        PodSpecDefaults.apply(Defaulting.object(Defaulting.object(spec, "template"), "spec"));
     }
 
     private static void updateStrategy(ObjectNode strategy) {
         if (strategy.path("type").asString("").isEmpty()) {
             strategy.put("type", "RollingUpdate");
-            Fill.object(strategy, "rollingUpdate");
+            Defaulting.object(strategy, "rollingUpdate");
         }
-        ObjectNode rolling = Fill.existing(strategy, "rollingUpdate");
+        ObjectNode rolling = Defaulting.existing(strategy, "rollingUpdate");
         if (rolling != null && strategy.path("type").asString("").equals("RollingUpdate")) {
-            Fill.number(rolling, "partition", 0);
+            Defaulting.number(rolling, "partition", 0);
         }
     }
 
@@ -106,18 +106,18 @@ final class StatefulSetStrategy extends KindStrategy {
 
     /** Earlier releases stored whatever type a claim template named, and the templates are immutable. */
     private static void keepClaimTypes(ObjectNode object, ObjectNode old) {
-        List<ObjectNode> claims = Fill.objects(object.get("spec"), "volumeClaimTemplates");
-        List<ObjectNode> stored = Fill.objects(old.get("spec"), "volumeClaimTemplates");
+        List<ObjectNode> claims = Defaulting.objects(object.get("spec"), "volumeClaimTemplates");
+        List<ObjectNode> stored = Defaulting.objects(old.get("spec"), "volumeClaimTemplates");
         for (int i = 0; i < Math.min(claims.size(), stored.size()); i++) {
-            Fill.keep("apiVersion", claims.get(i), stored.get(i));
-            Fill.keep("kind", claims.get(i), stored.get(i));
+            Defaulting.keep("apiVersion", claims.get(i), stored.get(i));
+            Defaulting.keep("kind", claims.get(i), stored.get(i));
         }
     }
 
     /** Drops {@code maxUnavailable}, whose feature gate is disabled. */
     private static void dropUnavailable(ObjectNode object) {
-        ObjectNode strategy = Fill.existing(Fill.existing(object, "spec"), "updateStrategy");
-        ObjectNode rolling = Fill.existing(strategy, "rollingUpdate");
+        ObjectNode strategy = Defaulting.existing(Defaulting.existing(object, "spec"), "updateStrategy");
+        ObjectNode rolling = Defaulting.existing(strategy, "rollingUpdate");
         if (rolling != null) {
             rolling.remove("maxUnavailable");
         }
@@ -125,78 +125,80 @@ final class StatefulSetStrategy extends KindStrategy {
 
     @Override
     public void validate(ObjectNode object, FieldErrors errors) {
-        check(object, true, true, Rules.into(errors));
+        check(object, true, true, FieldValidator.into(errors));
     }
 
     /**
      * @param whole whether to validate the immutable fields: {@code serviceName} and {@code volumeClaimTemplates}
      * @param pods whether to validate the pod template
      */
-    private static void check(ObjectNode object, boolean whole, boolean pods, Rules rules) {
+    private static void check(ObjectNode object, boolean whole, boolean pods, FieldValidator fieldValidator) {
         Field spec = Field.of(object).get("spec");
-        management(spec, rules);
-        retention(spec.get("persistentVolumeClaimRetentionPolicy"), rules);
+        management(spec, fieldValidator);
+        retention(spec.get("persistentVolumeClaimRetentionPolicy"), fieldValidator);
         if (whole) {
             for (Field claim : spec.get("volumeClaimTemplates").items()) {
-                ClaimTemplateRules.spec(claim.get("spec"), rules);
+                VolumeClaimTemplateRules.spec(claim.get("spec"), fieldValidator);
             }
         }
-        rules.notNegative(spec.get("replicas"));
-        rules.notNegative(spec.get("minReadySeconds"));
-        rules.notNegative(spec.get("ordinals").get("start"));
+        fieldValidator.notNegative(spec.get("replicas"));
+        fieldValidator.notNegative(spec.get("minReadySeconds"));
+        fieldValidator.notNegative(spec.get("ordinals").get("start"));
         Field service = spec.get("serviceName");
         if (whole && !service.text().isEmpty()) {
-            rules.text(service, Names::dns1123Label);
+            fieldValidator.text(service, Names::dns1123Label);
         }
-        WorkloadRules.neededSelector(spec.get("selector"), "statefulset", rules);
+        WorkloadRules.neededSelector(spec.get("selector"), "statefulset", fieldValidator);
         LabelSelector selector = WorkloadRules.parsed(spec.get("selector"));
         if (selector == null) {
-            rules.invalid(spec.get("selector"), "");
+            fieldValidator.invalid(spec.get("selector"), "");
         } else {
-            template(spec, selector, pods, rules);
+            template(spec, selector, pods, fieldValidator);
         }
-        PodTemplateRules.restartsAlways(spec.get("template"), "StatefulSet", rules);
+        PodTemplateRules.restartsAlways(spec.get("template"), "StatefulSet", fieldValidator);
     }
 
-    private static void management(Field spec, Rules rules) {
+    private static void management(Field spec, FieldValidator fieldValidator) {
         Field policy = spec.get("podManagementPolicy");
-        if (rules.needed(policy) && !policy.is("OrderedReady") && !policy.is("Parallel")) {
-            rules.invalid(policy, "must be 'OrderedReady' or 'Parallel'");
+        if (fieldValidator.requireNonEmpty(policy) && !policy.is("OrderedReady") && !policy.is("Parallel")) {
+            fieldValidator.invalid(policy, "must be 'OrderedReady' or 'Parallel'");
         }
         Field strategy = spec.get("updateStrategy");
         Field rolling = strategy.get("rollingUpdate");
         switch (strategy.get("type").text()) {
-            case "" -> rules.required(strategy);
+            case "" -> fieldValidator.required(strategy);
             case "OnDelete" -> {
                 if (rolling.isPresent()) {
-                    rules.errors()
+                    fieldValidator
+                            .errors()
                             .invalid(
                                     rolling.path(),
-                                    Shown.of("RollingUpdateStatefulSetStrategy", rolling.value()),
+                                    GoStructFormat.of("RollingUpdateStatefulSetStrategy", rolling.value()),
                                     "only allowed for updateStrategy 'RollingUpdate'");
                 }
             }
-            case "RollingUpdate" -> rules.notNegative(rolling.get("partition"));
+            case "RollingUpdate" -> fieldValidator.notNegative(rolling.get("partition"));
             default ->
-                rules.errors()
+                fieldValidator
+                        .errors()
                         .invalid(
                                 strategy.path(),
-                                Shown.of("StatefulSetUpdateStrategy", strategy.value()),
+                                GoStructFormat.of("StatefulSetUpdateStrategy", strategy.value()),
                                 "must be 'RollingUpdate' or 'OnDelete'");
         }
     }
 
-    private static void retention(Field policy, Rules rules) {
+    private static void retention(Field policy, FieldValidator fieldValidator) {
         for (String when : List.of("whenDeleted", "whenScaled")) {
-            rules.oneOf(policy.get(when), "Retain", "Delete");
+            fieldValidator.oneOf(policy.get(when), "Retain", "Delete");
         }
     }
 
     /** Validates the pod template with a volume added for each PVC template, ahead of the template's own volumes. */
-    private static void template(Field spec, LabelSelector selector, boolean pods, Rules rules) {
+    private static void template(Field spec, LabelSelector selector, boolean pods, FieldValidator fieldValidator) {
         Field template = spec.get("template");
         if (!selector.isEverything()) {
-            WorkloadRules.matches(selector, template, rules);
+            WorkloadRules.matches(selector, template, fieldValidator);
         }
         ObjectNode whole = template.object() instanceof ObjectNode given ? given.deepCopy() : Json.object();
         ArrayNode volumes = Json.array();
@@ -219,7 +221,7 @@ final class StatefulSetStrategy extends KindStrategy {
             }
         }
         if (!volumes.isEmpty()) {
-            Fill.object(whole, "spec").set("volumes", volumes);
+            Defaulting.object(whole, "spec").set("volumes", volumes);
         }
         if (whole.get("spec") instanceof ObjectNode podSpec) {
             // The controller sets these for each pod.
@@ -227,23 +229,23 @@ final class StatefulSetStrategy extends KindStrategy {
         }
         Field checked = Field.of(whole, template.path());
         if (pods) {
-            PodTemplateRules.check(checked, rules.errors());
+            PodTemplateRules.check(checked, fieldValidator.errors());
         }
-        PodTemplateRules.metadata(checked, rules);
+        PodTemplateRules.metadata(checked, fieldValidator);
     }
 
     @Override
     public void validateUpdate(ObjectNode object, ObjectNode old, FieldErrors errors) {
         FieldErrors before = new FieldErrors();
-        check(old, false, true, Rules.into(before));
-        check(object, false, before.isEmpty(), Rules.into(errors));
+        check(old, false, true, FieldValidator.into(before));
+        check(object, false, before.isEmpty(), FieldValidator.into(errors));
         Field spec = Field.of(object).get("spec");
-        ObjectNode now = Fill.object(object, "spec").deepCopy();
+        ObjectNode now = Defaulting.object(object, "spec").deepCopy();
         for (String field : CHANGEABLE) {
-            Fill.keep(field, now, Fill.existing(old, "spec"));
+            Defaulting.keep(field, now, Defaulting.existing(old, "spec"));
         }
-        if (!Same.same(now, old.get("spec"))) {
-            Rules.into(errors)
+        if (!SemanticEquality.same(now, old.get("spec"))) {
+            FieldValidator.into(errors)
                     .forbidden(
                             spec,
                             "updates to statefulset spec for fields other than 'replicas', 'ordinals', 'template',"
@@ -254,18 +256,20 @@ final class StatefulSetStrategy extends KindStrategy {
 
     @Override
     protected void validateStatus(ObjectNode object, ObjectNode old, FieldErrors errors) {
-        Rules rules = Rules.into(errors);
+        FieldValidator fieldValidator = FieldValidator.into(errors);
         Field status = Field.of(object).get("status");
-        ReplicaCounts.notNegative(status, COUNTS, rules);
+        ReplicaCounts.notNegative(status, COUNTS, fieldValidator);
         ReplicaCounts.atMostAll(
-                status, List.of("readyReplicas", "currentReplicas", "updatedReplicas", "availableReplicas"), rules);
-        ReplicaCounts.availableAtMost(status, "readyReplicas", "status.readyReplicas", rules);
-        ReplicaCounts.collisions(status, Field.of(old).get("status"), rules);
+                status,
+                List.of("readyReplicas", "currentReplicas", "updatedReplicas", "availableReplicas"),
+                fieldValidator);
+        ReplicaCounts.availableAtMost(status, "readyReplicas", "status.readyReplicas", fieldValidator);
+        ReplicaCounts.collisions(status, Field.of(old).get("status"), fieldValidator);
     }
 
     @Override
     public void warnings(ObjectNode object, @Nullable ObjectNode old, Consumer<String> warn) {
-        if (!WorkloadRules.isNews(object, old)) {
+        if (!WorkloadRules.generationChanged(object, old)) {
             return;
         }
         Field spec = Field.of(object).get("spec");

@@ -2,7 +2,7 @@ package io.davit.builtin.workloads;
 
 import io.davit.builtin.pods.PodTemplateRules;
 import io.davit.builtin.rules.Field;
-import io.davit.builtin.rules.Rules;
+import io.davit.builtin.rules.FieldValidator;
 import io.davit.model.error.ApiException;
 import io.davit.model.json.Json;
 import io.davit.model.meta.Meta;
@@ -21,20 +21,20 @@ final class WorkloadRules {
     private WorkloadRules() {}
 
     /** Requires a valid, non-empty selector. {@code kind} appears in the message. */
-    static void neededSelector(Field selector, String kind, Rules rules) {
+    static void neededSelector(Field selector, String kind, FieldValidator fieldValidator) {
         if (selector.isAbsent()) {
-            rules.required(selector);
+            fieldValidator.required(selector);
             return;
         }
-        rules.labelSelector(selector);
-        notEmpty(selector, kind, rules);
+        fieldValidator.labelSelector(selector);
+        notEmpty(selector, kind, fieldValidator);
     }
 
-    static void notEmpty(Field selector, String kind, Rules rules) {
+    static void notEmpty(Field selector, String kind, FieldValidator fieldValidator) {
         if (selector.get("matchLabels").size()
                         + selector.get("matchExpressions").size()
                 == 0) {
-            rules.invalid(selector, "empty selector is invalid for " + kind);
+            fieldValidator.invalid(selector, "empty selector is invalid for " + kind);
         }
     }
 
@@ -48,24 +48,24 @@ final class WorkloadRules {
     }
 
     /** Validates the pod template of a long-running workload. */
-    static void template(Field spec, String kind, Rules rules) {
+    static void template(Field spec, String kind, FieldValidator fieldValidator) {
         Field template = spec.get("template");
         LabelSelector selector = parsed(spec.get("selector"));
         if (selector == null) {
-            rules.invalid(spec.get("selector"), "invalid label selector");
+            fieldValidator.invalid(spec.get("selector"), "invalid label selector");
             return;
         }
         if (!selector.isEverything()) {
-            matches(selector, template, rules);
+            matches(selector, template, fieldValidator);
         }
-        PodTemplateRules.check(template, rules.errors());
-        PodTemplateRules.restartsAlways(template, kind, rules);
+        PodTemplateRules.check(template, fieldValidator.errors());
+        PodTemplateRules.restartsAlways(template, kind, fieldValidator);
     }
 
-    static void matches(LabelSelector selector, Field template, Rules rules) {
+    static void matches(LabelSelector selector, Field template, FieldValidator fieldValidator) {
         Field labels = template.get("metadata").get("labels");
         if (!selector.matches(texts(labels))) {
-            rules.invalid(labels, "`selector` does not match template `labels`");
+            fieldValidator.invalid(labels, "`selector` does not match template `labels`");
         }
     }
 
@@ -76,17 +76,17 @@ final class WorkloadRules {
     }
 
     /** Validates a non-negative integer or percentage. */
-    static void amount(Field amount, Rules rules) {
+    static void amount(Field amount, FieldValidator fieldValidator) {
         if (amount.value().isString()) {
-            rules.text(amount, Names::percent);
+            fieldValidator.text(amount, Names::percent);
         } else {
-            rules.notNegative(amount);
+            fieldValidator.notNegative(amount);
         }
     }
 
-    static void atMostAll(Field amount, Rules rules) {
+    static void atMostAll(Field amount, FieldValidator fieldValidator) {
         if (amount.value().isString() && isPercent(amount) && percent(amount) > 100) {
-            rules.invalid(amount, "must not be greater than 100%");
+            fieldValidator.invalid(amount, "must not be greater than 100%");
         }
     }
 
@@ -110,8 +110,8 @@ final class WorkloadRules {
         return digits.length() > 9 ? Long.MAX_VALUE : Long.parseLong(digits);
     }
 
-    static void immutable(String field, Field spec, Field old, Rules rules) {
-        rules.immutable(spec.get(field), old.get(field));
+    static void immutable(String field, Field spec, Field old, FieldValidator fieldValidator) {
+        fieldValidator.immutable(spec.get(field), old.get(field));
     }
 
     /** Warns if the workload's name is unsuitable as the prefix of its pods' names. */
@@ -133,7 +133,7 @@ final class WorkloadRules {
     }
 
     /** Returns whether the object is new or its generation changed, in which case warnings are sent again. */
-    static boolean isNews(ObjectNode object, @Nullable ObjectNode old) {
+    static boolean generationChanged(ObjectNode object, @Nullable ObjectNode old) {
         return old == null || Meta.of(object).generation() != Meta.of(old).generation();
     }
 

@@ -4,7 +4,7 @@ import io.davit.builtin.kind.KindStrategy;
 import io.davit.builtin.pods.AlphaFields;
 import io.davit.builtin.pods.PodWarnings;
 import io.davit.builtin.rules.Field;
-import io.davit.builtin.rules.Rules;
+import io.davit.builtin.rules.FieldValidator;
 import io.davit.model.error.FieldErrors;
 import java.util.List;
 import java.util.function.Consumer;
@@ -42,19 +42,19 @@ abstract class WorkloadStrategy extends KindStrategy {
     public void validateUpdate(ObjectNode object, ObjectNode old, FieldErrors errors) {
         validate(object, errors);
         Field before = Field.of(old).get("spec");
-        WorkloadRules.immutable("selector", Field.of(object).get("spec"), before, Rules.into(errors));
+        WorkloadRules.immutable("selector", Field.of(object).get("spec"), before, FieldValidator.into(errors));
     }
 
     @Override
     protected final void validateStatus(ObjectNode object, ObjectNode old, FieldErrors errors) {
-        Rules rules = Rules.into(errors);
+        FieldValidator fieldValidator = FieldValidator.into(errors);
         Field status = Field.of(object).get("status");
-        ReplicaCounts.notNegative(status, counts, rules);
-        validateCounts(status, Field.of(old).get("status"), rules);
+        ReplicaCounts.notNegative(status, counts, fieldValidator);
+        validateCounts(status, Field.of(old).get("status"), fieldValidator);
     }
 
     /** Checks that the replica counts in a status are consistent. */
-    abstract void validateCounts(Field status, Field old, Rules rules);
+    abstract void validateCounts(Field status, Field old, FieldValidator fieldValidator);
 
     /** Returns whether the object's name is the prefix of its pods' names, and should therefore be a DNS label. */
     boolean namesPods() {
@@ -66,7 +66,7 @@ abstract class WorkloadStrategy extends KindStrategy {
         if (old == null && namesPods()) {
             WorkloadRules.warnOfName(object, warn);
         }
-        if (WorkloadRules.isNews(object, old)) {
+        if (WorkloadRules.generationChanged(object, old)) {
             PodWarnings.template(Field.of(object).get("spec").get("template"), warn);
         }
     }

@@ -66,12 +66,13 @@ class PodStrategyTest {
 
     @Test
     void onlyTheLatestImageIsPulledAlways() {
-        assertThat(ImageName.pullPolicy("busybox")).isEqualTo("Always");
-        assertThat(ImageName.pullPolicy("localhost:5000/busybox")).isEqualTo("Always");
-        assertThat(ImageName.pullPolicy("busybox:latest")).isEqualTo("Always");
-        assertThat(ImageName.pullPolicy("busybox:1")).isEqualTo("IfNotPresent");
-        assertThat(ImageName.pullPolicy("busybox@sha256:" + "0".repeat(64))).isEqualTo("IfNotPresent");
-        assertThat(ImageName.pullPolicy("no image")).isEqualTo("IfNotPresent");
+        assertThat(PullPolicyDefault.pullPolicy("busybox")).isEqualTo("Always");
+        assertThat(PullPolicyDefault.pullPolicy("localhost:5000/busybox")).isEqualTo("Always");
+        assertThat(PullPolicyDefault.pullPolicy("busybox:latest")).isEqualTo("Always");
+        assertThat(PullPolicyDefault.pullPolicy("busybox:1")).isEqualTo("IfNotPresent");
+        assertThat(PullPolicyDefault.pullPolicy("busybox@sha256:" + "0".repeat(64)))
+                .isEqualTo("IfNotPresent");
+        assertThat(PullPolicyDefault.pullPolicy("no image")).isEqualTo("IfNotPresent");
     }
 
     @Test

@@ -14,7 +14,7 @@ class LineDiffTest {
     @Test
     void aLongObjectIsComparedInTime() {
         String difference = Assertions.assertTimeoutPreemptively(
-                Duration.ofMinutes(1), () -> Shown.difference("Container", container(0), container(1)));
+                Duration.ofMinutes(1), () -> GoStructFormat.difference("Container", container(0), container(1)));
         assertThat(difference).startsWith("@@ ");
     }
 

@@ -15,16 +15,17 @@ import java.util.TreeMap;
  */
 final class DescriptionsTable {
 
-    private final SchemaFacts facts;
+    private final SchemaAttributes facts;
     private final ProtoComments comments;
-    private final EnumTexts enums;
-    private final Corrections corrections;
+    private final EnumDescriptions enums;
+    private final DescriptionOverrides overrides;
 
-    DescriptionsTable(SchemaFacts facts, ProtoComments comments, EnumTexts enums, Corrections corrections) {
+    DescriptionsTable(
+            SchemaAttributes facts, ProtoComments comments, EnumDescriptions enums, DescriptionOverrides overrides) {
         this.facts = facts;
         this.comments = comments;
         this.enums = enums;
-        this.corrections = corrections;
+        this.overrides = overrides;
     }
 
     void write(Map<String, GoTypes.Type> types, OutputStream to) throws IOException {
@@ -37,7 +38,7 @@ final class DescriptionsTable {
         for (GoTypes.Type type : types.values()) {
             Optional<ClientModels.Model> model = ClientModels.of(type.name());
             String told = model.map(ClientModels.Model::description).orElse(forms.getOrDefault(type.name(), ""));
-            String text = corrections.corrected(type.name(), both(told, comments.message(type.name())));
+            String text = overrides.corrected(type.name(), both(told, comments.message(type.name())));
             Map<String, String> fields = fields(
                     type, types, model.map(ClientModels.Model::properties).orElse(Map.of()));
             if (!text.isEmpty() || !fields.isEmpty()) {
@@ -64,7 +65,7 @@ final class DescriptionsTable {
             fields.put(name, both(ofField, fields.getOrDefault(name, "")));
         });
         fields.replaceAll((name, text) -> enums.withValues(
-                corrections.corrected(type.name() + "." + name, text),
+                overrides.corrected(type.name() + "." + name, text),
                 type.name(),
                 name,
                 facts.values(type.name(), name)));

@@ -22,12 +22,13 @@ public final class GenerateTables {
     public static void main(String[] args) throws IOException {
         Path directory = Files.createDirectories(Path.of(args[0]));
         Map<String, GoTypes.Type> types = GoTypes.parse(Overlay.lines("go-types.txt"));
-        SchemaFacts facts = SchemaFacts.read(types.values());
+        SchemaAttributes facts = SchemaAttributes.read(types.values());
         try (OutputStream out = Files.newOutputStream(directory.resolve("types.bin"))) {
             new TypesTable(facts).write(types, out);
         }
         try (OutputStream out = Files.newOutputStream(directory.resolve("descriptions.bin"))) {
-            new DescriptionsTable(facts, ProtoComments.read(), EnumTexts.read(), Corrections.read()).write(types, out);
+            new DescriptionsTable(facts, ProtoComments.read(), EnumDescriptions.read(), DescriptionOverrides.read())
+                    .write(types, out);
         }
     }
 }

@@ -37,7 +37,7 @@ final class ProtoComments {
     /** Reads the sources on the class path. */
     static ProtoComments read() throws IOException {
         ProtoComments comments = new ProtoComments();
-        for (List<String> source : Sources.beside(ANY_SOURCE)) {
+        for (List<String> source : SourceJar.beside(ANY_SOURCE)) {
             comments.source(source);
         }
         return comments;

@@ -18,10 +18,10 @@ final class TypesTable {
     static final int CUSTOM = 1;
     static final int STRUCT = 2;
 
-    private final SchemaFacts facts;
+    private final SchemaAttributes facts;
     private final StringPool pool = new StringPool();
 
-    TypesTable(SchemaFacts facts) {
+    TypesTable(SchemaAttributes facts) {
         this.facts = facts;
     }
 

@@ -96,7 +96,7 @@ class TablesAgreeTest {
 
     @Test
     void everyDefinitionThatOpenApiKnowsHasAPublishedModel() throws IOException {
-        SchemaFacts facts = SchemaFacts.read(types.values());
+        SchemaAttributes facts = SchemaAttributes.read(types.values());
         List<String> missing = new ArrayList<>();
         for (GoTypes.Type type : types.values()) {
             if (facts.covers(type.name()) && !type.fields().isEmpty()) {

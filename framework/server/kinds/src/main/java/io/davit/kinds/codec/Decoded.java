@@ -41,7 +41,7 @@ public record Decoded(ObjectNode object, GroupVersionKind kind, List<String> pro
     }
 
     /** Rejects the body if it has problems, as {@code fieldValidation=Strict} requires. */
-    public void refuseProblems() {
+    public void requireNoProblems() {
         if (!problems.isEmpty()) {
             throw ApiException.badRequest(kind.kind() + " in version \"" + kind.version() + "\" cannot be handled as a "
                     + kind.kind() + ": " + strictError());

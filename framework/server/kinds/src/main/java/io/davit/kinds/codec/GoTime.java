@@ -25,7 +25,7 @@ final class GoTime {
                     Timestamp.parse(text, micro ? Form.MICROS : Form.SECONDS).instant();
             return time.equals(ZERO) ? null : format(time, micro);
         } catch (UnreadableException e) {
-            throw new Refused(e.message());
+            throw new DecodingException(e.message());
         }
     }
 

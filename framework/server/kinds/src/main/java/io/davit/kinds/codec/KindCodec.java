@@ -63,7 +63,7 @@ public final class KindCodec {
     }
 
     public Decoded decodeJson(byte[] body) {
-        if (Bodies.notUtf8Json(body)) {
+        if (BodyKinds.notUtf8Json(body)) {
             throw unreadableJson(body);
         }
         try (JsonParser parser = Json.mapper().createParser(body)) {
@@ -73,8 +73,9 @@ public final class KindCodec {
             }
             if (first != JsonToken.START_OBJECT && first != JsonToken.VALUE_NULL) {
                 parser.skipChildren();
-                String problem = parser.nextToken() == null ? Bodies.wrongRoot(first) : Bodies.syntaxProblem(body);
-                throw Bodies.unrecognized(expected, Bodies.NO_KIND + problem, body);
+                String problem =
+                        parser.nextToken() == null ? BodyKinds.wrongRoot(first) : BodyKinds.syntaxProblem(body);
+                throw BodyKinds.unrecognized(expected, BodyKinds.NO_KIND + problem, body);
             }
             TypedReader reader = new TypedReader(parser);
             ObjectNode object = read(reader, body);
@@ -92,8 +93,8 @@ public final class KindCodec {
         YamlBody yaml;
         try {
             yaml = YamlBody.read(body);
-        } catch (YamlBody.Unreadable e) {
-            throw Bodies.unrecognized(expected, e.message(), body);
+        } catch (YamlBody.InvalidYamlException e) {
+            throw BodyKinds.unrecognized(expected, e.message(), body);
         }
         return decodeTree(yaml.root(), body, yaml.problems());
     }
@@ -107,17 +108,17 @@ public final class KindCodec {
      * Returns the invalid value for which {@link #decode} rejects a tree; null if the tree is accepted or is rejected
      * for another reason.
      */
-    public @Nullable Unreadable unreadable(JsonNode tree) {
+    public @Nullable DecodingError unreadable(JsonNode tree) {
         return unreadable(tree, type);
     }
 
-    static @Nullable Unreadable unreadable(JsonNode tree, StructType type) {
+    static @Nullable DecodingError unreadable(JsonNode tree, StructType type) {
         try (JsonParser parser = Json.mapper().treeAsTokens(tree)) {
             parser.nextToken();
             TypedReader reader = new TypedReader(parser);
             reader.read(type);
             return reader.typeError();
-        } catch (Refused e) {
+        } catch (DecodingException e) {
             return e.why();
         }
     }
@@ -127,17 +128,17 @@ public final class KindCodec {
      * missing fields are added. An unmodified object is left unchanged.
      */
     public void complete(ObjectNode object) {
-        Completion.STORED.complete(object, type);
+        Normalization.STORED.complete(object, type);
     }
 
     /** Like {@link #complete}, for an object that is not stored yet, in which an empty list does not become null. */
     public void completeSent(ObjectNode object) {
-        Completion.SENT.complete(object, type);
+        Normalization.SENT.complete(object, type);
     }
 
     /** Returns a decoded object with its fields in the order of the Go structs, and unknown fields last. */
     public ObjectNode ordered(ObjectNode object) {
-        ObjectNode result = Completion.ordered(object, type);
+        ObjectNode result = Normalization.ordered(object, type);
         result.remove(List.of("kind", "apiVersion"));
         ObjectNode whole = Json.object();
         for (String field : List.of("kind", "apiVersion")) {
@@ -148,18 +149,18 @@ public final class KindCodec {
         return whole.setAll(result);
     }
 
-    /** Applies {@link Fitting#problem} to an object of this kind. */
+    /** Applies {@link UnstructuredConverter#problem} to an object of this kind. */
     public String fit(ObjectNode object) {
-        return Fitting.problem(object, type);
+        return UnstructuredConverter.problem(object, type);
     }
 
     private Decoded decodeTree(JsonNode tree, byte @Nullable [] body, List<String> earlier) {
         byte[] shown = body == null ? Json.bytes(tree) : body;
         if (!tree.isObject() && !tree.isNull()) {
-            throw Bodies.unrecognized(expected, Bodies.NO_KIND + Bodies.wrongRoot(tree.asToken()), shown);
+            throw BodyKinds.unrecognized(expected, BodyKinds.NO_KIND + BodyKinds.wrongRoot(tree.asToken()), shown);
         }
         if (body != null) {
-            Bodies.checkTexts(expected, tree, body);
+            BodyKinds.checkTexts(expected, tree, body);
         }
         try (JsonParser parser = Json.mapper().treeAsTokens(tree)) {
             parser.nextToken();
@@ -172,22 +173,22 @@ public final class KindCodec {
     private ObjectNode read(TypedReader reader, byte[] body) {
         try {
             return reader.read(type);
-        } catch (Refused e) {
-            Bodies.checkTexts(expected, body);
-            Bodies.checkKind(expected, type, Bodies.rootTexts(body));
+        } catch (DecodingException e) {
+            BodyKinds.checkTexts(expected, body);
+            BodyKinds.checkKind(expected, type, BodyKinds.rootTexts(body));
             throw refused(e.why().text());
         }
     }
 
     private Decoded finish(ObjectNode object, TypedReader reader, byte[] body, List<String> earlier) {
-        Unreadable problem = reader.typeError();
+        DecodingError problem = reader.typeError();
         if (problem != null) {
-            Bodies.checkTexts(expected, body);
+            BodyKinds.checkTexts(expected, body);
         }
-        GroupVersionKind said = Bodies.checkKind(
+        GroupVersionKind said = BodyKinds.checkKind(
                 expected,
                 type,
-                new Bodies.RootTexts(
+                new BodyKinds.RootTexts(
                         object.path("apiVersion").asString(""),
                         object.path("kind").asString(""),
                         body));
@@ -216,7 +217,7 @@ public final class KindCodec {
 
     /** Creates the error for a body in another encoding whose header cannot be parsed. */
     public ApiException unrecognized(String why, byte[] body) {
-        return Bodies.unrecognized(expected, why, body);
+        return BodyKinds.unrecognized(expected, why, body);
     }
 
     /** Creates the error for a body of this kind that cannot be decoded. */
@@ -237,7 +238,7 @@ public final class KindCodec {
 
     /** Creates the error for a body that is not JSON or does not declare its kind. */
     public static ApiException unrecognized(GroupVersionKind kind, String why, byte[] body) {
-        return Bodies.unrecognized(kind, why, body);
+        return BodyKinds.unrecognized(kind, why, body);
     }
 
     /**
@@ -245,28 +246,28 @@ public final class KindCodec {
      *
      * @return the declared version and kind, either of which may be empty
      */
-    public static GroupVersionKind said(GroupVersionKind expected, JsonNode root, byte[] body) {
+    public static GroupVersionKind declaredKind(GroupVersionKind expected, JsonNode root, byte[] body) {
         if (!root.isObject() && !root.isNull()) {
-            throw Bodies.unrecognized(expected, Bodies.NO_KIND + Bodies.wrongRoot(root.asToken()), body);
+            throw BodyKinds.unrecognized(expected, BodyKinds.NO_KIND + BodyKinds.wrongRoot(root.asToken()), body);
         }
-        Bodies.checkTexts(expected, root, body);
-        return Bodies.groupVersion(expected, root.path("apiVersion").asString(""), body)
+        BodyKinds.checkTexts(expected, root, body);
+        return BodyKinds.groupVersion(expected, root.path("apiVersion").asString(""), body)
                 .kind(root.path("kind").asString(""));
     }
 
     /** Parses a JSON body without checking it against a type. */
     public static JsonDocument document(GroupVersionKind expected, byte[] body) {
         try {
-            if (!Bodies.notUtf8Json(body)) {
+            if (!BodyKinds.notUtf8Json(body)) {
                 return JsonDocument.read(body);
             }
         } catch (ApiException e) {
             // Reported below, with kube-apiserver's message.
         }
-        throw unrecognized(expected, Bodies.NO_KIND + Bodies.syntaxProblem(body), body);
+        throw unrecognized(expected, BodyKinds.NO_KIND + BodyKinds.syntaxProblem(body), body);
     }
 
     private ApiException unreadableJson(byte[] body) {
-        return Bodies.unrecognized(expected, Bodies.NO_KIND + Bodies.syntaxProblem(body), body);
+        return BodyKinds.unrecognized(expected, BodyKinds.NO_KIND + BodyKinds.syntaxProblem(body), body);
     }
 }

@@ -39,19 +39,19 @@ public final class MetadataCodec {
             parser.nextToken();
             TypedReader reader = new TypedReader(parser, "metadata");
             ObjectNode metadata = reader.read(TYPE);
-            Unreadable problem = reader.typeError();
+            DecodingError problem = reader.typeError();
             if (problem != null) {
                 throw ApiException.badRequest(problem.text());
             }
-            Completion.STORED.complete(metadata, TYPE);
+            Normalization.STORED.complete(metadata, TYPE);
             return new Metadata(metadata, reader.problems());
-        } catch (Refused e) {
+        } catch (DecodingException e) {
             throw ApiException.badRequest(e.why().text());
         }
     }
 
     /** Returns the invalid value for which {@link #decode} rejects a tree, or null if it is accepted. */
-    public static @Nullable Unreadable unreadable(JsonNode tree) {
+    public static @Nullable DecodingError unreadable(JsonNode tree) {
         return KindCodec.unreadable(tree, TYPE);
     }
 }

@@ -43,7 +43,7 @@ final class TypedReader {
     private final StringBuilder path = new StringBuilder();
     private final List<String> fieldStack = new ArrayList<>();
     private @Nullable StructType context;
-    private @Nullable Unreadable typeError;
+    private @Nullable DecodingError typeError;
 
     TypedReader(JsonParser parser) {
         this(parser, "");
@@ -60,7 +60,7 @@ final class TypedReader {
     /** Reads the value at the parser's current token. */
     ObjectNode read(StructType type) {
         JsonNode value = value(type, null);
-        return value instanceof ObjectNode object ? object : (ObjectNode) Zero.ofType(type);
+        return value instanceof ObjectNode object ? object : (ObjectNode) ZeroValues.ofType(type);
     }
 
     /** Checks that a nested value can be decoded. */
@@ -70,7 +70,7 @@ final class TypedReader {
 
     /** Returns the first type mismatch, or null if there was none. */
     @Nullable
-    Unreadable typeError() {
+    DecodingError typeError() {
         return typeError;
     }
 
@@ -90,7 +90,7 @@ final class TypedReader {
                     yield null;
                 }
                 JsonNode value = value(pointer.target(), existing);
-                yield value == null ? Zero.pointedTo(pointer.target()) : value;
+                yield value == null ? ZeroValues.pointedTo(pointer.target()) : value;
             }
             case GoType.Basic basic -> token == JsonToken.VALUE_NULL ? existing : basic(basic, token);
             case StructType struct -> struct(struct, token, existing);
@@ -214,7 +214,7 @@ final class TypedReader {
         ObjectNode object = Json.object();
         for (int i = 0; i < values.length; i++) {
             Field field = fields.get(i);
-            JsonNode value = values[i] == null ? Zero.ofField(field) : values[i];
+            JsonNode value = values[i] == null ? ZeroValues.ofField(field) : values[i];
             if (value != null) {
                 object.set(field.name(), value);
             }
@@ -234,7 +234,7 @@ final class TypedReader {
         while (parser.nextToken() != JsonToken.END_ARRAY) {
             path.append('[').append(array.size()).append(']');
             JsonNode element = value(type.element(), null);
-            array.add(element == null ? Zero.ofElement(type.element()) : element);
+            array.add(element == null ? ZeroValues.ofElement(type.element()) : element);
             path.setLength(length);
         }
         return array;
@@ -260,7 +260,7 @@ final class TypedReader {
                 problem("duplicate field");
             }
             JsonNode element = value(type.value(), null);
-            object.set(name, element == null ? Zero.ofElement(type.value()) : element);
+            object.set(name, element == null ? ZeroValues.ofElement(type.value()) : element);
             sorted &= last.compareTo(name) <= 0;
             last = name;
             path.setLength(length);
@@ -284,7 +284,7 @@ final class TypedReader {
                 String text = parser.getString();
                 String canonical = GoBytes.canonical(text);
                 if (canonical == null) {
-                    remember(new Unreadable.Malformed(GoBytes.problem(text)));
+                    remember(new DecodingError.Malformed(GoBytes.problem(text)));
                     yield null;
                 }
                 yield StringNode.valueOf(canonical);
@@ -326,7 +326,7 @@ final class TypedReader {
             return null;
         }
         if (token != JsonToken.VALUE_STRING) {
-            throw new Refused(wrongType(named(token), "string"));
+            throw new DecodingException(wrongType(named(token), "string"));
         }
         String time = GoTime.normal(parser.getString(), micro);
         return time == null ? null : StringNode.valueOf(time);
@@ -345,7 +345,7 @@ final class TypedReader {
         try {
             return StringNode.valueOf(Quantity.parse(text).toString());
         } catch (QuantityFormatException e) {
-            throw new Refused(e.message());
+            throw new DecodingException(e.message());
         }
     }
 
@@ -361,7 +361,8 @@ final class TypedReader {
             JsonNode number = integer(int32, token);
             return number == null ? IntNode.valueOf(0) : number;
         }
-        throw new Refused(wrongType(token.isNumeric() ? "number " + parser.getString() : named(token), "int32"));
+        throw new DecodingException(
+                wrongType(token.isNumeric() ? "number " + parser.getString() : named(token), "int32"));
     }
 
     private @Nullable JsonNode schemaOr(GoType.Form form, JsonToken token) {
@@ -381,13 +382,13 @@ final class TypedReader {
         return switch (form) {
             case SCHEMA_OR_BOOL -> {
                 if (!token.isBoolean()) {
-                    throw new Refused("boolean or JSON schema expected");
+                    throw new DecodingException("boolean or JSON schema expected");
                 }
                 yield BooleanNode.valueOf(token == JsonToken.VALUE_TRUE);
             }
             case SCHEMA_OR_STRINGS -> {
                 if (token != JsonToken.START_ARRAY) {
-                    throw new Refused("string array or JSON schema expected");
+                    throw new DecodingException("string array or JSON schema expected");
                 }
                 yield elements(new GoType.Basic(GoType.Primitive.STRING, "string"));
             }
@@ -399,7 +400,7 @@ final class TypedReader {
         ArrayNode array = Json.array();
         while (parser.nextToken() != JsonToken.END_ARRAY) {
             JsonNode element = value(type, null);
-            array.add(element == null ? Zero.ofElement(type) : element);
+            array.add(element == null ? ZeroValues.ofElement(type) : element);
         }
         return array;
     }
@@ -420,16 +421,16 @@ final class TypedReader {
         return null;
     }
 
-    private void remember(Unreadable problem) {
+    private void remember(DecodingError problem) {
         if (typeError == null) {
             typeError = problem;
         }
     }
 
-    private Unreadable wrongType(String found, String type) {
+    private DecodingError wrongType(String found, String type) {
         StructType owner = context;
         String place = owner == null ? "" : owner.simpleName() + "." + String.join(".", fieldStack);
-        return new Unreadable.WrongType(found, place, type);
+        return new DecodingError.WrongType(found, place, type);
     }
 
     private static String named(JsonToken token) {

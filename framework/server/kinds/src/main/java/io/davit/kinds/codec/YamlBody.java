@@ -65,11 +65,11 @@ public final class YamlBody {
     private boolean tooDeep;
 
     /** Thrown if the input is not valid YAML or exceeds a limit. */
-    public static final class Unreadable extends Exception {
+    public static final class InvalidYamlException extends Exception {
 
         private static final long serialVersionUID = 1L;
 
-        Unreadable(String message) {
+        InvalidYamlException(String message) {
             super(message, null, false, false);
         }
 
@@ -84,14 +84,14 @@ public final class YamlBody {
     }
 
     /** Parses the first document. */
-    public static YamlBody read(byte[] text) throws Unreadable {
+    public static YamlBody read(byte[] text) throws InvalidYamlException {
         YamlBody body = new YamlBody(parse(text));
         body.document();
         return body;
     }
 
     /** Parses all documents, such as a file of manifests. The limits apply to their total. */
-    public static List<YamlBody> readAll(byte[] text) throws Unreadable {
+    public static List<YamlBody> readAll(byte[] text) throws InvalidYamlException {
         Iterator<Event> events = parse(text);
         List<YamlBody> all = new ArrayList<>();
         YamlBody body = new YamlBody(events);
@@ -105,10 +105,10 @@ public final class YamlBody {
         return all;
     }
 
-    private static Iterator<Event> parse(byte[] text) throws Unreadable {
-        String characters = YamlText.of(text);
+    private static Iterator<Event> parse(byte[] text) throws InvalidYamlException {
+        String characters = YamlCharset.of(text);
         if (FlowDepth.exceeds(Json.MAX_DEPTH, characters)) {
-            throw new Unreadable(TOO_DEEP);
+            throw new InvalidYamlException(TOO_DEEP);
         }
         LoadSettings settings =
                 LoadSettings.builder().setCodePointLimit(MAX_BYTES).build();
@@ -136,15 +136,15 @@ public final class YamlBody {
     }
 
     /** Reads the next document; returns false if there is none. */
-    private boolean document() throws Unreadable {
+    private boolean document() throws InvalidYamlException {
         try {
             return nextDocument();
         } catch (MarkedYamlEngineException e) {
-            throw new Unreadable(YamlSyntax.complaint(e, last));
+            throw new InvalidYamlException(YamlSyntaxErrors.complaint(e, last));
         } catch (YamlVersionException e) {
-            throw new Unreadable("yaml: found incompatible YAML document");
+            throw new InvalidYamlException("yaml: found incompatible YAML document");
         } catch (YamlEngineException e) {
-            throw new Unreadable("yaml: " + e.getMessage());
+            throw new InvalidYamlException("yaml: " + e.getMessage());
         }
     }
 
@@ -152,14 +152,15 @@ public final class YamlBody {
      * Returns the next event and enforces the depth limits, even for skipped content, because parsing time grows with
      * the depth of flow-style collections.
      */
-    private Event next() throws Unreadable {
+    private Event next() throws InvalidYamlException {
         last = events.next();
         if (last instanceof CollectionStartEvent start) {
             depth++;
             levels += start.isFlow() ? depth : 0;
             tooDeep = depth > Json.MAX_DEPTH || levels > MAX_LEVELS;
             if (tooDeep) {
-                throw new Unreadable(depth > Json.MAX_DEPTH ? TOO_DEEP : "yaml: too many nested lists and maps");
+                throw new InvalidYamlException(
+                        depth > Json.MAX_DEPTH ? TOO_DEEP : "yaml: too many nested lists and maps");
             }
         }
         if (last instanceof CollectionEndEvent) {
@@ -168,7 +169,7 @@ public final class YamlBody {
         return last;
     }
 
-    private boolean nextDocument() throws Unreadable {
+    private boolean nextDocument() throws InvalidYamlException {
         while (events.hasNext()) {
             Event event = next();
             if (event.getEventId() == Event.ID.DocumentStart) {
@@ -176,7 +177,7 @@ public final class YamlBody {
                     Event first = next();
                     line = first.getStartMark().map(Mark::getLine).orElse(0) + 1;
                     root = node(first);
-                } catch (Unreadable e) {
+                } catch (InvalidYamlException e) {
                     if (!tooDeep) {
                         readOn();
                     }
@@ -192,22 +193,22 @@ public final class YamlBody {
     /**
      * Reads to the end of the document, because a syntax error anywhere in it takes precedence over semantic errors.
      */
-    private void readOn() throws Unreadable {
+    private void readOn() throws InvalidYamlException {
         while (events.hasNext() && next().getEventId() != Event.ID.DocumentEnd) {
             // Only syntax errors matter here.
         }
     }
 
-    private JsonNode node(Event event) throws Unreadable {
+    private JsonNode node(Event event) throws InvalidYamlException {
         if (++nodes > MAX_NODES) {
-            throw new Unreadable("yaml: document contains excessive aliasing");
+            throw new InvalidYamlException("yaml: document contains excessive aliasing");
         }
         return switch (event) {
             case AliasEvent alias -> aliased(alias);
             case ScalarEvent scalar -> anchored(scalar, scalar(scalar));
             case SequenceStartEvent start -> sequence(start);
             case MappingStartEvent start -> mapping(start);
-            default -> throw new Unreadable("yaml: unexpected " + event.getEventId());
+            default -> throw new InvalidYamlException("yaml: unexpected " + event.getEventId());
         };
     }
 
@@ -216,31 +217,31 @@ public final class YamlBody {
         return node;
     }
 
-    private JsonNode aliased(AliasEvent alias) throws Unreadable {
+    private JsonNode aliased(AliasEvent alias) throws InvalidYamlException {
         String name = alias.getAlias().getValue();
         JsonNode node = anchors.get(name);
         if (open.contains(name)) {
-            throw new Unreadable("yaml: anchor '" + name + "' value contains itself");
+            throw new InvalidYamlException("yaml: anchor '" + name + "' value contains itself");
         }
         if (node == null) {
-            throw new Unreadable("yaml: unknown anchor '" + name + "' referenced");
+            throw new InvalidYamlException("yaml: unknown anchor '" + name + "' referenced");
         }
         count(node);
         return node.deepCopy();
     }
 
     /** Counts nodes, including copies made for aliases, so that a short document cannot expand without limit. */
-    private void count(JsonNode node) throws Unreadable {
+    private void count(JsonNode node) throws InvalidYamlException {
         nodes += 1;
         if (nodes > MAX_NODES) {
-            throw new Unreadable("yaml: document contains excessive aliasing");
+            throw new InvalidYamlException("yaml: document contains excessive aliasing");
         }
         for (JsonNode child : node) {
             count(child);
         }
     }
 
-    private ArrayNode sequence(SequenceStartEvent start) throws Unreadable {
+    private ArrayNode sequence(SequenceStartEvent start) throws InvalidYamlException {
         enter(start);
         ArrayNode array = Json.array();
         for (Event event = next(); event.getEventId() != Event.ID.SequenceEnd; event = next()) {
@@ -250,7 +251,7 @@ public final class YamlBody {
         return array;
     }
 
-    private ObjectNode mapping(MappingStartEvent start) throws Unreadable {
+    private ObjectNode mapping(MappingStartEvent start) throws InvalidYamlException {
         enter(start);
         ObjectNode object = Json.object();
         ObjectNode merged = Json.object();
@@ -287,7 +288,7 @@ public final class YamlBody {
     }
 
     /** Applies a merge key. The map's own keys take precedence, followed by the merged maps in order. */
-    private static void merge(JsonNode from, ObjectNode into) throws Unreadable {
+    private static void merge(JsonNode from, ObjectNode into) throws InvalidYamlException {
         if (from instanceof ObjectNode object) {
             object.properties().forEach(member -> into.putIfAbsent(member.getKey(), member.getValue()));
         } else if (from instanceof ArrayNode array) {
@@ -295,23 +296,23 @@ public final class YamlBody {
                 merge(element, into);
             }
         } else {
-            throw new Unreadable("yaml: map merge requires map or sequence of maps as the value");
+            throw new InvalidYamlException("yaml: map merge requires map or sequence of maps as the value");
         }
     }
 
-    private String key(JsonNode key) throws Unreadable {
+    private String key(JsonNode key) throws InvalidYamlException {
         if (key.isContainer()) {
-            throw new Unreadable("yaml: invalid map key: " + YamlKey.shown(key));
+            throw new InvalidYamlException("yaml: invalid map key: " + YamlKey.shown(key));
         }
         if (key.isNull()) {
             JsonNode value = node(next());
             String shown = value.isNull() ? "<nil>" : value.isString() ? value.asString() : YamlKey.shown(value);
-            throw new Unreadable("unsupported map key of type: %!s(<nil>), key: <nil>, value: " + shown);
+            throw new InvalidYamlException("unsupported map key of type: %!s(<nil>), key: <nil>, value: " + shown);
         }
         return key.asString("");
     }
 
-    private static JsonNode scalar(ScalarEvent event) throws Unreadable {
+    private static JsonNode scalar(ScalarEvent event) throws InvalidYamlException {
         @Nullable String tag = event.getTag().orElse(null);
         if (tag == null) {
             return event.getScalarStyle() == ScalarStyle.PLAIN

@@ -33,25 +33,25 @@ final class YamlScalar {
         return StringNode.valueOf(Unicode.text(value));
     }
 
-    static JsonNode binary(String value) throws YamlBody.Unreadable {
+    static JsonNode binary(String value) throws YamlBody.InvalidYamlException {
         try {
             byte[] bytes = Base64.getDecoder().decode(value.replaceAll("\\s", ""));
             return text(new String(bytes, StandardCharsets.UTF_8));
         } catch (IllegalArgumentException e) {
-            throw new YamlBody.Unreadable("yaml: !!binary value contains invalid base64 data");
+            throw new YamlBody.InvalidYamlException("yaml: !!binary value contains invalid base64 data");
         }
     }
 
     /** Resolves a scalar with an explicit tag. */
-    static JsonNode tagged(String value, String tag) throws YamlBody.Unreadable {
+    static JsonNode tagged(String value, String tag) throws YamlBody.InvalidYamlException {
         JsonNode read = plain(value);
         if (read.isString()) {
-            throw new YamlBody.Unreadable("yaml: cannot decode !!str `" + value + "` as a !!" + tag);
+            throw new YamlBody.InvalidYamlException("yaml: cannot decode !!str `" + value + "` as a !!" + tag);
         }
         return read;
     }
 
-    static JsonNode plain(String value) throws YamlBody.Unreadable {
+    static JsonNode plain(String value) throws YamlBody.InvalidYamlException {
         if (NULLS.contains(value)) {
             return NullNode.getInstance();
         }
@@ -66,7 +66,7 @@ final class YamlScalar {
             return text(value);
         }
         if (NOT_FINITE.matcher(value).matches()) {
-            throw new YamlBody.Unreadable("json: unsupported value: " + notFinite(value));
+            throw new YamlBody.InvalidYamlException("json: unsupported value: " + notFinite(value));
         }
         JsonNode number = value.length() > MAX_DIGITS ? null : number(value);
         return number == null ? text(value) : number;

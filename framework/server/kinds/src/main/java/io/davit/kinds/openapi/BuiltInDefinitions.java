@@ -69,7 +69,7 @@ final class BuiltInDefinitions {
             return struct(struct);
         }
         return name.equals(PATCH)
-                ? described(Texts.PATCH).put("type", "object")
+                ? described(StaticDescriptions.PATCH).put("type", "object")
                 : form((GoType.Custom) types.type(name));
     }
 
@@ -109,7 +109,7 @@ final class BuiltInDefinitions {
             everywhere.add(new GroupVersion("", "v1"));
             everywhere.addAll(groupVersions);
             ArrayNode kinds = schema.putArray("x-kubernetes-group-version-kind");
-            everywhere.forEach(groupVersion -> kinds.add(Kinds.node(groupVersion.kind(type.simpleName()))));
+            everywhere.forEach(groupVersion -> kinds.add(KindExtension.node(groupVersion.kind(type.simpleName()))));
         } else if (facts.path("kind").isObject()) {
             schema.putArray("x-kubernetes-group-version-kind").add(facts.path("kind"));
         }
@@ -213,7 +213,7 @@ final class BuiltInDefinitions {
 
     private ObjectNode form(GoType.Custom type) {
         String text = Descriptions.get().of(type.name()).text();
-        ObjectNode schema = described(text.isEmpty() ? Texts.of(type.form()) : text);
+        ObjectNode schema = described(text.isEmpty() ? StaticDescriptions.of(type.form()) : text);
         boolean v3 = dialect == Dialect.V3;
         switch (type.form()) {
             case TIME, MICRO_TIME -> schema.put("type", "string").put("format", "date-time");

@@ -56,14 +56,14 @@ final class CustomDefinitions {
         schema.put("type", "object");
         schema.putArray("required").add("items");
         ObjectNode properties = schema.putObject("properties");
-        properties.set("apiVersion", text(Texts.API_VERSION));
+        properties.set("apiVersion", text(StaticDescriptions.API_VERSION));
         ObjectNode items = properties.putObject("items");
-        items.put("description", "List of " + definition.plural() + ". More info: " + Texts.CONVENTIONS);
+        items.put("description", "List of " + definition.plural() + ". More info: " + StaticDescriptions.CONVENTIONS);
         items.put("type", "array");
         items.putObject("items").put("$ref", dialect.reference(name(definition.kind())));
-        properties.set("kind", text(Texts.KIND));
-        properties.set("metadata", reference(Texts.LIST_METADATA, "ListMeta"));
-        schema.putArray("x-kubernetes-group-version-kind").add(Kinds.node(listKind));
+        properties.set("kind", text(StaticDescriptions.KIND));
+        properties.set("metadata", reference(StaticDescriptions.LIST_METADATA, "ListMeta"));
+        schema.putArray("x-kubernetes-group-version-kind").add(KindExtension.node(listKind));
         selectable(definition, schema);
         return schema;
     }

@@ -1,7 +1,7 @@
 package io.davit.kinds.openapi;
 
 import io.davit.kinds.ResourceDefinition;
-import io.davit.kinds.openapi.Operation.Answer;
+import io.davit.kinds.openapi.Operation.Response;
 import io.davit.model.GroupVersion;
 import io.davit.model.json.Json;
 import java.util.ArrayList;
@@ -81,7 +81,7 @@ final class DocumentWriter {
                         null,
                         List.of(),
                         null,
-                        List.of(new Answer("200", "OK", "io.k8s.apimachinery.pkg.version.Info"), unauthorized()),
+                        List.of(new Response("200", "OK", "io.k8s.apimachinery.pkg.version.Info"), unauthorized()),
                         List.of("application/json"),
                         List.of("application/json"))));
     }
@@ -107,13 +107,13 @@ final class DocumentWriter {
                         null,
                         List.of(),
                         null,
-                        List.of(new Answer("200", "OK", definition), unauthorized()),
+                        List.of(new Response("200", "OK", definition), unauthorized()),
                         ANY,
                         ANY)));
     }
 
-    private static Answer unauthorized() {
-        return new Answer("401", "Unauthorized", "");
+    private static Response unauthorized() {
+        return new Response("401", "Unauthorized", "");
     }
 
     private void add(String path, String tag, List<Operation> operations) {

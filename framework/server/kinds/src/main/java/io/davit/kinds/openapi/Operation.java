@@ -24,7 +24,7 @@ record Operation(
         @Nullable GroupVersionKind kind,
         List<Parameter> parameters,
         @Nullable Body body,
-        List<Answer> answers,
+        List<Response> answers,
         List<String> consumes,
         List<String> produces) {
 
@@ -43,5 +43,5 @@ record Operation(
     record Body(String definition, boolean required) {}
 
     /** A response. {@code definition} is its schema: empty for no content, or {@code string} for plain text. */
-    record Answer(String code, String description, String definition) {}
+    record Response(String code, String description, String definition) {}
 }

@@ -14,7 +14,7 @@ import java.util.function.Predicate;
 /** Derives the query parameters of operations from their options types, such as {@code ListOptions}. */
 final class OperationParameters {
 
-    static final Parameter PRETTY = Parameter.query("pretty", "string", Texts.PRETTY);
+    static final Parameter PRETTY = Parameter.query("pretty", "string", StaticDescriptions.PRETTY);
     static final List<Parameter> WRITE = options("CreateOptions", "dryRun", "fieldManager", "fieldValidation");
     static final List<Parameter> PATCH = options("PatchOptions", "dryRun", "fieldManager", "fieldValidation", "force");
     static final List<Parameter> DELETE = options(

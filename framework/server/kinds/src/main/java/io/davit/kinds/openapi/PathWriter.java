@@ -1,7 +1,7 @@
 package io.davit.kinds.openapi;
 
-import io.davit.kinds.openapi.Operation.Answer;
 import io.davit.kinds.openapi.Operation.Parameter;
+import io.davit.kinds.openapi.Operation.Response;
 import io.davit.model.json.Json;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -68,14 +68,14 @@ final class PathWriter {
             }
         }
         ObjectNode responses = node.putObject("responses");
-        for (Answer answer : operation.answers()) {
-            responses.set(answer.code(), answer(answer, operation.produces()));
+        for (Response response : operation.answers()) {
+            responses.set(response.code(), answer(response, operation.produces()));
         }
         if (!operation.action().isEmpty()) {
             node.put("x-kubernetes-action", operation.action());
         }
         if (operation.kind() != null) {
-            node.set("x-kubernetes-group-version-kind", Kinds.node(operation.kind()));
+            node.set("x-kubernetes-group-version-kind", KindExtension.node(operation.kind()));
         }
         return node;
     }
@@ -122,13 +122,13 @@ final class PathWriter {
         return node;
     }
 
-    private ObjectNode answer(Answer answer, List<String> produces) {
-        ObjectNode node = Json.object().put("description", answer.description());
-        if (!answer.definition().isEmpty()) {
+    private ObjectNode answer(Response response, List<String> produces) {
+        ObjectNode node = Json.object().put("description", response.description());
+        if (!response.definition().isEmpty()) {
             if (dialect == Dialect.V2) {
-                node.set("schema", schema(answer.definition()));
+                node.set("schema", schema(response.definition()));
             } else {
-                node.set("content", content(produces, answer.definition()));
+                node.set("content", content(produces, response.definition()));
             }
         }
         return node;

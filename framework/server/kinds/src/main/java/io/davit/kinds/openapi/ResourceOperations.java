@@ -12,9 +12,9 @@ import static io.davit.kinds.openapi.OperationParameters.with;
 
 import io.davit.kinds.ResourceDefinition;
 import io.davit.kinds.Subresource;
-import io.davit.kinds.openapi.Operation.Answer;
 import io.davit.kinds.openapi.Operation.Body;
 import io.davit.kinds.openapi.Operation.Parameter;
+import io.davit.kinds.openapi.Operation.Response;
 import io.davit.kinds.type.StructType;
 import io.davit.kinds.type.TypeTable;
 import io.davit.model.GroupVersion;
@@ -81,7 +81,8 @@ final class ResourceOperations {
         boolean namespaced = definition.namespaced();
         String plural = definition.plural();
         String scope = namespaced ? "/namespaces/{namespace}/" : "/";
-        List<Parameter> where = namespaced ? List.of(Parameter.path("namespace", Texts.NAMESPACE)) : List.of();
+        List<Parameter> where =
+                namespaced ? List.of(Parameter.path("namespace", StaticDescriptions.NAMESPACE)) : List.of();
         collection(prefix + scope + plural, where);
         one(prefix + scope + plural + "/{name}", with(where, named(definition.kind())));
         if (namespaced && definition.allows("list")) {
@@ -120,7 +121,7 @@ final class ResourceOperations {
         }
         if (definition.allows("delete")) {
             String answered = definition.documentsDeleted() ? object : STATUS;
-            List<Answer> answers = List.of(answer("200", "OK", answered), answer("202", "Accepted", answered));
+            List<Response> answers = List.of(answer("200", "OK", answered), answer("202", "Accepted", answered));
             add(path, delete("delete" + scoped(), "delete", with(DELETE, where), answers));
         }
         if (definition.allows("patch")) {
@@ -197,7 +198,7 @@ final class ResourceOperations {
             String name = "connect" + names() + OperationNames.capitalized(method) + target() + suffix;
             add(path, connection(method, name, to, kind, parameters));
             if (verbs.contains("delete")) {
-                List<Parameter> further = with(parameters, Parameter.path("path", Texts.PATH));
+                List<Parameter> further = with(parameters, Parameter.path("path", StaticDescriptions.PATH));
                 add(path + "/{path}", connection(method, name + "WithPath", to, kind, further));
             }
         }
@@ -284,7 +285,7 @@ final class ResourceOperations {
      */
     private Operation create(
             String name, String subresource, GroupVersionKind kind, String content, List<Parameter> parameters) {
-        List<Answer> answers =
+        List<Response> answers =
                 ok(answer("200", "OK", content), answer("201", "Created", content), answer("202", "Accepted", content));
         String description = subresource.isEmpty()
                 ? "create " + OperationNames.withArticle(kind.kind())
@@ -294,7 +295,7 @@ final class ResourceOperations {
 
     private Operation replace(
             String name, String subresource, GroupVersionKind kind, String content, List<Parameter> parameters) {
-        List<Answer> answers = ok(answer("200", "OK", content), answer("201", "Created", content));
+        List<Response> answers = ok(answer("200", "OK", content), answer("201", "Created", content));
         return write("put", name, "replace " + specified(subresource), "put", kind, content, parameters, answers);
     }
 
@@ -306,7 +307,7 @@ final class ResourceOperations {
             GroupVersionKind kind,
             String content,
             List<Parameter> parameters,
-            List<Answer> answers) {
+            List<Response> answers) {
         return new Operation(
                 method,
                 name,
@@ -344,7 +345,7 @@ final class ResourceOperations {
                 plain());
     }
 
-    private Operation delete(String name, String action, List<Parameter> parameters, List<Answer> answers) {
+    private Operation delete(String name, String action, List<Parameter> parameters, List<Response> answers) {
         return new Operation(
                 "delete",
                 name,
@@ -355,7 +356,7 @@ final class ResourceOperations {
                 definition.kind(),
                 with(parameters, PRETTY),
                 action.equals("deletecollection") && definition.custom() ? null : new Body(DELETE_OPTIONS, false),
-                ok(answers.toArray(Answer[]::new)),
+                ok(answers.toArray(Response[]::new)),
                 consumed(),
                 plain());
     }
@@ -382,14 +383,14 @@ final class ResourceOperations {
         return definition.custom() ? JSON_OR_YAML : ANY;
     }
 
-    private static List<Answer> ok(Answer... answers) {
-        List<Answer> all = new ArrayList<>(List.of(answers));
+    private static List<Response> ok(Response... answers) {
+        List<Response> all = new ArrayList<>(List.of(answers));
         all.add(answer("401", "Unauthorized", ""));
         return all;
     }
 
-    private static Answer answer(String code, String description, String content) {
-        return new Answer(code, description, content);
+    private static Response answer(String code, String description, String content) {
+        return new Response(code, description, content);
     }
 
     private void add(String path, Operation operation) {

@@ -1,6 +1,6 @@
 package io.davit.kinds.protobuf;
 
-import io.davit.kinds.codec.Zero;
+import io.davit.kinds.codec.ZeroValues;
 import io.davit.kinds.type.Field;
 import io.davit.kinds.type.GoType;
 import io.davit.kinds.type.StructType;
@@ -72,7 +72,7 @@ final class MessageReader {
     private static ObjectNode written(List<Field> fields, @Nullable JsonNode[] slots) {
         ObjectNode object = Json.object();
         for (int i = 0; i < slots.length; i++) {
-            JsonNode value = slots[i] == null ? Zero.ofField(fields.get(i)) : slots[i];
+            JsonNode value = slots[i] == null ? ZeroValues.ofField(fields.get(i)) : slots[i];
             if (value != null) {
                 object.set(fields.get(i).name(), value);
             }
@@ -91,7 +91,7 @@ final class MessageReader {
         return switch (type) {
             case GoType.Pointer pointer -> {
                 JsonNode value = value(pointer.target(), in, before);
-                yield value == null ? Zero.pointedTo(pointer.target()) : value;
+                yield value == null ? ZeroValues.pointedTo(pointer.target()) : value;
             }
             case GoType.Basic basic -> basic(basic.primitive(), in);
             case GoType.Bytes _ -> {
@@ -149,12 +149,12 @@ final class MessageReader {
             WireReader packed = in.nested();
             while (!packed.done()) {
                 JsonNode value = value(element, packed, null);
-                array.add(value == null ? Zero.ofElement(element) : value);
+                array.add(value == null ? ZeroValues.ofElement(element) : value);
             }
             return array;
         }
         JsonNode value = value(element, in, null);
-        return array.add(value == null ? Zero.ofElement(element) : value);
+        return array.add(value == null ? ZeroValues.ofElement(element) : value);
     }
 
     private static JsonNode texts(WireReader in) throws MalformedException {
@@ -184,7 +184,7 @@ final class MessageReader {
                 default -> entry.skip();
             }
         }
-        object.set(key, value == null ? Zero.ofElement(type.value()) : value);
+        object.set(key, value == null ? ZeroValues.ofElement(type.value()) : value);
         return object;
     }
 

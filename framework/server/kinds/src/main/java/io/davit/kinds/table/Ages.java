@@ -23,12 +23,12 @@ public final class Ages {
 
     /** Returns the age of the object. */
     public static String created(ObjectNode object, Instant now) {
-        return since(Read.text(object, "metadata", "creationTimestamp"), now);
+        return since(Cells.text(object, "metadata", "creationTimestamp"), now);
     }
 
     /** Returns the object's creation time in UTC, or the year 1 if it has none. */
     public static String createdAt(ObjectNode object) {
-        Instant at = instant(Read.text(object, "metadata", "creationTimestamp"));
+        Instant at = instant(Cells.text(object, "metadata", "creationTimestamp"));
         return at == null
                 ? "0001-01-01T00:00:00Z"
                 : DateTimeFormatter.ISO_INSTANT.format(at.truncatedTo(ChronoUnit.SECONDS));

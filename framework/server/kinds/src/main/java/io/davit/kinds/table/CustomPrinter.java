@@ -20,12 +20,12 @@ import tools.jackson.databind.node.StringNode;
 final class CustomPrinter {
 
     private static final PrinterColumn AGE =
-            new PrinterColumn("Age", "date", "", Columns.CREATED, 0, ".metadata.creationTimestamp");
+            new PrinterColumn("Age", "date", "", TablePrinterBuilder.CREATED, 0, ".metadata.creationTimestamp");
 
     private CustomPrinter() {}
 
     static TablePrinter of(List<PrinterColumn> columns) {
-        Columns built = Columns.named();
+        TablePrinterBuilder built = TablePrinterBuilder.named();
         for (PrinterColumn each : columns.isEmpty() ? List.of(AGE) : columns) {
             Optional<JsonPath> path = JsonPath.parse(each.jsonPath());
             if (path.isEmpty()) {
@@ -36,7 +36,7 @@ final class CustomPrinter {
         return built.build();
     }
 
-    private static void add(Columns built, PrinterColumn column, JsonPath path) {
+    private static void add(TablePrinterBuilder built, PrinterColumn column, JsonPath path) {
         String description = column.description().isEmpty()
                 ? "Custom resource definition column (in JSONPath format): " + column.jsonPath()
                 : column.description();
@@ -67,7 +67,7 @@ final class CustomPrinter {
         if (value.isNull()) {
             return "<no value>";
         }
-        return value.isContainer() ? PlainText.json(value) : PlainText.of(value);
+        return value.isContainer() ? GoValueFormat.json(value) : GoValueFormat.of(value);
     }
 
     private static long whole(JsonNode value) {

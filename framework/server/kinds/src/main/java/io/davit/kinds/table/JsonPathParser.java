@@ -146,7 +146,7 @@ final class JsonPathParser {
                 throw new JsonPathException("unterminated quoted string");
             }
         }
-        return new Literal(StringNode.valueOf(Unquoted.of(text.substring(start, at++), quote)));
+        return new Literal(StringNode.valueOf(GoStringLiteral.of(text.substring(start, at++), quote)));
     }
 
     private void bracket() throws JsonPathException {

@@ -17,7 +17,7 @@ public final class Selectors {
         if (all.stream().anyMatch(each -> each.text.isEmpty())) {
             return "<error>";
         }
-        return all.isEmpty() ? Read.NONE : joined(all);
+        return all.isEmpty() ? Cells.NONE : joined(all);
     }
 
     /** Formats the selector; returns an empty string if it is empty or invalid. */
@@ -38,11 +38,11 @@ public final class Selectors {
     }
 
     private static Requirement expression(JsonNode expression) {
-        String key = Read.text(expression, "key");
-        String values = "(" + String.join(",", new TreeSet<>(Read.texts(expression.path("values")))) + ")";
+        String key = Cells.text(expression, "key");
+        String values = "(" + String.join(",", new TreeSet<>(Cells.texts(expression.path("values")))) + ")";
         return new Requirement(
                 key,
-                switch (Read.text(expression, "operator")) {
+                switch (Cells.text(expression, "operator")) {
                     case "In" -> key + " in " + values;
                     case "NotIn" -> key + " notin " + values;
                     case "Exists" -> key;

@@ -5,10 +5,11 @@ import java.util.List;
 /** Table printers that are not specific to a kind. */
 public final class TablePrinters {
 
-    private static final TablePrinter CREATED_AT = Columns.named().createdAt().build();
-    private static final TablePrinter SCALE = Columns.named()
-            .integer("Desired", "The desired number of replicas.", s -> Read.integer(s, "spec", "replicas"))
-            .integer("Available", "The current number of replicas.", s -> Read.integer(s, "status", "replicas"))
+    private static final TablePrinter CREATED_AT =
+            TablePrinterBuilder.named().createdAt().build();
+    private static final TablePrinter SCALE = TablePrinterBuilder.named()
+            .integer("Desired", "The desired number of replicas.", s -> Cells.integer(s, "spec", "replicas"))
+            .integer("Available", "The current number of replicas.", s -> Cells.integer(s, "status", "replicas"))
             .age()
             .build();
 
@@ -21,7 +22,7 @@ public final class TablePrinters {
 
     /** Returns a printer for the name and the age. */
     public static TablePrinter age() {
-        return Columns.named().age().build();
+        return TablePrinterBuilder.named().age().build();
     }
 
     /** Returns a printer for a CRD's additional printer columns, or for the age if it has none. */

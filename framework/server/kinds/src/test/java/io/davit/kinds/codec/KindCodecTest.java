@@ -128,7 +128,7 @@ class KindCodecTest {
                         "duplicate field \"metadata\"",
                         "duplicate field \"metadata.labels.a\"");
         assertThat(decoded.object().path("metadata").path("labels")).isEqualTo(tree("{'a':'2'}"));
-        assertThatThrownBy(decoded::refuseProblems)
+        assertThatThrownBy(decoded::requireNoProblems)
                 .hasMessageStartingWith("Deployment in version \"v1\" cannot be handled as a Deployment: "
                         + "strict decoding error: unknown field \"metadata.nam\", unknown field");
     }

@@ -6,7 +6,7 @@ import io.davit.model.error.ApiException;
 import io.davit.model.meta.Meta;
 import io.davit.registry.request.Caller;
 import io.davit.registry.request.Deadline;
-import io.davit.registry.request.Target;
+import io.davit.registry.request.ResourceTarget;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -30,14 +30,14 @@ import tools.jackson.databind.node.ObjectNode;
  */
 public record Attributes(
         Operation operation,
-        Target target,
+        ResourceTarget target,
         String name,
         @Nullable ObjectNode object,
         @Nullable ObjectNode old,
         Caller caller,
         boolean dryRun,
         ObjectNode options,
-        Reinvocation reinvocation,
+        ReinvocationContext reinvocation,
         Consumer<String> warn,
         BiConsumer<String, String> annotate,
         Deadline deadline) {

@@ -17,10 +17,10 @@ public final class DefaultIngressClass implements AdmissionPlugin {
     private static final String IS_DEFAULT = "ingressclass.kubernetes.io/is-default-class";
     private static final String OLD_NAME = "kubernetes.io/ingress.class";
 
-    private final Reads reads;
+    private final AdmissionLister admissionLister;
 
-    public DefaultIngressClass(Reads reads) {
-        this.reads = reads;
+    public DefaultIngressClass(AdmissionLister admissionLister) {
+        this.admissionLister = admissionLister;
     }
 
     @Override
@@ -39,7 +39,7 @@ public final class DefaultIngressClass implements AdmissionPlugin {
                 || spec.has("ingressClassName")) {
             return;
         }
-        ObjectNode found = reads.newest(CLASSES, Reads.annotated(IS_DEFAULT));
+        ObjectNode found = admissionLister.newest(CLASSES, AdmissionLister.annotated(IS_DEFAULT));
         if (found != null) {
             spec.put("ingressClassName", Meta.of(found).name());
         }

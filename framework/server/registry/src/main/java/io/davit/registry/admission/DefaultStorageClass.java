@@ -16,10 +16,10 @@ public final class DefaultStorageClass implements AdmissionPlugin {
     private static final String IS_DEFAULT = "storageclass.kubernetes.io/is-default-class";
     private static final String OLD_NAME = "volume.beta.kubernetes.io/storage-class";
 
-    private final Reads reads;
+    private final AdmissionLister admissionLister;
 
-    public DefaultStorageClass(Reads reads) {
-        this.reads = reads;
+    public DefaultStorageClass(AdmissionLister admissionLister) {
+        this.admissionLister = admissionLister;
     }
 
     @Override
@@ -38,7 +38,7 @@ public final class DefaultStorageClass implements AdmissionPlugin {
                 || spec.has("storageClassName")) {
             return;
         }
-        ObjectNode found = reads.newest(CLASSES, Reads.annotated(IS_DEFAULT));
+        ObjectNode found = admissionLister.newest(CLASSES, AdmissionLister.annotated(IS_DEFAULT));
         if (found != null) {
             spec.put("storageClassName", Meta.of(found).name());
         }

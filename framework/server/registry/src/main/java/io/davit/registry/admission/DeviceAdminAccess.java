@@ -25,10 +25,10 @@ public final class DeviceAdminAccess implements AdmissionPlugin {
     private static final String UNLABELED =
             "admin access to devices requires the `" + LABEL + ": true` label on the containing namespace";
 
-    private final Reads reads;
+    private final AdmissionLister admissionLister;
 
-    public DeviceAdminAccess(Reads reads) {
-        this.reads = reads;
+    public DeviceAdminAccess(AdmissionLister admissionLister) {
+        this.admissionLister = admissionLister;
     }
 
     @Override
@@ -99,7 +99,7 @@ public final class DeviceAdminAccess implements AdmissionPlugin {
     }
 
     private boolean allowed(String namespace) {
-        ObjectNode found = reads.find(NAMESPACES, namespace);
+        ObjectNode found = admissionLister.find(NAMESPACES, namespace);
         return found != null && "true".equals(Meta.of(found).labels().get(LABEL));
     }
 }

@@ -5,7 +5,7 @@ import io.davit.model.GroupVersionResource;
 import io.davit.model.json.Json;
 import io.davit.model.meta.Meta;
 import io.davit.model.quantity.Quantity;
-import io.davit.quota.Amounts;
+import io.davit.quota.ResourceList;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
@@ -29,10 +29,10 @@ public final class LimitRanger implements AdmissionPlugin {
     private static final GroupVersionResource RANGES = new GroupVersionResource("", "v1", "limitranges");
     private static final GroupResource PODS = new GroupResource("", "pods");
 
-    private final Reads reads;
+    private final AdmissionLister admissionLister;
 
-    public LimitRanger(Reads reads) {
-        this.reads = reads;
+    public LimitRanger(AdmissionLister admissionLister) {
+        this.admissionLister = admissionLister;
     }
 
     @Override
@@ -84,7 +84,7 @@ public final class LimitRanger implements AdmissionPlugin {
     }
 
     private List<ObjectNode> ranges(Attributes attributes) {
-        return reads.in(RANGES, attributes.target().namespace()).stream()
+        return admissionLister.in(RANGES, attributes.target().namespace()).stream()
                 .sorted(Comparator.comparing(each -> Meta.of(each).name()))
                 .toList();
     }
@@ -145,22 +145,26 @@ public final class LimitRanger implements AdmissionPlugin {
                     for (String field : List.of("containers", "initContainers")) {
                         for (JsonNode container : spec.path(field)) {
                             JsonNode resources = container.path("resources");
-                            Amounts requests = Amounts.of(resources.path("requests"));
-                            new LimitCheck(limit, requests, Amounts.of(resources.path("limits")), problems).run();
+                            ResourceList requests = ResourceList.of(resources.path("requests"));
+                            new LimitCheck(limit, requests, ResourceList.of(resources.path("limits")), problems).run();
                         }
                     }
                 }
             }
             case "Pod" -> {
                 if (pod) {
-                    new LimitCheck(limit, Amounts.ofPod(spec, "requests"), Amounts.ofPod(spec, "limits"), problems)
+                    new LimitCheck(
+                                    limit,
+                                    ResourceList.ofPod(spec, "requests"),
+                                    ResourceList.ofPod(spec, "limits"),
+                                    problems)
                             .run();
                 }
             }
             case "PersistentVolumeClaim" -> {
                 if (!pod) {
                     JsonNode requests = spec.path("resources").path("requests");
-                    new LimitCheck(limit, Amounts.of(requests), null, problems).run();
+                    new LimitCheck(limit, ResourceList.of(requests), null, problems).run();
                 }
             }
             default -> {
@@ -175,11 +179,11 @@ public final class LimitRanger implements AdmissionPlugin {
      * @param limits null for objects that have no limits
      */
     private record LimitCheck(
-            JsonNode item, Amounts requests, @Nullable Amounts limits, Set<String> problems) {
+            JsonNode item, ResourceList requests, @Nullable ResourceList limits, Set<String> problems) {
 
         void run() {
             String type = item.path("type").asString("");
-            Amounts.of(item.path("min")).each((resource, bound) -> {
+            ResourceList.of(item.path("min")).each((resource, bound) -> {
                 String rule = "minimum " + resource + " usage per " + type + " is " + bound;
                 if (!requests.has(resource)) {
                     problems.add(rule + ".  No request is specified");
@@ -191,7 +195,7 @@ public final class LimitRanger implements AdmissionPlugin {
                     problems.add(rule + ", but limit is " + limits.of(resource));
                 }
             });
-            Amounts.of(item.path("max")).each((resource, bound) -> {
+            ResourceList.of(item.path("max")).each((resource, bound) -> {
                 String rule = "maximum " + resource + " usage per " + type + " is " + bound;
                 if (limits != null && !limits.has(resource)) {
                     problems.add(rule + ".  No limit is specified");
@@ -204,12 +208,12 @@ public final class LimitRanger implements AdmissionPlugin {
                 }
             });
             if (limits != null) {
-                Amounts.of(item.path("maxLimitRequestRatio"))
+                ResourceList.of(item.path("maxLimitRequestRatio"))
                         .each((resource, bound) -> ratio(type, resource, bound, limits));
             }
         }
 
-        private void ratio(String type, String resource, Quantity bound, Amounts present) {
+        private void ratio(String type, String resource, Quantity bound, ResourceList present) {
             String rule = resource + " max limit to request ratio per " + type + " is " + bound;
             if (requests.of(resource).isZero()) {
                 problems.add(rule + ", but no request is specified or request is 0");

@@ -40,10 +40,10 @@ public final class NodeRestriction implements AdmissionPlugin {
     /** The label prefixes that a node may set on itself. */
     private static final List<String> OWN_PREFIXES = List.of("kubelet.kubernetes.io", "node.kubernetes.io");
 
-    private final Reads reads;
+    private final AdmissionLister admissionLister;
 
-    public NodeRestriction(Reads reads) {
-        this.reads = reads;
+    public NodeRestriction(AdmissionLister admissionLister) {
+        this.admissionLister = admissionLister;
     }
 
     @Override
@@ -103,7 +103,7 @@ public final class NodeRestriction implements AdmissionPlugin {
                 }
             }
             case "eviction" -> {
-                if (!isOn(node, reads.find(PODS, attributes.namespace(), attributes.name()))) {
+                if (!isOn(node, admissionLister.find(PODS, attributes.namespace(), attributes.name()))) {
                     throw attributes.forbidden(
                             "node %s can only evict pods with spec.nodeName set to itself".formatted(node));
                 }

@@ -13,10 +13,10 @@ import tools.jackson.databind.node.ObjectNode;
  */
 public final class PersistentVolumeClaimResize implements AdmissionPlugin {
 
-    private final Reads reads;
+    private final AdmissionLister admissionLister;
 
-    public PersistentVolumeClaimResize(Reads reads) {
-        this.reads = reads;
+    public PersistentVolumeClaimResize(AdmissionLister admissionLister) {
+        this.admissionLister = admissionLister;
     }
 
     @Override
@@ -39,7 +39,8 @@ public final class PersistentVolumeClaimResize implements AdmissionPlugin {
             throw refuse(attributes, "Only bound persistent volume claims can be expanded");
         }
         String className = claim.path("spec").path("storageClassName").asString("");
-        ObjectNode storageClass = className.isEmpty() ? null : reads.find(DefaultStorageClass.CLASSES, className);
+        ObjectNode storageClass =
+                className.isEmpty() ? null : admissionLister.find(DefaultStorageClass.CLASSES, className);
         if (storageClass == null || !storageClass.path("allowVolumeExpansion").asBoolean(false)) {
             throw refuse(
                     attributes,

@@ -22,7 +22,7 @@ public final class PodNodeSelector implements AdmissionPlugin {
     private static final String ANNOTATION = "scheduler.alpha.kubernetes.io/node-selector";
     private static final String SELECTOR = "nodeSelector";
 
-    private final Reads reads;
+    private final AdmissionLister admissionLister;
     private final Settings settings;
 
     /**
@@ -41,8 +41,8 @@ public final class PodNodeSelector implements AdmissionPlugin {
         }
     }
 
-    public PodNodeSelector(Reads reads, Settings settings) {
-        this.reads = reads;
+    public PodNodeSelector(AdmissionLister admissionLister, Settings settings) {
+        this.admissionLister = admissionLister;
         this.settings = settings;
     }
 
@@ -104,7 +104,8 @@ public final class PodNodeSelector implements AdmissionPlugin {
     }
 
     private Map<String, String> ofNamespace(Attributes attributes) {
-        ObjectNode namespace = reads.find(NAMESPACES, attributes.target().namespace());
+        ObjectNode namespace =
+                admissionLister.find(NAMESPACES, attributes.target().namespace());
         String own = namespace == null ? null : Meta.of(namespace).annotations().get(ANNOTATION);
         if (own == null) {
             return settings.usual();

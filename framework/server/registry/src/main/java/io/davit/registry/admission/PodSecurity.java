@@ -4,15 +4,15 @@ import io.davit.model.GroupResource;
 import io.davit.model.GroupVersionResource;
 import io.davit.model.error.ApiException;
 import io.davit.model.meta.Meta;
-import io.davit.registry.admission.podsecurity.ExistingPods;
-import io.davit.registry.admission.podsecurity.Judgement;
+import io.davit.registry.admission.podsecurity.EvaluatedPod;
+import io.davit.registry.admission.podsecurity.ExistingPodsCheck;
 import io.davit.registry.admission.podsecurity.LabelChange;
-import io.davit.registry.admission.podsecurity.Pod;
+import io.davit.registry.admission.podsecurity.LevelVersion;
+import io.davit.registry.admission.podsecurity.NamespacePolicy;
+import io.davit.registry.admission.podsecurity.PodSecurityResult;
 import io.davit.registry.admission.podsecurity.PodSecuritySettings;
+import io.davit.registry.admission.podsecurity.PodTemplates;
 import io.davit.registry.admission.podsecurity.PodUpdate;
-import io.davit.registry.admission.podsecurity.Policy;
-import io.davit.registry.admission.podsecurity.Standard;
-import io.davit.registry.admission.podsecurity.Templates;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -32,17 +32,17 @@ public final class PodSecurity implements AdmissionPlugin {
     private static final GroupVersionResource NAMESPACES_V1 = new GroupVersionResource("", "v1", "namespaces");
     private static final GroupVersionResource PODS_V1 = new GroupVersionResource("", "v1", "pods");
 
-    private static final String EXEMPT = Policy.PREFIX + "exempt";
+    private static final String EXEMPT = NamespacePolicy.PREFIX + "exempt";
 
     /** The subresources that do not change a pod's spec. */
     private static final Set<String> HARMLESS_SUBRESOURCES =
             Set.of("exec", "attach", "binding", "eviction", "log", "portforward", "proxy", "status");
 
-    private final Reads reads;
+    private final AdmissionLister admissionLister;
     private final PodSecuritySettings settings;
 
-    public PodSecurity(Reads reads, PodSecuritySettings settings) {
-        this.reads = reads;
+    public PodSecurity(AdmissionLister admissionLister, PodSecuritySettings settings) {
+        this.admissionLister = admissionLister;
         this.settings = settings;
     }
 
@@ -66,7 +66,7 @@ public final class PodSecurity implements AdmissionPlugin {
             }
         } else if (subresource.isEmpty() && resource.equals(NAMESPACES)) {
             judgeLabels(attributes, object);
-        } else if (subresource.isEmpty() && Templates.has(resource)) {
+        } else if (subresource.isEmpty() && PodTemplates.has(resource)) {
             judgeTemplate(attributes, object);
         }
     }
@@ -75,15 +75,15 @@ public final class PodSecurity implements AdmissionPlugin {
         if (isExempt(attributes)) {
             return;
         }
-        Policy policy = policy(attributes);
+        NamespacePolicy policy = policy(attributes);
         if (policy.allowsEverything()) {
-            tell(attributes, Judgement.ALLOWED);
+            tell(attributes, PodSecurityResult.ALLOWED);
             return;
         }
-        Pod pod = Pod.of(object);
+        EvaluatedPod pod = EvaluatedPod.of(object);
         ObjectNode old = attributes.old();
-        if (attributes.operation() == Operation.CREATE || old == null || PodUpdate.matters(pod, Pod.of(old))) {
-            judge(attributes, pod, () -> Judgement.ofPod(policy, pod));
+        if (attributes.operation() == Operation.CREATE || old == null || PodUpdate.matters(pod, EvaluatedPod.of(old))) {
+            judge(attributes, pod, () -> PodSecurityResult.ofPod(policy, pod));
         }
     }
 
@@ -91,13 +91,13 @@ public final class PodSecurity implements AdmissionPlugin {
         if (isExempt(attributes)) {
             return;
         }
-        Policy policy = policy(attributes);
-        if (policy.saysNothing()) {
+        NamespacePolicy policy = policy(attributes);
+        if (policy.neverWarnsOrAudits()) {
             return;
         }
-        Pod template = Templates.find(attributes.target().groupResource(), object);
+        EvaluatedPod template = PodTemplates.find(attributes.target().groupResource(), object);
         if (template != null) {
-            judge(attributes, template, () -> Judgement.ofTemplate(policy, template));
+            judge(attributes, template, () -> PodSecurityResult.ofTemplate(policy, template));
         }
     }
 
@@ -110,7 +110,7 @@ public final class PodSecurity implements AdmissionPlugin {
         return !why.isEmpty();
     }
 
-    private void judge(Attributes attributes, Pod pod, Supplier<Judgement> judgement) {
+    private void judge(Attributes attributes, EvaluatedPod pod, Supplier<PodSecurityResult> judgement) {
         if (settings.exempts(pod)) {
             attributes.annotate().accept(EXEMPT, "runtimeClass");
         } else {
@@ -118,27 +118,27 @@ public final class PodSecurity implements AdmissionPlugin {
         }
     }
 
-    private Policy policy(Attributes attributes) {
+    private NamespacePolicy policy(Attributes attributes) {
         String namespace = attributes.target().namespace();
-        Map<String, String> labels = reads.labels(NAMESPACES_V1, namespace);
+        Map<String, String> labels = admissionLister.labels(NAMESPACES_V1, namespace);
         if (labels == null) {
             throw ApiException.notFound(NAMESPACES, namespace);
         }
         return settings.policy(labels);
     }
 
-    private static void tell(Attributes attributes, Judgement judgement) {
-        judgement.notes().forEach((key, text) -> attributes.annotate().accept(Policy.PREFIX + key, text));
-        if (!judgement.refusal().isEmpty()) {
-            throw ApiException.forbidden(PODS, attributes.target().name(), judgement.refusal());
+    private static void tell(Attributes attributes, PodSecurityResult result) {
+        result.notes().forEach((key, text) -> attributes.annotate().accept(NamespacePolicy.PREFIX + key, text));
+        if (!result.refusal().isEmpty()) {
+            throw ApiException.forbidden(PODS, attributes.target().name(), result.refusal());
         }
-        if (!judgement.warning().isEmpty()) {
-            attributes.warn().accept(judgement.warning());
+        if (!result.warning().isEmpty()) {
+            attributes.warn().accept(result.warning());
         }
     }
 
     private void judgeLabels(Attributes attributes, ObjectNode namespace) {
-        Policy policy = settings.policy(Meta.of(namespace).labels());
+        NamespacePolicy policy = settings.policy(Meta.of(namespace).labels());
         ObjectNode old = attributes.old();
         LabelChange change = attributes.operation() == Operation.CREATE || old == null
                 ? LabelChange.of(policy)
@@ -149,14 +149,15 @@ public final class PodSecurity implements AdmissionPlugin {
                 // Nothing to report.
             }
             case LabelChange.Refused(var causes) -> throw ApiException.invalid("", "Namespace", name, causes);
-            case LabelChange.Tightened(Standard enforce) ->
+            case LabelChange.Tightened(LevelVersion enforce) ->
                 warnings(name, enforce).forEach(attributes.warn());
         }
     }
 
-    private List<String> warnings(String namespace, Standard enforce) {
+    private List<String> warnings(String namespace, LevelVersion enforce) {
         return settings.exemption(namespace, "").isEmpty()
-                ? ExistingPods.warnings(namespace, enforce, settings, reads.later(PODS_V1, namespace), System::nanoTime)
+                ? ExistingPodsCheck.warnings(
+                        namespace, enforce, settings, admissionLister.later(PODS_V1, namespace), System::nanoTime)
                 : List.of();
     }
 }

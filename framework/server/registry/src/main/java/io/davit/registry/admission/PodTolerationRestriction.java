@@ -34,7 +34,7 @@ public final class PodTolerationRestriction implements AdmissionPlugin {
                     .put("operator", "Exists")
                     .put("effect", "NoSchedule"));
 
-    private final Reads reads;
+    private final AdmissionLister admissionLister;
     private final Settings settings;
 
     /** The defaults for namespaces without annotations. An empty allowlist allows everything. */
@@ -43,8 +43,8 @@ public final class PodTolerationRestriction implements AdmissionPlugin {
         public static final Settings NONE = new Settings(Json.array(), Json.array());
     }
 
-    public PodTolerationRestriction(Reads reads, Settings settings) {
-        this.reads = reads;
+    public PodTolerationRestriction(AdmissionLister admissionLister, Settings settings) {
+        this.admissionLister = admissionLister;
         this.settings = settings;
     }
 
@@ -96,7 +96,8 @@ public final class PodTolerationRestriction implements AdmissionPlugin {
 
     /** Returns null if the namespace does not have the annotation. */
     private @Nullable ArrayNode ofNamespace(Attributes attributes, String annotation) {
-        ObjectNode namespace = reads.find(NAMESPACES, attributes.target().namespace());
+        ObjectNode namespace =
+                admissionLister.find(NAMESPACES, attributes.target().namespace());
         String text =
                 namespace == null ? null : Meta.of(namespace).annotations().get(annotation);
         if (text == null) {

@@ -18,10 +18,10 @@ public final class PodTopologyLabels implements AdmissionPlugin {
     private static final GroupVersionResource NODES = new GroupVersionResource("", "v1", "nodes");
     private static final List<String> LABELS = List.of("topology.kubernetes.io/region", "topology.kubernetes.io/zone");
 
-    private final Reads reads;
+    private final AdmissionLister admissionLister;
 
-    public PodTopologyLabels(Reads reads) {
-        this.reads = reads;
+    public PodTopologyLabels(AdmissionLister admissionLister) {
+        this.admissionLister = admissionLister;
     }
 
     @Override
@@ -36,7 +36,7 @@ public final class PodTopologyLabels implements AdmissionPlugin {
             return;
         }
         String node = node(attributes, object);
-        @Nullable Map<String, String> present = node.isEmpty() ? null : reads.labels(NODES, node);
+        @Nullable Map<String, String> present = node.isEmpty() ? null : admissionLister.labels(NODES, node);
         if (present == null) {
             return;
         }

@@ -22,10 +22,10 @@ public final class Priority implements AdmissionPlugin {
             new GroupVersionResource("scheduling.k8s.io", "v1", "priorityclasses");
     private static final String PREEMPT = "PreemptLowerPriority";
 
-    private final Reads reads;
+    private final AdmissionLister admissionLister;
 
-    public Priority(Reads reads) {
-        this.reads = reads;
+    public Priority(AdmissionLister admissionLister) {
+        this.admissionLister = admissionLister;
     }
 
     @Override
@@ -85,7 +85,7 @@ public final class Priority implements AdmissionPlugin {
 
     private void prioritize(Attributes attributes, ObjectNode spec) {
         String className = spec.path("priorityClassName").asString("");
-        ObjectNode priorityClass = className.isEmpty() ? lowestDefault() : reads.find(CLASSES, className);
+        ObjectNode priorityClass = className.isEmpty() ? lowestDefault() : admissionLister.find(CLASSES, className);
         if (priorityClass == null && !className.isEmpty()) {
             throw refuse(attributes, "no PriorityClass with name " + className + " was found");
         }
@@ -128,7 +128,7 @@ public final class Priority implements AdmissionPlugin {
     }
 
     private List<ObjectNode> defaults() {
-        return reads.all(CLASSES).stream()
+        return admissionLister.all(CLASSES).stream()
                 .filter(each -> each.path("globalDefault").asBoolean(false))
                 .toList();
     }

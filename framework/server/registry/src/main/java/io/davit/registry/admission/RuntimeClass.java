@@ -18,10 +18,10 @@ public final class RuntimeClass implements AdmissionPlugin {
 
     private static final GroupVersionResource CLASSES = new GroupVersionResource("node.k8s.io", "v1", "runtimeclasses");
 
-    private final Reads reads;
+    private final AdmissionLister admissionLister;
 
-    public RuntimeClass(Reads reads) {
-        this.reads = reads;
+    public RuntimeClass(AdmissionLister admissionLister) {
+        this.admissionLister = admissionLister;
     }
 
     @Override
@@ -79,7 +79,7 @@ public final class RuntimeClass implements AdmissionPlugin {
         if (name.isEmpty()) {
             return null;
         }
-        ObjectNode found = reads.find(CLASSES, name);
+        ObjectNode found = admissionLister.find(CLASSES, name);
         if (found == null) {
             throw refuse(attributes, "pod rejected: RuntimeClass \"" + name + "\" not found");
         }

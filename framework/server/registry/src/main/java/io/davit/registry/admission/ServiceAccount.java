@@ -38,10 +38,10 @@ public final class ServiceAccount implements AdmissionPlugin {
 
     private static final Duration PAUSE = Duration.ofMillis(20);
 
-    private final Reads reads;
+    private final AdmissionLister admissionLister;
 
-    public ServiceAccount(Reads reads) {
-        this.reads = reads;
+    public ServiceAccount(AdmissionLister admissionLister) {
+        this.admissionLister = admissionLister;
     }
 
     @Override
@@ -104,12 +104,12 @@ public final class ServiceAccount implements AdmissionPlugin {
 
     private ObjectNode account(Attributes attributes, JsonNode spec) {
         String name = spec.path("serviceAccountName").asString("");
-        ObjectNode found = reads.find(ACCOUNTS, attributes.namespace(), name);
+        ObjectNode found = admissionLister.find(ACCOUNTS, attributes.namespace(), name);
         for (long left = name.equals(DEFAULT) ? PATIENCE.toMillis() : 0;
                 found == null && left > 0;
                 left -= PAUSE.toMillis()) {
             pause();
-            found = reads.find(ACCOUNTS, attributes.namespace(), name);
+            found = admissionLister.find(ACCOUNTS, attributes.namespace(), name);
         }
         if (found == null) {
             throw attributes.forbidden("error looking up service account " + attributes.namespace() + "/" + name

@@ -6,14 +6,14 @@ import io.davit.model.error.ApiException;
 import io.davit.model.error.Reason;
 import io.davit.model.json.Json;
 import io.davit.model.meta.Meta;
-import io.davit.registry.cache.CachedObject;
-import io.davit.registry.request.Target;
+import io.davit.registry.request.ResourceTarget;
 import io.davit.registry.resource.Body;
 import io.davit.registry.resource.Catalog;
 import io.davit.registry.resource.Decoded;
 import io.davit.registry.resource.ServedVersion;
 import io.davit.registry.resource.StoredResource;
-import io.davit.registry.write.Change;
+import io.davit.registry.watchcache.CachedObject;
+import io.davit.registry.write.ObjectUpdater;
 import io.davit.registry.write.Precondition;
 import io.davit.registry.write.WriteOptions;
 import io.davit.registry.write.Writer;
@@ -84,7 +84,7 @@ public final class Bootstrap {
     /** Creates the objects concurrently, because a durable store commits concurrent writes together. */
     private void startObjects() {
         try (ExecutorService writers = Executors.newVirtualThreadPerTaskExecutor()) {
-            List<Future<Boolean>> made = StartObjects.all().stream()
+            List<Future<Boolean>> made = BootstrapObjects.all().stream()
                     .map(each -> writers.submit(() -> startObject(each)))
                     .toList();
             for (Future<Boolean> each : made) {
@@ -107,27 +107,27 @@ public final class Bootstrap {
         if (object.has("status") && (made || lacksStatus(resource, meta.name()))) {
             writeStatus(resource, meta.name(), object.get("status"));
         }
-        if (!made && RestoredRights.include(object)) {
-            complete(Target.of(catalog.require(resource), meta.namespace(), meta.name()), object);
+        if (!made && RbacReconciliation.include(object)) {
+            complete(ResourceTarget.of(catalog.require(resource), meta.namespace(), meta.name()), object);
         }
         return made;
     }
 
-    private void complete(Target target, ObjectNode expected) {
+    private void complete(ResourceTarget target, ObjectNode expected) {
         CachedObject found = target.served().stored().cache().get(target.key());
-        if (found == null || Json.same(RestoredRights.completed(found.tree(), expected), found.tree())) {
+        if (found == null || Json.same(RbacReconciliation.completed(found.tree(), expected), found.tree())) {
             return;
         }
         writer.update(
                 target,
-                present -> Decoded.clean(RestoredRights.completed(present, expected)),
+                present -> Decoded.clean(RbacReconciliation.completed(present, expected)),
                 Precondition.NONE,
                 false,
                 WriteOptions.system());
     }
 
     private void writeStatus(GroupVersionResource resource, String name, JsonNode status) {
-        Change now = present -> {
+        ObjectUpdater now = present -> {
             if (hasConditions(present)) {
                 return Decoded.clean(present);
             }
@@ -138,7 +138,7 @@ public final class Bootstrap {
             return Decoded.clean(present);
         };
         writer.update(
-                new Target(catalog.require(resource), "", name, "status"),
+                new ResourceTarget(catalog.require(resource), "", name, "status"),
                 now,
                 Precondition.NONE,
                 false,
@@ -174,7 +174,7 @@ public final class Bootstrap {
         GroupVersionResource resource = new GroupVersionResource("networking.k8s.io", "v1", "servicecidrs");
         if (ensure(resource, "", "kubernetes", range) || lacksStatus(resource, "kubernetes")) {
             ServedVersion served = catalog.require(resource);
-            Target status = new Target(served, "", "kubernetes", "status");
+            ResourceTarget status = new ResourceTarget(served, "", "kubernetes", "status");
             writer.update(status, this::ready, Precondition.NONE, false, WriteOptions.system());
         }
     }
@@ -272,7 +272,7 @@ public final class Bootstrap {
             return false;
         }
         try {
-            writer.create(Target.of(served, namespace, name), Body.of(object), WriteOptions.system());
+            writer.create(ResourceTarget.of(served, namespace, name), Body.of(object), WriteOptions.system());
             return true;
         } catch (ApiException e) {
             if (e.reason() != Reason.ALREADY_EXISTS) {

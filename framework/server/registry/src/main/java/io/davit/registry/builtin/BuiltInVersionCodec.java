@@ -2,19 +2,19 @@ package io.davit.registry.builtin;
 
 import io.davit.builtin.kind.BuiltInKind;
 import io.davit.kinds.Converter;
+import io.davit.kinds.DecodingCheck;
 import io.davit.kinds.HiddenFields;
-import io.davit.kinds.ReadableBody;
 import io.davit.kinds.ResourceDefinition;
 import io.davit.kinds.Strategy;
 import io.davit.kinds.codec.KindCodec;
 import io.davit.model.json.Json;
 import io.davit.patch.typed.Type;
-import io.davit.registry.cache.CachedObject;
-import io.davit.registry.cache.ObjectView;
 import io.davit.registry.resource.Body;
 import io.davit.registry.resource.Decoded;
 import io.davit.registry.resource.ScalePaths;
 import io.davit.registry.resource.VersionCodec;
+import io.davit.registry.watchcache.CachedObject;
+import io.davit.registry.watchcache.ObjectView;
 import io.davit.schema.Schema;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -51,7 +51,7 @@ final class BuiltInVersionCodec implements VersionCodec {
     @Override
     public Decoded decode(Body sent) {
         Decoded read = decoded(sent.read(codec));
-        String problem = strategy instanceof ReadableBody body ? body.unreadable(read.object()) : "";
+        String problem = strategy instanceof DecodingCheck body ? body.unreadable(read.object()) : "";
         if (!problem.isEmpty()) {
             throw codec.refused(problem);
         }

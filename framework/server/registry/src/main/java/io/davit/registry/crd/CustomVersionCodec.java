@@ -12,12 +12,12 @@ import io.davit.model.error.Reason;
 import io.davit.model.json.Json;
 import io.davit.model.json.JsonDocument;
 import io.davit.patch.typed.Type;
-import io.davit.registry.cache.ObjectView;
-import io.davit.registry.cache.Renderings;
 import io.davit.registry.resource.Body;
 import io.davit.registry.resource.Decoded;
 import io.davit.registry.resource.ScalePaths;
 import io.davit.registry.resource.VersionCodec;
+import io.davit.registry.watchcache.ObjectView;
+import io.davit.registry.watchcache.RenderCache;
 import io.davit.schema.Defaulter;
 import io.davit.schema.Pruner;
 import io.davit.schema.Schema;
@@ -47,13 +47,13 @@ final class CustomVersionCodec implements VersionCodec {
             ResourceDefinition definition,
             VersionConverter converter,
             @Nullable ScalePaths scale,
-            Renderings renderings) {
+            RenderCache renderCache) {
         this.definition = definition;
         this.schema = definition.schema();
         this.converter = converter;
         this.scale = scale;
-        this.strategy = new CustomStrategy(definition, schema, scale);
-        this.view = new CustomView(converter, definition.kind().apiVersion(), renderings);
+        this.strategy = new CustomResourceStrategy(definition, schema, scale);
+        this.view = new CustomResourceView(converter, definition.kind().apiVersion(), renderCache);
     }
 
     private static Schema objectMeta() {
@@ -69,7 +69,7 @@ final class CustomVersionCodec implements VersionCodec {
                 try {
                     YamlBody document = YamlBody.read(body.bytes());
                     yield decode(document.root(), document.problems(), body.bytes());
-                } catch (YamlBody.Unreadable e) {
+                } catch (YamlBody.InvalidYamlException e) {
                     throw KindCodec.unrecognized(definition.kind(), e.message(), body.bytes());
                 }
             }
@@ -123,7 +123,7 @@ final class CustomVersionCodec implements VersionCodec {
     }
 
     private Decoded decode(JsonNode root, List<String> problems, byte[] body) {
-        GroupVersionKind said = KindCodec.said(definition.kind(), root, body);
+        GroupVersionKind said = KindCodec.declaredKind(definition.kind(), root, body);
         if (!(root instanceof ObjectNode object) || said.kind().isEmpty()) {
             throw missing("Kind", body);
         }

@@ -7,10 +7,10 @@ import io.davit.model.error.FieldPath;
 import io.davit.model.error.Reason;
 import io.davit.model.json.Json;
 import io.davit.model.meta.Meta;
-import io.davit.registry.meta.MetaRules;
+import io.davit.registry.meta.ObjectMetaValidation;
+import io.davit.registry.webhook.WebhookCallException;
 import io.davit.registry.webhook.WebhookClient;
 import io.davit.registry.webhook.WebhookEndpoint;
-import io.davit.registry.webhook.WebhookFailure;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -74,7 +74,7 @@ final class WebhookConversion implements Conversion {
         ObjectNode answer;
         try {
             answer = client.call(endpoint, call.review(version, uid), TIMEOUT);
-        } catch (WebhookFailure e) {
+        } catch (WebhookCallException e) {
             throw call.failed(e.message());
         }
         return call.read(call.converted(answer, version, uid));
@@ -233,9 +233,9 @@ final class WebhookConversion implements Conversion {
         }
         FieldErrors errors = new FieldErrors();
         if (field.equals("labels")) {
-            MetaRules.validateLabels(texts, FieldPath.of("metadata", "labels"), errors);
+            ObjectMetaValidation.validateLabels(texts, FieldPath.of("metadata", "labels"), errors);
         } else {
-            MetaRules.validateAnnotations(texts, FieldPath.of("metadata", "annotation"), errors);
+            ObjectMetaValidation.validateAnnotations(texts, FieldPath.of("metadata", "annotation"), errors);
         }
         return errors.isEmpty() ? null : text(errors.causes());
     }

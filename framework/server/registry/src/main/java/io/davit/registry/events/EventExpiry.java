@@ -1,10 +1,10 @@
 package io.davit.registry.events;
 
 import io.davit.model.GroupVersionResource;
-import io.davit.registry.cache.CachedObject;
 import io.davit.registry.resource.Catalog;
 import io.davit.registry.resource.ServedVersion;
 import io.davit.registry.resource.StoredResource;
+import io.davit.registry.watchcache.CachedObject;
 import io.davit.storage.Store;
 import io.davit.storage.StoreException;
 import java.lang.System.Logger;
@@ -40,7 +40,7 @@ public final class EventExpiry implements AutoCloseable {
     private final StoredResource events;
     private final Duration keep;
     private final Clock clock;
-    private final FirstStart first;
+    private final ExpiryStart first;
     private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor(
             Thread.ofPlatform().name("event-expiry").daemon().factory());
 
@@ -57,7 +57,7 @@ public final class EventExpiry implements AutoCloseable {
         this.events = served.stored();
         this.keep = keep;
         this.clock = clock;
-        this.first = FirstStart.of(store, clock.instant());
+        this.first = ExpiryStart.of(store, clock.instant());
     }
 
     /**

@@ -1,13 +1,13 @@
 package io.davit.registry.network;
 
+import io.davit.builtin.services.AllocatedValues;
 import io.davit.builtin.services.ServiceAllocation;
-import io.davit.builtin.services.ServiceHoldings;
-import io.davit.builtin.services.ServiceRanges;
+import io.davit.builtin.services.ServiceAllocators;
 import io.davit.model.error.ApiException;
 import io.davit.model.meta.Meta;
 import io.davit.registry.resource.Catalog;
 import io.davit.registry.write.Deleter;
-import io.davit.registry.write.Hook;
+import io.davit.registry.write.WriteHook;
 import io.davit.registry.write.Writer;
 import io.davit.storage.Store;
 import java.security.SecureRandom;
@@ -17,17 +17,17 @@ import java.util.random.RandomGenerator;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Allocates cluster IPs and node ports before a Service is validated, and releases those that it no longer uses. */
-public final class ServiceHook implements Hook {
+public final class ServiceHook implements WriteHook {
 
     private static final String ALLOCATED = "provided port is already allocated";
 
-    private final ClusterAddresses addresses;
-    private final NodePorts ports;
+    private final ClusterIpAllocator addresses;
+    private final NodePortAllocator ports;
 
     public ServiceHook(Catalog catalog, Writer writer, Deleter deleter, Store store) {
         RandomGenerator random = new SecureRandom();
-        this.addresses = new ClusterAddresses(catalog, writer, deleter, random);
-        this.ports = new NodePorts(store, random);
+        this.addresses = new ClusterIpAllocator(catalog, writer, deleter, random);
+        this.ports = new NodePortAllocator(store, random);
     }
 
     @Override
@@ -56,21 +56,21 @@ public final class ServiceHook implements Hook {
 
     @Override
     public void updated(ObjectNode object, ObjectNode old) {
-        release(ServiceHoldings.of(old).without(ServiceHoldings.of(object)));
+        release(AllocatedValues.of(old).without(AllocatedValues.of(object)));
     }
 
     @Override
     public void deleted(ObjectNode object) {
-        release(ServiceHoldings.of(object));
+        release(AllocatedValues.of(object));
     }
 
-    private void release(ServiceHoldings gone) {
+    private void release(AllocatedValues gone) {
         gone.addresses().forEach(addresses::release);
         gone.ports().forEach(ports::release);
     }
 
     /** The allocations of one write, which are released if it fails. */
-    private final class Taken implements ServiceRanges {
+    private final class Taken implements ServiceAllocators {
 
         private final ObjectNode service;
         private final boolean dryRun;
@@ -136,7 +136,7 @@ public final class ServiceHook implements Hook {
             if (dryRun) {
                 // Outside the range, so that it cannot be mistaken for a real allocation.
                 int highest =
-                        dryPorts.stream().mapToInt(Integer::intValue).max().orElse(NodePorts.LAST + 1);
+                        dryPorts.stream().mapToInt(Integer::intValue).max().orElse(NodePortAllocator.LAST + 1);
                 dryPorts.add(highest + 1);
                 return highest + 1;
             }
@@ -156,9 +156,9 @@ public final class ServiceHook implements Hook {
                 dryPorts.add(port);
                 return taken ? ALLOCATED : "";
             }
-            if (!NodePorts.inRange(port)) {
-                return "provided port is not in the valid range. The range of valid ports is " + NodePorts.FIRST + "-"
-                        + NodePorts.LAST;
+            if (!NodePortAllocator.inRange(port)) {
+                return "provided port is not in the valid range. The range of valid ports is " + NodePortAllocator.FIRST
+                        + "-" + NodePortAllocator.LAST;
             }
             if (!ports.take(port)) {
                 return ALLOCATED;

@@ -11,12 +11,12 @@ import io.davit.model.meta.Meta;
 import io.davit.policy.MatchedVersion;
 import io.davit.policy.PolicyRequest;
 import io.davit.registry.admission.Attributes;
-import io.davit.registry.cache.CachedObject;
 import io.davit.registry.request.Caller;
 import io.davit.registry.resource.Catalog;
 import io.davit.registry.resource.Decoded;
 import io.davit.registry.resource.ServedVersion;
 import io.davit.registry.resource.VersionCodec;
+import io.davit.registry.watchcache.CachedObject;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -46,7 +46,7 @@ public final class AdmittedRequest implements PolicyRequest {
     public AdmittedRequest(Attributes attributes, Catalog catalog, io.davit.rbac.Authorizer authorizer) {
         this.attributes = attributes;
         this.catalog = catalog;
-        this.authorizer = new AskedByPolicies(authorizer, attributes.caller());
+        this.authorizer = new CelAuthorizer(authorizer, attributes.caller());
         this.itself = new MatchedVersion(own().definition().resource(), attributes.kind());
     }
 

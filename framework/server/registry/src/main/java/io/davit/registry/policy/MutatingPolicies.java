@@ -5,17 +5,17 @@ import io.davit.model.error.Cause;
 import io.davit.model.error.Reason;
 import io.davit.model.json.Json;
 import io.davit.model.meta.Meta;
-import io.davit.policy.Binding;
 import io.davit.policy.BoundPolicy;
-import io.davit.policy.Conditions;
 import io.davit.policy.Invocation;
+import io.davit.policy.MatchConditionResult;
 import io.davit.policy.MutatingPolicy;
 import io.davit.policy.MutationException;
+import io.davit.policy.PolicyBinding;
 import io.davit.rbac.Authorizer;
 import io.davit.registry.admission.AdmissionPlugin;
 import io.davit.registry.admission.Attributes;
 import io.davit.registry.admission.Operation;
-import io.davit.registry.admission.Rerun;
+import io.davit.registry.admission.PluginReinvocationState;
 import io.davit.registry.resource.Catalog;
 import java.util.ArrayList;
 import java.util.List;
@@ -65,7 +65,7 @@ public final class MutatingPolicies implements AdmissionPlugin {
         for (Invocation<MutatingPolicy> each : invocations) {
             if (each
                     instanceof
-                    Invocation.Impossible<MutatingPolicy>(MutatingPolicy policy, Binding binding, String why)) {
+                    Invocation.Impossible<MutatingPolicy>(MutatingPolicy policy, PolicyBinding binding, String why)) {
                 refusals.add(new Refusal(policy, binding, why, null));
             }
         }
@@ -74,12 +74,12 @@ public final class MutatingPolicies implements AdmissionPlugin {
         boolean mutated = false;
         for (Invocation<MutatingPolicy> each : invocations) {
             if (each instanceof Invocation.Ready<MutatingPolicy> ready) {
-                mutated |= invoke(ready, request, attributes.reinvocation().isAgain(), rerun, refusals);
+                mutated |= invoke(ready, request, attributes.reinvocation().isReinvocation(), rerun, refusals);
             }
         }
         if (mutated) {
             rerun.changed();
-            attributes.reinvocation().ask();
+            attributes.reinvocation().requestReinvocation();
         }
         rerun.end(attributes);
         List<Refusal> counting = refusals.stream()
@@ -101,11 +101,11 @@ public final class MutatingPolicies implements AdmissionPlugin {
             Memory rerun,
             List<Refusal> refusals) {
         MutatingPolicy policy = invocation.policy();
-        Conditions conditions = invocation.conditions(request);
-        if (conditions instanceof Conditions.Fail fail) {
+        MatchConditionResult conditions = invocation.conditions(request);
+        if (conditions instanceof MatchConditionResult.Fail fail) {
             refusals.add(new Refusal(policy, invocation.binding(), fail.why(), Reason.INVALID));
         }
-        if (!(conditions instanceof Conditions.Hold) || (again && !rerun.wants(Call.of(invocation)))) {
+        if (!(conditions instanceof MatchConditionResult.Hold) || (again && !rerun.wants(Call.of(invocation)))) {
             return false;
         }
         ObjectNode before = request.object(invocation.as());
@@ -152,7 +152,7 @@ public final class MutatingPolicies implements AdmissionPlugin {
 
     private record Refusal(
             MutatingPolicy policy,
-            @Nullable Binding binding,
+            @Nullable PolicyBinding binding,
             String why,
             @Nullable Reason reason) {
 
@@ -177,5 +177,5 @@ public final class MutatingPolicies implements AdmissionPlugin {
         }
     }
 
-    private static final class Memory extends Rerun<Call> {}
+    private static final class Memory extends PluginReinvocationState<Call> {}
 }

@@ -4,12 +4,12 @@ import io.davit.model.GroupVersionKind;
 import io.davit.model.error.ApiException;
 import io.davit.patch.JsonPatch;
 import io.davit.patch.typed.Type;
+import io.davit.policy.ApplyConfigurationMerger;
 import io.davit.policy.Invocation;
-import io.davit.policy.Merging;
 import io.davit.policy.MutatingPolicy;
 import io.davit.policy.MutatingPolicy.Mutation;
+import io.davit.policy.MutationEvaluator;
 import io.davit.policy.MutationException;
-import io.davit.policy.MutationValues;
 import io.davit.registry.resource.Catalog;
 import io.davit.registry.resource.Decoded;
 import io.davit.registry.resource.ServedVersion;
@@ -33,8 +33,8 @@ final class Mutator {
     /** Mutates the request's object, or throws and leaves it unchanged. */
     void apply(Mutation mutation) throws MutationException {
         switch (mutation) {
-            case Mutation.Apply apply -> merge(MutationValues.configuration(apply, invocation, request));
-            case Mutation.Patch patch -> patch(MutationValues.operations(patch, invocation, request));
+            case Mutation.Apply apply -> merge(MutationEvaluator.configuration(apply, invocation, request));
+            case Mutation.Patch patch -> patch(MutationEvaluator.operations(patch, invocation, request));
         }
     }
 
@@ -43,7 +43,7 @@ final class Mutator {
     }
 
     private void merge(ObjectNode configuration) throws MutationException {
-        replace(Merging.merge(type(), invocation.as().kind(), object(), configuration));
+        replace(ApplyConfigurationMerger.merge(type(), invocation.as().kind(), object(), configuration));
     }
 
     /** A subresource's kind has a type only if it is also the kind of a resource: Binding is, and Scale is not. */
@@ -52,7 +52,7 @@ final class Mutator {
         ServedVersion as = request.served(invocation.as());
         ServedVersion served = kind.equals(as.definition().kind()) ? as : catalog.find(kind);
         if (served == null) {
-            throw Merging.unknownType(kind);
+            throw ApplyConfigurationMerger.unknownType(kind);
         }
         return served.codec().type();
     }
@@ -72,7 +72,8 @@ final class Mutator {
         try {
             decoded = request.decoded(invocation.as(), changed);
         } catch (ApiException e) {
-            throw new MutationException(Conversions.afterMerge(invocation.as().kind(), changed, e));
+            throw new MutationException(
+                    ConversionErrors.afterMerge(invocation.as().kind(), changed, e));
         }
         request.replace(invocation.as(), decoded.object());
     }
@@ -83,7 +84,8 @@ final class Mutator {
         try {
             decoded = request.decoded(invocation.as(), changed);
         } catch (ApiException e) {
-            throw ApiException.internal(Conversions.afterPatch(invocation.as().kind(), changed, e));
+            throw ApiException.internal(
+                    ConversionErrors.afterPatch(invocation.as().kind(), changed, e));
         }
         if (!decoded.strictError().isEmpty()
                 && !request.served(invocation.as()).definition().custom()) {

@@ -2,13 +2,13 @@ package io.davit.registry.policy;
 
 import io.davit.model.GroupResource;
 import io.davit.model.meta.Meta;
-import io.davit.policy.Binding;
 import io.davit.policy.BoundPolicy;
 import io.davit.policy.PoliciesByResource;
 import io.davit.policy.Policy;
-import io.davit.registry.cache.CachedObject;
-import io.davit.registry.cache.ObjectCache;
+import io.davit.policy.PolicyBinding;
 import io.davit.registry.resource.StoredResource;
+import io.davit.registry.watchcache.CachedObject;
+import io.davit.registry.watchcache.WatchCache;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -46,17 +46,17 @@ final class PolicyIndex<P extends Policy> {
 
     private synchronized Image<P> renewed() {
         Image<P> known = image;
-        ObjectCache policyCache = policies.cache();
-        ObjectCache bindingCache = bindings.cache();
+        WatchCache policyCache = policies.cache();
+        WatchCache bindingCache = bindings.cache();
         if (known != null && known.isNew(policyCache, bindingCache)) {
             return known;
         }
         // read the counters first, so that a concurrent change invalidates the snapshot
         long policyChanges = policyCache.changes();
         long bindingChanges = bindingCache.changes();
-        Map<String, List<Binding>> byPolicy = new TreeMap<>();
+        Map<String, List<PolicyBinding>> byPolicy = new TreeMap<>();
         for (CachedObject each : bindingCache.list(bindings.prefix()).objects()) {
-            Binding binding = Binding.of(each.tree());
+            PolicyBinding binding = PolicyBinding.of(each.tree());
             byPolicy.computeIfAbsent(binding.policy(), name -> new ArrayList<>())
                     .add(binding);
         }
@@ -97,7 +97,7 @@ final class PolicyIndex<P extends Policy> {
             PoliciesByResource<BoundPolicy<P>> bound,
             Map<String, Read<P>> read) {
 
-        boolean isNew(ObjectCache policies, ObjectCache bindings) {
+        boolean isNew(WatchCache policies, WatchCache bindings) {
             return policyChanges == policies.changes() && bindingChanges == bindings.changes();
         }
     }

@@ -6,11 +6,11 @@ import io.davit.policy.MisconfiguredPolicyException;
 import io.davit.policy.ParamKind;
 import io.davit.policy.ParamReference;
 import io.davit.policy.ParamSource;
-import io.davit.registry.cache.CachedObject;
-import io.davit.registry.cache.ObjectCache;
 import io.davit.registry.resource.Catalog;
 import io.davit.registry.resource.ServedVersion;
 import io.davit.registry.resource.StoredResource;
+import io.davit.registry.watchcache.CachedObject;
+import io.davit.registry.watchcache.WatchCache;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -55,7 +55,7 @@ final class StoredParams implements ParamSource {
     }
 
     private static List<CachedObject> find(StoredResource storedResource, ParamReference reference, String namespace) {
-        ObjectCache cache = storedResource.cache();
+        WatchCache cache = storedResource.cache();
         if (!reference.name().isEmpty()) {
             CachedObject one = cache.get(storedResource.key(namespace, reference.name()));
             return one == null ? List.of() : List.of(one);

@@ -3,8 +3,8 @@ package io.davit.registry.policy;
 import io.davit.model.error.ApiException;
 import io.davit.model.error.Cause;
 import io.davit.policy.BoundPolicy;
-import io.davit.policy.Findings;
 import io.davit.policy.ValidatingPolicy;
+import io.davit.policy.ValidationResults;
 import io.davit.rbac.Authorizer;
 import io.davit.registry.admission.AdmissionPlugin;
 import io.davit.registry.admission.Attributes;
@@ -44,16 +44,17 @@ public final class ValidatingPolicies implements AdmissionPlugin {
         if (bound.isEmpty()) {
             return;
         }
-        Findings findings = Findings.of(bound, new AdmittedRequest(attributes, catalog, authorizer), params);
-        findings.warnings().forEach(each -> attributes.warn().accept(each.message()));
-        findings.annotations().forEach(each -> attributes.annotate().accept(each.key(), each.value()));
-        if (!findings.refusals().isEmpty()) {
-            throw refusal(attributes, findings.refusals().getFirst());
+        ValidationResults results =
+                ValidationResults.of(bound, new AdmittedRequest(attributes, catalog, authorizer), params);
+        results.warnings().forEach(each -> attributes.warn().accept(each.message()));
+        results.annotations().forEach(each -> attributes.annotate().accept(each.key(), each.value()));
+        if (!results.refusals().isEmpty()) {
+            throw refusal(attributes, results.refusals().getFirst());
         }
     }
 
     /** Only the first denial is reported. */
-    private static ApiException refusal(Attributes attributes, Findings.Refusal first) {
+    private static ApiException refusal(Attributes attributes, ValidationResults.Refusal first) {
         ApiException forbidden = attributes.forbidden(first.message());
         return new ApiException(
                 first.reason(),

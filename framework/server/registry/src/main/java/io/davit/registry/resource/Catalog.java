@@ -4,7 +4,7 @@ import io.davit.kinds.ResourceDefinition;
 import io.davit.model.GroupVersion;
 import io.davit.model.GroupVersionKind;
 import io.davit.model.GroupVersionResource;
-import io.davit.registry.cache.CachedObject;
+import io.davit.registry.watchcache.CachedObject;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;

@@ -4,8 +4,8 @@ import io.davit.kinds.ResourceDefinition;
 import io.davit.kinds.Strategy;
 import io.davit.model.GroupResource;
 import io.davit.model.json.Json;
-import io.davit.registry.cache.CachedObject;
-import io.davit.registry.cache.ServedObjects;
+import io.davit.registry.watchcache.CachedObject;
+import io.davit.registry.watchcache.ServedObjects;
 import java.util.List;
 import java.util.Map;
 

@@ -2,7 +2,7 @@ package io.davit.registry.resource;
 
 import io.davit.model.GroupResource;
 import io.davit.model.GroupVersionResource;
-import io.davit.registry.cache.ObjectCache;
+import io.davit.registry.watchcache.WatchCache;
 import io.davit.storage.Store;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -20,7 +20,7 @@ public final class StoredResource implements AutoCloseable {
     private final boolean namespaced;
     private final Map<GroupVersionResource, ServedVersion> served = new ConcurrentHashMap<>();
     private long restarted;
-    private volatile @Nullable ObjectCache cache;
+    private volatile @Nullable WatchCache cache;
 
     /**
      * @param resource the primary name, if the resource has several
@@ -76,8 +76,8 @@ public final class StoredResource implements AutoCloseable {
     }
 
     /** Returns the watch cache. The first call blocks until it is filled. */
-    public ObjectCache cache() {
-        ObjectCache filled = cache;
+    public WatchCache cache() {
+        WatchCache filled = cache;
         return filled == null ? fill() : filled;
     }
 
@@ -86,10 +86,10 @@ public final class StoredResource implements AutoCloseable {
         return cache != null;
     }
 
-    private synchronized ObjectCache fill() {
-        ObjectCache filled = cache;
+    private synchronized WatchCache fill() {
+        WatchCache filled = cache;
         if (filled == null) {
-            filled = ObjectCache.open(store, prefix);
+            filled = WatchCache.open(store, prefix);
             filled.restart(restarted);
             cache = filled;
         }
@@ -102,7 +102,7 @@ public final class StoredResource implements AutoCloseable {
      */
     public synchronized void restart(long revision) {
         restarted = revision;
-        ObjectCache filled = cache;
+        WatchCache filled = cache;
         if (filled != null) {
             filled.restart(revision);
         }
@@ -119,7 +119,7 @@ public final class StoredResource implements AutoCloseable {
 
     @Override
     public synchronized void close() {
-        ObjectCache filled = cache;
+        WatchCache filled = cache;
         if (filled != null) {
             filled.close();
             cache = null;

@@ -3,7 +3,7 @@ package io.davit.registry.resource;
 import io.davit.kinds.Strategy;
 import io.davit.model.json.Json;
 import io.davit.patch.typed.Type;
-import io.davit.registry.cache.ObjectView;
+import io.davit.registry.watchcache.ObjectView;
 import io.davit.schema.Schema;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
@@ -18,7 +18,7 @@ import tools.jackson.databind.node.ObjectNode;
  * defaulting, admission and validation, and the <em>stored</em> version. For most kinds they are the same. Conversions
  * may modify and return their argument.
  */
-public interface VersionCodec extends Reading {
+public interface VersionCodec extends TreeCodec {
 
     /**
      * Decodes a body in the served version: checks types, normalizes values, and drops and reports unknown fields.

@@ -8,13 +8,13 @@ public interface WebhookClient {
 
     /** A client that cannot reach any webhook. */
     WebhookClient NONE = (endpoint, review, timeout) -> {
-        throw new WebhookFailure("this registry has no webhook client");
+        throw new WebhookCallException("this registry has no webhook client");
     };
 
     /**
      * Sends a review and blocks until the response arrives.
      *
-     * @throws WebhookFailure if the call fails or the response is not a JSON object
+     * @throws WebhookCallException if the call fails or the response is not a JSON object
      */
     ObjectNode call(WebhookEndpoint endpoint, ObjectNode review, Duration timeout);
 }

@@ -21,7 +21,7 @@ public record AppliedBody(ObjectNode object, List<String> problems) {
         YamlBody body;
         try {
             body = YamlBody.read(yaml);
-        } catch (YamlBody.Unreadable e) {
+        } catch (YamlBody.InvalidYamlException e) {
             throw ApiException.badRequest("error decoding YAML: error converting YAML to JSON: " + e.message());
         }
         JsonNode root = body.root();

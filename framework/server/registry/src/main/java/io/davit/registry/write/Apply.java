@@ -5,7 +5,7 @@ import io.davit.model.meta.Meta;
 import io.davit.patch.managed.ManagedFields;
 import io.davit.patch.managed.Manager;
 import io.davit.patch.managed.Versions;
-import io.davit.registry.request.Target;
+import io.davit.registry.request.ResourceTarget;
 import io.davit.registry.resource.Decoded;
 import io.davit.registry.resource.VersionCodec;
 import tools.jackson.databind.node.ObjectNode;
@@ -16,9 +16,9 @@ import tools.jackson.databind.node.ObjectNode;
  *
  * @see <a href="https://kubernetes.io/docs/reference/using-api/server-side-apply/">Server-side apply</a>
  */
-final class Apply implements Change {
+final class Apply implements ObjectUpdater {
 
-    private final Target target;
+    private final ResourceTarget target;
     private final AppliedBody body;
     private final boolean force;
     private final WriteOptions options;
@@ -26,7 +26,7 @@ final class Apply implements Change {
     private final String now;
     private boolean reported;
 
-    Apply(Target target, AppliedBody body, boolean force, WriteOptions options, Versions versions, String now) {
+    Apply(ResourceTarget target, AppliedBody body, boolean force, WriteOptions options, Versions versions, String now) {
         this.target = target;
         this.body = body;
         this.force = force;
@@ -65,6 +65,6 @@ final class Apply implements Change {
                     "uid mismatch: the provided object specified uid " + meta.uid()
                             + ", and no existing object was found");
         }
-        Changes.checkName(target, object);
+        ObjectUpdaters.checkName(target, object);
     }
 }

@@ -8,10 +8,10 @@ import io.davit.model.meta.Meta;
 import io.davit.registry.admission.AdmissionChain;
 import io.davit.registry.admission.Attributes;
 import io.davit.registry.admission.Operation;
-import io.davit.registry.cache.CachedObject;
-import io.davit.registry.cache.StoredJson;
-import io.davit.registry.request.Target;
+import io.davit.registry.request.ResourceTarget;
 import io.davit.registry.resource.ServedVersion;
+import io.davit.registry.watchcache.CachedObject;
+import io.davit.registry.watchcache.StoredJson;
 import io.davit.storage.Outcome;
 import java.time.Clock;
 import java.util.List;
@@ -28,11 +28,12 @@ public final class Deleter {
     private static final int AT_ONCE = 2;
 
     private final AdmissionChain admission;
-    private final Map<GroupResource, Hook> hooks;
-    private final Authors authors;
+    private final Map<GroupResource, WriteHook> hooks;
+    private final RevisionAuthors authors;
     private final Clock clock;
 
-    public Deleter(AdmissionChain admission, Map<GroupResource, Hook> hooks, Authors authors, Clock clock) {
+    public Deleter(
+            AdmissionChain admission, Map<GroupResource, WriteHook> hooks, RevisionAuthors authors, Clock clock) {
         this.admission = admission;
         this.hooks = hooks;
         this.authors = authors;
@@ -44,13 +45,13 @@ public final class Deleter {
         return new Deleter(AdmissionChain.NONE, hooks, authors, clock);
     }
 
-    public Deleted delete(Target target, DeleteRequest deletion, WriteOptions options) {
+    public DeleteResult delete(ResourceTarget target, DeleteRequest deletion, WriteOptions options) {
         warn(target, deletion, options);
         return delete(target, target.name(), deletion, options);
     }
 
     /** Removes an object whose stored value is unreadable, and so bypasses admission, finalizers and hooks. */
-    public Deleted deleteUnreadable(Target target) {
+    public DeleteResult deleteUnreadable(ResourceTarget target) {
         CachedObject current = target.served().stored().cache().get(target.key());
         if (current == null) {
             throw ApiException.notFound(target.groupResource(), target.name());
@@ -61,7 +62,7 @@ public final class Deleter {
                             + " corrupt object(s), try again by removing this option");
         }
         return switch (target.served().stored().store().compareAndSet(current.key(), current.revision(), null)) {
-            case Outcome.Committed done -> new Deleted(target.name(), "", null, true);
+            case Outcome.Committed done -> new DeleteResult(target.name(), "", null, true);
             case Outcome.Stale stale ->
                 throw ApiException.conflict(
                         target.groupResource(), target.name(), "the object was modified concurrently; try again");
@@ -69,7 +70,7 @@ public final class Deleter {
     }
 
     /** Deletes an object. {@code name} is the name in the request, which is empty for a deletecollection. */
-    private Deleted delete(Target target, String name, DeleteRequest deletion, WriteOptions options) {
+    private DeleteResult delete(ResourceTarget target, String name, DeleteRequest deletion, WriteOptions options) {
         CachedObject current = target.served().stored().cache().get(target.key());
         warn(target, deletion, options);
         for (int race = 0; race < RACES; race++) {
@@ -96,11 +97,11 @@ public final class Deleter {
                 "the object is being modified too frequently to delete it; try again");
     }
 
-    private static DeletionRules rules(Target target) {
+    private static DeletionRules rules(ResourceTarget target) {
         return DeletionRules.of(target.served().strategy());
     }
 
-    private static void check(Target target, Precondition precondition, ObjectNode old) {
+    private static void check(ResourceTarget target, Precondition precondition, ObjectNode old) {
         if (rules(target).marksItself()) {
             precondition.checkUid(old, target.groupResource(), target.name());
         } else {
@@ -112,7 +113,7 @@ public final class Deleter {
      * Warns about the kind's default deletion behavior if the request does not specify one, even if there is nothing to
      * delete.
      */
-    private static void warn(Target target, DeleteRequest deletion, WriteOptions options) {
+    private static void warn(ResourceTarget target, DeleteRequest deletion, WriteOptions options) {
         String warning = rules(target).defaultDeletionWarning();
         if (deletion.propagation() == null && !warning.isEmpty()) {
             options.warn().accept(warning);
@@ -120,7 +121,8 @@ public final class Deleter {
     }
 
     /** Deletes each of the objects that still exists. */
-    public void deleteAll(Target collection, List<CachedObject> objects, DeleteRequest deletion, WriteOptions options) {
+    public void deleteAll(
+            ResourceTarget collection, List<CachedObject> objects, DeleteRequest deletion, WriteOptions options) {
         warn(collection, deletion, options);
         objects.stream()
                 .gather(Gatherers.mapConcurrent(AT_ONCE, object -> deletes(collection, object, deletion, options)))
@@ -128,9 +130,10 @@ public final class Deleter {
     }
 
     /** Returns whether the object still existed. */
-    private boolean deletes(Target collection, CachedObject object, DeleteRequest deletion, WriteOptions options) {
+    private boolean deletes(
+            ResourceTarget collection, CachedObject object, DeleteRequest deletion, WriteOptions options) {
         ServedVersion served = collection.served();
-        Target one = Target.of(served, served.stored().namespaceOf(object.key()), object.name());
+        ResourceTarget one = ResourceTarget.of(served, served.stored().namespaceOf(object.key()), object.name());
         try {
             delete(one, "", deletion, options);
             return true;
@@ -142,7 +145,8 @@ public final class Deleter {
         }
     }
 
-    private Result run(Target target, CachedObject current, ObjectNode old, DeletionPlan plan, WriteOptions options) {
+    private Result run(
+            ResourceTarget target, CachedObject current, ObjectNode old, DeletionPlan plan, WriteOptions options) {
         return switch (plan) {
             case DeletionPlan.Leave leave -> new Done(answer(target, old, served(target, current)));
             case DeletionPlan.Remove remove -> remove(target, current, old, options);
@@ -158,22 +162,22 @@ public final class Deleter {
         };
     }
 
-    private Result mark(Target target, CachedObject current, ObjectNode marked, WriteOptions options) {
+    private Result mark(ResourceTarget target, CachedObject current, ObjectNode marked, WriteOptions options) {
         ServedVersion served = target.served();
         if (options.dryRun()) {
-            byte[] json = Answers.of(served, marked, Long.toString(current.revision()));
+            byte[] json = WriteResponses.of(served, marked, Long.toString(current.revision()));
             return new Done(answer(target, marked, json));
         }
         byte[] bytes = Json.bytes(StoredJson.ordered(served.codec().workingToStored(marked.deepCopy())));
         return switch (authors.write(served.stored().store(), current.key(), current.revision(), bytes, options)) {
             case Outcome.Committed done ->
-                new Done(answer(target, marked, Answers.stored(served, marked, bytes, done.revision())));
+                new Done(answer(target, marked, WriteResponses.stored(served, marked, bytes, done.revision())));
             case Outcome.Stale stale -> new Lost(stale);
         };
     }
 
-    private Result remove(Target target, CachedObject current, ObjectNode old, WriteOptions options) {
-        boolean answers = target.served().definition().answersWithDeleted();
+    private Result remove(ResourceTarget target, CachedObject current, ObjectNode old, WriteOptions options) {
+        boolean answers = target.served().definition().returnsDeletedObject();
         long revision = current.revision();
         if (!options.dryRun()) {
             Outcome outcome =
@@ -184,23 +188,23 @@ public final class Deleter {
             if (outcome instanceof Outcome.Committed committed) {
                 revision = committed.revision();
             }
-            hooks.getOrDefault(target.groupResource(), Hook.NONE).deleted(old);
+            hooks.getOrDefault(target.groupResource(), WriteHook.NONE).deleted(old);
         }
-        byte[] json = answers ? Answers.of(target.served(), old, Long.toString(revision)) : null;
-        return new Done(new Deleted(target.name(), Meta.of(old).uid(), json, true));
+        byte[] json = answers ? WriteResponses.of(target.served(), old, Long.toString(revision)) : null;
+        return new Done(new DeleteResult(target.name(), Meta.of(old).uid(), json, true));
     }
 
-    private static byte[] served(Target target, CachedObject object) {
+    private static byte[] served(ResourceTarget target, CachedObject object) {
         return target.served().bytes(object);
     }
 
-    private static Deleted answer(Target target, ObjectNode object, byte[] json) {
-        return new Deleted(target.name(), Meta.of(object).uid(), json, false);
+    private static DeleteResult answer(ResourceTarget target, ObjectNode object, byte[] json) {
+        return new DeleteResult(target.name(), Meta.of(object).uid(), json, false);
     }
 
     private sealed interface Result {}
 
-    private record Done(Deleted answer) implements Result {}
+    private record Done(DeleteResult answer) implements Result {}
 
     private record Lost(Outcome.Stale to) implements Result {}
 }

@@ -3,7 +3,7 @@ package io.davit.registry.write;
 import io.davit.model.meta.Meta;
 import io.davit.patch.managed.ManagedFields;
 import io.davit.patch.managed.Manager;
-import io.davit.registry.request.Target;
+import io.davit.registry.request.ResourceTarget;
 import io.davit.registry.resource.Catalog;
 import io.davit.registry.resource.ServedVersion;
 import io.davit.registry.resource.VersionCodec;
@@ -20,7 +20,7 @@ record FieldManagement(Catalog catalog) {
      * @param old the existing object; null for a create
      * @param now the current timestamp
      */
-    void record(Target target, @Nullable ObjectNode old, ObjectNode object, WriteOptions options, String now) {
+    void record(ResourceTarget target, @Nullable ObjectNode old, ObjectNode object, WriteOptions options, String now) {
         if (options.fieldManager().isEmpty()) {
             return;
         }
@@ -45,7 +45,7 @@ record FieldManagement(Catalog catalog) {
     }
 
     /** Returns the update for a server-side apply. */
-    Change apply(Target target, AppliedBody body, boolean force, WriteOptions options, String now) {
+    ObjectUpdater apply(ResourceTarget target, AppliedBody body, boolean force, WriteOptions options, String now) {
         return new Apply(target, body, force, options, new KindVersions(target, catalog), now);
     }
 }

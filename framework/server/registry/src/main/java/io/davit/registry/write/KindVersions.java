@@ -5,7 +5,7 @@ import io.davit.model.error.ApiException;
 import io.davit.patch.fields.FieldSet;
 import io.davit.patch.managed.Versions;
 import io.davit.patch.typed.Type;
-import io.davit.registry.request.Target;
+import io.davit.registry.request.ResourceTarget;
 import io.davit.registry.resource.Catalog;
 import io.davit.registry.resource.ServedVersion;
 import org.jspecify.annotations.Nullable;
@@ -15,7 +15,7 @@ import tools.jackson.databind.node.ObjectNode;
  * The versions of the kind being written. Versions in other groups are excluded even if they serve the same objects, as
  * with Events.
  */
-record KindVersions(Target target, Catalog catalog) implements Versions {
+record KindVersions(ResourceTarget target, Catalog catalog) implements Versions {
 
     /** A removed CRD version is treated like an unknown one: objects are not converted to it. */
     @Override

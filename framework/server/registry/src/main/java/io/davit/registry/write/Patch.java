@@ -6,8 +6,8 @@ import io.davit.model.error.Reason;
 import io.davit.patch.JsonPatch;
 import io.davit.patch.MergePatch;
 import io.davit.patch.StrategicMergePatch;
-import io.davit.registry.resource.Reading;
 import io.davit.registry.resource.ServedVersion;
+import io.davit.registry.resource.TreeCodec;
 import io.davit.schema.Schema;
 import java.util.List;
 import java.util.function.Function;
@@ -27,7 +27,7 @@ public sealed interface Patch {
     /**
      * Returns the text that represents the patch in an error, usually the patched object.
      *
-     * @param object the patched object, as returned by {@link Reading#written}
+     * @param object the patched object, as returned by {@link TreeCodec#written}
      */
     String shown(ObjectNode object);
 
@@ -35,7 +35,7 @@ public sealed interface Patch {
      * Returns why the patched object is invalid, if this patch type words that differently from the decoder; otherwise
      * empty.
      */
-    default String problem(ObjectNode patched, Reading kind) {
+    default String problem(ObjectNode patched, TreeCodec kind) {
         return "";
     }
 
@@ -138,7 +138,7 @@ public sealed interface Patch {
         }
 
         @Override
-        public String problem(ObjectNode patched, Reading kind) {
+        public String problem(ObjectNode patched, TreeCodec kind) {
             return kind.fit(patched);
         }
 

@@ -2,7 +2,7 @@ package io.davit.registry.write;
 
 import io.davit.model.GroupResource;
 import io.davit.patch.fields.FieldSet;
-import io.davit.registry.request.Target;
+import io.davit.registry.request.ResourceTarget;
 import java.util.Map;
 import java.util.Set;
 
@@ -43,7 +43,7 @@ final class ResetFields {
 
     private ResetFields() {}
 
-    static FieldSet of(Target target) {
+    static FieldSet of(ResourceTarget target) {
         GroupResource resource = target.groupResource();
         boolean requests = resource.equals(new GroupResource("certificates.k8s.io", "certificatesigningrequests"));
         return switch (target.subresource()) {

@@ -1,6 +1,6 @@
 package io.davit.registry.write;
 
-import io.davit.registry.request.Target;
+import io.davit.registry.request.ResourceTarget;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -12,9 +12,9 @@ import org.jspecify.annotations.Nullable;
  * @param facet the subresource view that admission sees; null for the object itself
  */
 record UpdateRequest(
-        Target target,
-        Change change,
+        ResourceTarget target,
+        ObjectUpdater change,
         Precondition precondition,
         boolean put,
-        @Nullable Facet facet,
+        @Nullable SubresourceView facet,
         WriteOptions options) {}

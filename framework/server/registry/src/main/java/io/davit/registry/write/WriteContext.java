@@ -2,7 +2,7 @@ package io.davit.registry.write;
 
 import io.davit.model.GroupResource;
 import io.davit.registry.admission.AdmissionChain;
-import io.davit.registry.request.Target;
+import io.davit.registry.request.ResourceTarget;
 import java.util.Map;
 
 /**
@@ -12,14 +12,14 @@ import java.util.Map;
  */
 record WriteContext(
         AdmissionChain admission,
-        Map<GroupResource, Hook> hooks,
+        Map<GroupResource, WriteHook> hooks,
         NewMetadata metadata,
         FieldManagement managers,
         SizeLimits limits,
-        Authors authors) {
+        RevisionAuthors authors) {
 
     /** Returns the write hook for a resource. */
-    Hook hook(Target target) {
-        return hooks.getOrDefault(target.groupResource(), Hook.NONE);
+    WriteHook hook(ResourceTarget target) {
+        return hooks.getOrDefault(target.groupResource(), WriteHook.NONE);
     }
 }

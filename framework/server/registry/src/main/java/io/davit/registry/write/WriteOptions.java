@@ -3,10 +3,10 @@ package io.davit.registry.write;
 import io.davit.model.json.Json;
 import io.davit.registry.admission.Attributes;
 import io.davit.registry.admission.Operation;
-import io.davit.registry.admission.Reinvocation;
+import io.davit.registry.admission.ReinvocationContext;
 import io.davit.registry.request.Caller;
 import io.davit.registry.request.Deadline;
-import io.davit.registry.request.Target;
+import io.davit.registry.request.ResourceTarget;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -91,13 +91,17 @@ public record WriteOptions(
 
     /** Returns the admission attributes of the write. */
     public Attributes attributes(
-            Operation operation, Target target, @Nullable ObjectNode object, @Nullable ObjectNode old) {
+            Operation operation, ResourceTarget target, @Nullable ObjectNode object, @Nullable ObjectNode old) {
         return attributes(operation, target, target.name(), object, old);
     }
 
     /** Returns the admission attributes of the write, with the name from the request. */
     Attributes attributes(
-            Operation operation, Target target, String name, @Nullable ObjectNode object, @Nullable ObjectNode old) {
+            Operation operation,
+            ResourceTarget target,
+            String name,
+            @Nullable ObjectNode object,
+            @Nullable ObjectNode old) {
         return new Attributes(
                 operation,
                 target,
@@ -107,7 +111,7 @@ public record WriteOptions(
                 caller,
                 dryRun,
                 optionsOf(operation),
-                new Reinvocation(),
+                new ReinvocationContext(),
                 warn,
                 annotate,
                 deadline);

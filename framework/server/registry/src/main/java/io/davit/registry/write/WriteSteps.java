@@ -6,10 +6,10 @@ import io.davit.model.error.FieldErrors;
 import io.davit.model.json.Json;
 import io.davit.model.meta.Meta;
 import io.davit.registry.admission.Attributes;
-import io.davit.registry.cache.StoredJson;
-import io.davit.registry.request.Target;
+import io.davit.registry.request.ResourceTarget;
 import io.davit.registry.resource.ServedVersion;
 import io.davit.registry.resource.VersionCodec;
+import io.davit.registry.watchcache.StoredJson;
 import io.davit.storage.Outcome;
 import io.davit.storage.UnknownOutcomeException;
 import java.util.List;
@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
 
 /** One attempt to write an object. A conflict starts a new attempt on the latest revision. */
-abstract sealed class WriteSteps permits Creation, Update {
+abstract sealed class WriteSteps permits CreateAttempt, UpdateAttempt {
 
     /** The steps of a write, in order. */
     private static final List<Consumer<WriteSteps>> STEPS = List.of(
@@ -36,7 +36,7 @@ abstract sealed class WriteSteps permits Creation, Update {
             WriteSteps::store);
 
     final WriteContext context;
-    final Target target;
+    final ResourceTarget target;
     final ServedVersion served;
     final VersionCodec codec;
     final Strategy strategy;
@@ -59,7 +59,7 @@ abstract sealed class WriteSteps permits Creation, Update {
      */
     WriteSteps(
             WriteContext context,
-            Target target,
+            ResourceTarget target,
             Strategy strategy,
             ObjectNode object,
             @Nullable ObjectNode before,
@@ -123,7 +123,7 @@ abstract sealed class WriteSteps permits Creation, Update {
     /** Reserves external resources, such as a Service's cluster IP. */
     private void reserve() {
         if (target.subresource().isEmpty()) {
-            Hook hook = context.hook(target);
+            WriteHook hook = context.hook(target);
             undo = before == null
                     ? hook.beforeCreate(object, options.dryRun())
                     : hook.beforeUpdate(object, before, options.dryRun());
@@ -194,7 +194,7 @@ abstract sealed class WriteSteps permits Creation, Update {
                 errors.causes());
     }
 
-    static void requireNamespace(Target target, Meta sent) {
+    static void requireNamespace(ResourceTarget target, Meta sent) {
         if (!target.served().definition().namespaced()) {
             sent.namespace("");
         } else if (sent.namespace().isEmpty()) {

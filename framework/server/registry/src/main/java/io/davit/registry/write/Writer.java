@@ -9,13 +9,13 @@ import io.davit.model.meta.Meta;
 import io.davit.registry.admission.AdmissionChain;
 import io.davit.registry.admission.Attributes;
 import io.davit.registry.admission.Operation;
-import io.davit.registry.cache.CachedObject;
-import io.davit.registry.request.Target;
+import io.davit.registry.request.ResourceTarget;
 import io.davit.registry.resource.Body;
 import io.davit.registry.resource.Catalog;
 import io.davit.registry.resource.Decoded;
 import io.davit.registry.resource.ServedVersion;
 import io.davit.registry.resource.VersionCodec;
+import io.davit.registry.watchcache.CachedObject;
 import io.davit.storage.Outcome;
 import java.time.Clock;
 import java.util.Map;
@@ -39,7 +39,11 @@ public final class Writer {
      * @param hooks the write hooks by resource; entries may be added while no write is running
      */
     public Writer(
-            AdmissionChain admission, Map<GroupResource, Hook> hooks, Catalog catalog, Authors authors, Clock clock) {
+            AdmissionChain admission,
+            Map<GroupResource, WriteHook> hooks,
+            Catalog catalog,
+            RevisionAuthors authors,
+            Clock clock) {
         this(new WriteContext(
                 admission, hooks, new NewMetadata(clock), new FieldManagement(catalog), new SizeLimits(), authors));
     }
@@ -60,23 +64,23 @@ public final class Writer {
     }
 
     /** Rejects objects that exceed etcd's size limit from now on. */
-    public void refuseAsOnEtcd() {
+    public void enforceEtcdSizeLimit() {
         context.limits().refuseAsOnEtcd();
     }
 
     /** Stores a new object. */
-    public Written create(Target target, Body body, WriteOptions options) {
+    public WriteResult create(ResourceTarget target, Body body, WriteOptions options) {
         ServedVersion served = target.served();
         Decoded decoded = served.codec().decode(body);
-        Strictness.apply(served.definition().kind(), decoded, options);
+        StrictDecoding.apply(served.definition().kind(), decoded, options);
         return create(target, decoded.object(), options);
     }
 
     /** Decodes an object that is returned but never stored, such as a review, and records its field manager. */
-    public ObjectNode read(Target target, Body body, WriteOptions options) {
+    public ObjectNode read(ResourceTarget target, Body body, WriteOptions options) {
         VersionCodec codec = target.served().codec();
         Decoded decoded = codec.decode(body);
-        Strictness.apply(target.served().definition().kind(), decoded, options);
+        StrictDecoding.apply(target.served().definition().kind(), decoded, options);
         ObjectNode object = codec.servedToWorking(decoded.object());
         WriteSteps.requireNamespace(target, Meta.of(object));
         Attributes attributes = options.attributes(Operation.CREATE, target, object, null);
@@ -95,37 +99,38 @@ public final class Writer {
      * @param put whether the client sent the whole object, in which case its UID is a precondition and it may be
      *     created
      */
-    public Written update(Target target, Change change, Precondition precondition, boolean put, WriteOptions options) {
+    public WriteResult update(
+            ResourceTarget target, ObjectUpdater change, Precondition precondition, boolean put, WriteOptions options) {
         return update(target, change, precondition, put, null, options);
     }
 
     /**
-     * As {@link #update(Target, Change, Precondition, boolean, WriteOptions)}, through a subresource with a kind of its
+     * As {@link #update(ResourceTarget, Change, Precondition, boolean, WriteOptions)}, through a subresource with a kind of its
      * own.
      *
      * @param facet the subresource view that admission sees instead of the object
      */
-    public Written update(
-            Target target,
-            Change change,
+    public WriteResult update(
+            ResourceTarget target,
+            ObjectUpdater change,
             Precondition precondition,
             boolean put,
-            @Nullable Facet facet,
+            @Nullable SubresourceView facet,
             WriteOptions options) {
         return update(new UpdateRequest(target, change, precondition, put, facet, options));
     }
 
-    private Written update(UpdateRequest request) {
-        Target target = request.target();
+    private WriteResult update(UpdateRequest request) {
+        ResourceTarget target = request.target();
         Strategy strategy = strategy(target);
         CachedObject current = target.served().stored().cache().get(target.key());
         for (int race = 0; race < RACES; race++) {
             if (current == null) {
                 if (request.change().creates()) {
-                    Creation creation = creation(request);
-                    switch (creation.run()) {
+                    CreateAttempt createAttempt = creation(request);
+                    switch (createAttempt.run()) {
                         case Outcome.Committed committed -> {
-                            return creation.answer(committed.revision());
+                            return createAttempt.answer(committed.revision());
                         }
                         case Outcome.Stale stale -> current = CachedObject.of(stale);
                     }
@@ -138,7 +143,7 @@ public final class Writer {
                 }
                 throw ApiException.notFound(target.groupResource(), target.name());
             }
-            Update update = Update.of(context, request, strategy, current);
+            UpdateAttempt update = UpdateAttempt.of(context, request, strategy, current);
             switch (update.run()) {
                 case Outcome.Committed committed -> {
                     return update.answer(committed.revision());
@@ -146,7 +151,7 @@ public final class Writer {
                 case Outcome.Stale stale -> current = CachedObject.of(stale);
             }
         }
-        throw ApiException.conflict(target.groupResource(), target.name(), Update.MODIFIED);
+        throw ApiException.conflict(target.groupResource(), target.name(), UpdateAttempt.MODIFIED);
     }
 
     /**
@@ -154,20 +159,20 @@ public final class Writer {
      *
      * @param force whether to take ownership of conflicting fields
      */
-    public Written apply(Target target, AppliedBody body, boolean force, WriteOptions options) {
-        Change change = context.managers()
+    public WriteResult apply(ResourceTarget target, AppliedBody body, boolean force, WriteOptions options) {
+        ObjectUpdater change = context.managers()
                 .apply(target, body, force, options, context.metadata().now());
         return update(target, change, Precondition.NONE, false, options.unmanaged());
     }
 
-    private Creation creation(UpdateRequest request) {
-        Target target = request.target();
+    private CreateAttempt creation(UpdateRequest request) {
+        ResourceTarget target = request.target();
         ObjectNode object =
                 request.change().apply(target.served().codec().empty()).object();
         OwnerReferences.dropDuplicates(object, false, request.options().warn());
         WriteSteps.requireNamespace(target, Meta.of(object));
         Meta.of(object).resourceVersion("");
-        return new Creation(context, target, object, request.options());
+        return new CreateAttempt(context, target, object, request.options());
     }
 
     /** Returns the current timestamp. */
@@ -175,13 +180,13 @@ public final class Writer {
         return context.metadata().now();
     }
 
-    private Strategy strategy(Target target) {
+    private Strategy strategy(ResourceTarget target) {
         Strategy main = target.served().strategy();
         if (target.subresource().isEmpty()) {
             return main;
         }
         Strategy own = switch (target.subresource()) {
-            case "binding" -> new BoundStrategy(main);
+            case "binding" -> new BindingStrategy(main);
             case "scale" -> main;
             default -> main.subresource(target.subresource());
         };
@@ -191,30 +196,30 @@ public final class Writer {
         return own;
     }
 
-    private Written createByPut(UpdateRequest request) {
+    private WriteResult createByPut(UpdateRequest request) {
         ObjectNode object = request.change().apply(Json.object()).object();
         Meta meta = Meta.of(object);
         if (!meta.uid().isEmpty()) {
-            throw Update.wrongUid(request.target(), meta.uid(), "");
+            throw UpdateAttempt.wrongUid(request.target(), meta.uid(), "");
         }
         meta.resourceVersion("");
         return create(request.target(), object, request.options());
     }
 
-    private Written create(Target target, ObjectNode decoded, WriteOptions options) {
+    private WriteResult create(ResourceTarget target, ObjectNode decoded, WriteOptions options) {
         Meta sent = Meta.of(decoded);
         OwnerReferences.dropDuplicates(decoded, true, options.warn());
         WriteSteps.requireNamespace(target, sent);
         boolean generated = !sent.generateName().isEmpty();
         for (int tried = 1; ; tried++) {
-            Creation creation = new Creation(context, target, decoded.deepCopy(), options);
-            switch (creation.run()) {
+            CreateAttempt createAttempt = new CreateAttempt(context, target, decoded.deepCopy(), options);
+            switch (createAttempt.run()) {
                 case Outcome.Committed committed -> {
-                    return creation.answer(committed.revision());
+                    return createAttempt.answer(committed.revision());
                 }
                 case Outcome.Stale stale -> {
                     if (!generated || !sent.name().isEmpty() || tried == NAME_TRIES) {
-                        throw taken(target.groupResource(), creation.name(), CachedObject.of(stale), generated);
+                        throw taken(target.groupResource(), createAttempt.name(), CachedObject.of(stale), generated);
                     }
                 }
             }

@@ -7,11 +7,11 @@ import io.davit.model.GroupVersionResource;
 import io.davit.model.error.ApiException;
 import io.davit.model.json.Json;
 import io.davit.registry.Registry;
-import io.davit.registry.cache.CachedObject;
-import io.davit.registry.request.Target;
+import io.davit.registry.request.ResourceTarget;
 import io.davit.registry.resource.Body;
 import io.davit.registry.resource.Decoded;
 import io.davit.registry.resource.ServedVersion;
+import io.davit.registry.watchcache.CachedObject;
 import io.davit.registry.write.DeleteRequest;
 import io.davit.registry.write.Precondition;
 import io.davit.registry.write.WriteOptions;
@@ -99,7 +99,7 @@ class LimitRangerTest {
                   {"type":"PersistentVolumeClaim","max":{"storage":"1Gi"}}]}}""");
         ServedVersion claims = Objects.requireNonNull(
                 registry.catalog().find(new GroupVersionResource("", "v1", "persistentvolumeclaims")));
-        Target claim = Target.of(claims, "default", "old");
+        ResourceTarget claim = ResourceTarget.of(claims, "default", "old");
         registry.deleter().delete(claim, DeleteRequest.PLAIN, WriteOptions.system());
 
         registry.writer()
@@ -128,7 +128,7 @@ class LimitRangerTest {
                 Objects.requireNonNull(registry.catalog().find(new GroupVersionResource("", "v1", resource)));
         ObjectNode object = (ObjectNode) Json.parse(json);
         String name = object.path("metadata").path("name").asString();
-        registry.writer().create(Target.of(served, "default", name), Body.of(object), WriteOptions.system());
+        registry.writer().create(ResourceTarget.of(served, "default", name), Body.of(object), WriteOptions.system());
         CachedObject kept = served.stored().cache().get(served.stored().key("default", name));
         return Objects.requireNonNull(kept).tree();
     }

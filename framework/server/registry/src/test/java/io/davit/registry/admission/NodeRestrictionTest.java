@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.davit.registry.LocalRegistry;
 import io.davit.registry.request.Caller;
-import io.davit.registry.request.Target;
+import io.davit.registry.request.ResourceTarget;
 import io.davit.registry.write.DeleteRequest;
 import io.davit.registry.write.Precondition;
 import io.davit.registry.write.WriteOptions;
@@ -48,15 +48,15 @@ class NodeRestrictionTest {
         local.close();
     }
 
-    private Target pod(String name) {
+    private ResourceTarget pod(String name) {
         return local.target("v1/pods", "default", name);
     }
 
-    private Target status(String name) {
-        return new Target(pod(name).served(), "default", name, "status");
+    private ResourceTarget status(String name) {
+        return new ResourceTarget(pod(name).served(), "default", name, "status");
     }
 
-    private Target node(String name) {
+    private ResourceTarget node(String name) {
         return local.target("v1/nodes", "", name);
     }
 
@@ -125,7 +125,7 @@ class NodeRestrictionTest {
 
     @Test
     void nodesSayOnlyThatTheyThemselvesLive() {
-        Target lease = local.target("coordination.k8s.io/v1/leases", "default", "");
+        ResourceTarget lease = local.target("coordination.k8s.io/v1/leases", "default", "");
 
         assertForbidden(
                 () -> local.create(

@@ -9,7 +9,7 @@ import io.davit.model.error.Reason;
 import io.davit.model.json.Json;
 import io.davit.registry.Registry;
 import io.davit.registry.request.Caller;
-import io.davit.registry.request.Target;
+import io.davit.registry.request.ResourceTarget;
 import io.davit.registry.resource.Body;
 import io.davit.registry.resource.ServedVersion;
 import io.davit.registry.write.FieldValidation;
@@ -133,7 +133,7 @@ class PodSecurityTest {
                 registry.catalog().find(new GroupVersionResource(group, version.substring(slash + 1), resource)));
         ObjectNode object = (ObjectNode) Json.parse(json.replace('\'', '"'));
         String name = object.path("metadata").path("name").asString();
-        registry.writer().create(Target.of(served, namespace, name), Body.of(object), options());
+        registry.writer().create(ResourceTarget.of(served, namespace, name), Body.of(object), options());
     }
 
     private WriteOptions options() {

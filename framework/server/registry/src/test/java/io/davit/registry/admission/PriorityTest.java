@@ -3,7 +3,7 @@ package io.davit.registry.admission;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.davit.registry.LocalRegistry;
-import io.davit.registry.request.Target;
+import io.davit.registry.request.ResourceTarget;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -31,7 +31,7 @@ class PriorityTest {
         local.delete(priorityClass("high"));
     }
 
-    private Target priorityClass(String name) {
+    private ResourceTarget priorityClass(String name) {
         return local.target("scheduling.k8s.io/v1/priorityclasses", "", name);
     }
 }

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.davit.model.error.ApiException;
 import io.davit.registry.LocalRegistry;
 import io.davit.registry.Registry;
-import io.davit.registry.request.Target;
+import io.davit.registry.request.ResourceTarget;
 import java.time.Clock;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -15,8 +15,8 @@ import org.junit.jupiter.api.Test;
 class KubernetesServiceTest {
 
     private final LocalRegistry registry = new LocalRegistry();
-    private final Target service = registry.target("v1/services", "default", "kubernetes");
-    private final Target address = registry.target("networking.k8s.io/v1/ipaddresses", "", "10.0.0.1");
+    private final ResourceTarget service = registry.target("v1/services", "default", "kubernetes");
+    private final ResourceTarget address = registry.target("networking.k8s.io/v1/ipaddresses", "", "10.0.0.1");
 
     @AfterEach
     void close() {

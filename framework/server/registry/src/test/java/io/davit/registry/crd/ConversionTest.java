@@ -8,13 +8,13 @@ import io.davit.model.GroupVersionResource;
 import io.davit.model.error.ApiException;
 import io.davit.model.json.Json;
 import io.davit.registry.Registry;
-import io.davit.registry.cache.CachedObject;
 import io.davit.registry.extension.Extensions;
-import io.davit.registry.request.Target;
+import io.davit.registry.request.ResourceTarget;
 import io.davit.registry.resource.Body;
 import io.davit.registry.resource.ServedVersion;
+import io.davit.registry.watchcache.CachedObject;
+import io.davit.registry.webhook.WebhookCallException;
 import io.davit.registry.webhook.WebhookClient;
-import io.davit.registry.webhook.WebhookFailure;
 import io.davit.registry.write.WriteOptions;
 import io.davit.storage.memory.MemoryStore;
 import java.time.Clock;
@@ -134,7 +134,7 @@ class ConversionTest {
                 .hasMessage("conversion webhook for example.com/v1, Kind=Route returned invalid object at index 0:"
                         + " invalid groupVersion (expected example.com/v2, received example.com/v9)");
         also = object -> {
-            throw new WebhookFailure("no answer");
+            throw new WebhookCallException("no answer");
         };
         assertThatThrownBy(() -> read("v2", "a"))
                 .hasMessage("conversion webhook for example.com/v1, Kind=Route failed: no answer");
@@ -145,12 +145,12 @@ class ConversionTest {
     void deletesTheObjectsOfADefinitionWhoseWebhookIsGone() throws InterruptedException {
         create(resource("v1"), route("v1", "a", "{\"hostPort\":\"h:1\"}"));
         also = object -> {
-            throw new WebhookFailure("gone");
+            throw new WebhookCallException("gone");
         };
         ServedVersion definitions = served(DEFINITIONS);
         registry.deleter()
                 .delete(
-                        Target.of(definitions, "", "routes.example.com"),
+                        ResourceTarget.of(definitions, "", "routes.example.com"),
                         io.davit.registry.write.DeleteRequest.PLAIN,
                         WriteOptions.system());
         Await.atMost(Duration.ofMinutes(1))
@@ -197,8 +197,7 @@ class ConversionTest {
 
     private VersionConverter converter() {
         ServedVersion definitions = served(DEFINITIONS);
-        return new Definition(stored(definitions, definitions.stored().key("", "routes.example.com")))
-                .conversions(webhook);
+        return new Crd(stored(definitions, definitions.stored().key("", "routes.example.com"))).conversions(webhook);
     }
 
     private ObjectNode convert(ObjectNode review) {
@@ -267,7 +266,7 @@ class ConversionTest {
         ServedVersion served = served(resource);
         String namespace = served.definition().namespaced() ? "default" : "";
         return Json.parse(registry.writer()
-                .create(Target.of(served, namespace, ""), Body.of(object), WriteOptions.system())
+                .create(ResourceTarget.of(served, namespace, ""), Body.of(object), WriteOptions.system())
                 .json());
     }
 }

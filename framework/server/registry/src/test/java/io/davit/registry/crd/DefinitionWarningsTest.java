@@ -3,14 +3,14 @@ package io.davit.registry.crd;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.davit.registry.LocalRegistry;
-import io.davit.registry.request.Target;
+import io.davit.registry.request.ResourceTarget;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 class DefinitionWarningsTest {
 
     private final LocalRegistry registry = new LocalRegistry();
-    private final Target definition =
+    private final ResourceTarget definition =
             registry.target("apiextensions.k8s.io/v1/customresourcedefinitions", "", "boats.example.com");
 
     @AfterEach

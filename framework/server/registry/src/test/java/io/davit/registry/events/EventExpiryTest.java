@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.davit.await.Await;
 import io.davit.registry.LocalRegistry;
-import io.davit.registry.request.Target;
+import io.davit.registry.request.ResourceTarget;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -18,7 +18,7 @@ class EventExpiryTest {
     private static final Duration HOUR = Duration.ofHours(1);
 
     private final LocalRegistry local = new LocalRegistry();
-    private final Target events = local.target("v1/events", "default", "");
+    private final ResourceTarget events = local.target("v1/events", "default", "");
     private Instant now = LocalRegistry.NOW;
     private final Clock clock = ((InstantSource) () -> now).withZone(ZoneOffset.UTC);
 

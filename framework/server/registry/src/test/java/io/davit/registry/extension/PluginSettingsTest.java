@@ -10,10 +10,10 @@ import io.davit.registry.admission.PodNodeSelector;
 import io.davit.registry.admission.PodTolerationRestriction;
 import io.davit.registry.admission.events.EventLimit;
 import io.davit.registry.admission.image.ImagePolicy;
+import io.davit.registry.admission.podsecurity.NamespacePolicy;
 import io.davit.registry.admission.podsecurity.PodSecuritySettings;
-import io.davit.registry.admission.podsecurity.Policy;
 import io.davit.registry.admission.quota.LimitedResource;
-import io.davit.registry.request.Target;
+import io.davit.registry.request.ResourceTarget;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -33,7 +33,7 @@ class PluginSettingsTest {
 
     private static final PluginSettings SETTINGS = new PluginSettings(
             new PodSecuritySettings(
-                    Policy.of(Map.of(Policy.PREFIX + "enforce", "baseline")),
+                    NamespacePolicy.of(Map.of(NamespacePolicy.PREFIX + "enforce", "baseline")),
                     Set.of("ada"),
                     Set.of("kube-system"),
                     Set.of("sandbox")),
@@ -109,7 +109,7 @@ class PluginSettingsTest {
 
     @Test
     void eventsAreLimited() {
-        Target events = LOCAL.target("v1/events", "default", "");
+        ResourceTarget events = LOCAL.target("v1/events", "default", "");
         String event = """
                 {'apiVersion':'v1','kind':'Event','metadata':{'generateName':'e'},'involvedObject':{'namespace':'default'}}""";
         LOCAL.create(events, event);

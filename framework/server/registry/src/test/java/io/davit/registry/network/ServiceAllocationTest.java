@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.davit.model.error.ApiException;
 import io.davit.model.meta.Meta;
 import io.davit.registry.LocalRegistry;
-import io.davit.registry.request.Target;
+import io.davit.registry.request.ResourceTarget;
 import io.davit.storage.UnknownOutcomeException;
 import io.davit.storage.memory.MemoryStore;
 import java.util.ArrayList;
@@ -29,7 +29,7 @@ class ServiceAllocationTest {
     private static final AddressRange RANGE = AddressRange.parse("10.0.0.0/16");
 
     private final LocalRegistry registry = new LocalRegistry();
-    private final Target addresses = registry.target("networking.k8s.io/v1/ipaddresses", "", "");
+    private final ResourceTarget addresses = registry.target("networking.k8s.io/v1/ipaddresses", "", "");
 
     @AfterEach
     void close() {
@@ -207,12 +207,14 @@ class ServiceAllocationTest {
     @Test
     void theLastNodePortIsFoundAndThenNoneIsLeft() {
         try (MemoryStore store = MemoryStore.create()) {
-            NodePorts ports = new NodePorts(store, new Random(1));
+            NodePortAllocator ports = new NodePortAllocator(store, new Random(1));
             Set<Integer> taken = new HashSet<>();
-            for (int i = NodePorts.FIRST; i <= NodePorts.LAST; i++) {
+            for (int i = NodePortAllocator.FIRST; i <= NodePortAllocator.LAST; i++) {
                 taken.add(ports.takeAny());
             }
-            assertThat(taken).hasSize(NodePorts.LAST - NodePorts.FIRST + 1).allMatch(NodePorts::inRange);
+            assertThat(taken)
+                    .hasSize(NodePortAllocator.LAST - NodePortAllocator.FIRST + 1)
+                    .allMatch(NodePortAllocator::inRange);
             assertThat(ports.takeAny()).isZero();
             ports.release(31000);
             assertThat(ports.takeAny()).isEqualTo(31000);
@@ -233,7 +235,7 @@ class ServiceAllocationTest {
         assertThat(AddressRange.parse("10.1.2.0/32").size()).isZero();
     }
 
-    private Target service(String name) {
+    private ResourceTarget service(String name) {
         return registry.target("v1/services", "default", name);
     }
 
@@ -249,7 +251,7 @@ class ServiceAllocationTest {
 
     /** Whether a service can have the port, tried without keeping it. */
     private boolean isFree(int port) {
-        NodePorts ports = new NodePorts(registry.store(), new Random());
+        NodePortAllocator ports = new NodePortAllocator(registry.store(), new Random());
         boolean free = ports.take(port);
         if (free) {
             ports.release(port);

@@ -8,7 +8,7 @@ import io.davit.policy.MatchConstraints;
 import io.davit.policy.MatchedVersion;
 import io.davit.registry.Registry;
 import io.davit.registry.admission.Operation;
-import io.davit.registry.request.Target;
+import io.davit.registry.request.ResourceTarget;
 import io.davit.registry.resource.Body;
 import io.davit.registry.resource.ServedVersion;
 import io.davit.registry.write.WriteOptions;
@@ -102,7 +102,7 @@ class ConstraintTest {
             String namespace,
             @Nullable ObjectNode object,
             @Nullable ObjectNode old) {
-        Target target = Target.of(served, namespace, "a");
+        ResourceTarget target = ResourceTarget.of(served, namespace, "a");
         return new AdmittedRequest(
                 WriteOptions.system().attributes(operation, target, object, old),
                 registry.catalog(),
@@ -116,7 +116,7 @@ class ConstraintTest {
     private void create(String resource, String namespace, String json) {
         registry.writer()
                 .create(
-                        Target.of(served("", "v1", resource), namespace, ""),
+                        ResourceTarget.of(served("", "v1", resource), namespace, ""),
                         Body.of(tree(json)),
                         WriteOptions.system());
     }

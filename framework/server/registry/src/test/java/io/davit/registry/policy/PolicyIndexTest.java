@@ -3,10 +3,10 @@ package io.davit.registry.policy;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.davit.model.GroupResource;
-import io.davit.policy.Binding;
+import io.davit.policy.PolicyBinding;
 import io.davit.policy.ValidatingPolicy;
 import io.davit.registry.LocalRegistry;
-import io.davit.registry.request.Target;
+import io.davit.registry.request.ResourceTarget;
 import io.davit.registry.resource.StoredResource;
 import java.util.ArrayList;
 import java.util.List;
@@ -45,7 +45,7 @@ class PolicyIndexTest {
         bind("four", "missing");
         assertThat(index.bound(PODS)).extracting(each -> each.policy().name()).containsExactly("a", "b");
         assertThat(index.bound(PODS).getFirst().bindings())
-                .extracting(Binding::name)
+                .extracting(PolicyBinding::name)
                 .containsExactly("three", "two");
     }
 
@@ -70,7 +70,8 @@ class PolicyIndexTest {
         policy("a");
         bind("a", "a");
         index.bound(PODS);
-        Target status = new Target(target("validatingadmissionpolicies", "a").served(), "", "a", "status");
+        ResourceTarget status =
+                new ResourceTarget(target("validatingadmissionpolicies", "a").served(), "", "a", "status");
         local.patch(status, "{'status':{'observedGeneration':1}}");
         local.patch(target("validatingadmissionpolicies", "a"), "{'metadata':{'labels':{'new':'label'}}}");
         index.bound(PODS);
@@ -88,7 +89,7 @@ class PolicyIndexTest {
         return target(resource, "").served().stored();
     }
 
-    private Target target(String resource, String name) {
+    private ResourceTarget target(String resource, String name) {
         return local.target(GROUP + resource, "", name);
     }
 

@@ -7,7 +7,7 @@ import io.davit.model.json.Json;
 import io.davit.model.meta.Meta;
 import io.davit.registry.LocalRegistry;
 import io.davit.registry.request.Caller;
-import io.davit.registry.request.Target;
+import io.davit.registry.request.ResourceTarget;
 import io.davit.registry.resource.Body;
 import io.davit.registry.write.FieldValidation;
 import io.davit.registry.write.WriteOptions;
@@ -207,8 +207,8 @@ class PolicyStoriesTest {
                   applyConfiguration: {expression: "Object{spec: Object.spec{replicas: 7}}"}
                 """);
         bindMutating("scale");
-        Target scale =
-                new Target(local.target("apps/v1/deployments", "default", "a").served(), "default", "a", "scale");
+        ResourceTarget scale = new ResourceTarget(
+                local.target("apps/v1/deployments", "default", "a").served(), "default", "a", "scale");
         ObjectNode wanted = LocalRegistry.parsed(
                 "{'apiVersion':'autoscaling/v1','kind':'Scale','metadata':{'name':'a','namespace':'default'},'spec':{'replicas':3}}");
         assertThatThrownBy(() -> local.registry().scales().replace(scale, Body.of(wanted), WriteOptions.system()))

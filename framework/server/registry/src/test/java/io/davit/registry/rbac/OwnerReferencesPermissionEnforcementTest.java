@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.davit.registry.LocalRegistry;
 import io.davit.registry.request.Caller;
-import io.davit.registry.request.Target;
+import io.davit.registry.request.ResourceTarget;
 import io.davit.registry.write.FieldValidation;
 import io.davit.registry.write.Precondition;
 import io.davit.registry.write.WriteOptions;
@@ -66,7 +66,7 @@ class OwnerReferencesPermissionEnforcementTest {
         return local.create(map(name), OWNED.formatted(name, more), by(JANE));
     }
 
-    private Target map(String name) {
+    private ResourceTarget map(String name) {
         return local.target("v1/configmaps", "default", name);
     }
 

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.davit.model.error.ApiException;
 import io.davit.registry.LocalRegistry;
-import io.davit.registry.request.Target;
+import io.davit.registry.request.ResourceTarget;
 import io.davit.registry.resource.Body;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -21,8 +21,8 @@ class InvalidRequestsTest {
     private static final String POD_SPEC = "{'containers':[{'name':'c','image':'i'}]}";
 
     private final LocalRegistry local = new LocalRegistry();
-    private final Target pod = local.target("v1/pods", "default", "a");
-    private final Target controller = local.target("v1/replicationcontrollers", "default", "a");
+    private final ResourceTarget pod = local.target("v1/pods", "default", "a");
+    private final ResourceTarget controller = local.target("v1/replicationcontrollers", "default", "a");
 
     @BeforeAll
     void create() {
@@ -49,8 +49,8 @@ class InvalidRequestsTest {
             scale    | 'name':'a','labels':{'!':'a'} | 'spec':{'replicas':2}                         | 422 | metadata.labels: Invalid value
             """)
     void rejects(String subresource, String metadata, String fields, int code, String message) {
-        Target owner = subresource.equals("scale") ? controller : pod;
-        Target target = new Target(owner.served(), "default", "a", subresource);
+        ResourceTarget owner = subresource.equals("scale") ? controller : pod;
+        ResourceTarget target = new ResourceTarget(owner.served(), "default", "a", subresource);
         Body body = Body.of(LocalRegistry.parsed("{'metadata':{%s},%s}".formatted(metadata, fields)));
         var before = local.get(owner);
 
@@ -69,12 +69,12 @@ class InvalidRequestsTest {
 
     @Test
     void rejectsAnAllocationWithAdminAccessInAnUnlabeledNamespace() {
-        Target claims = local.target("resource.k8s.io/v1/resourceclaims", "default", "");
+        ResourceTarget claims = local.target("resource.k8s.io/v1/resourceclaims", "default", "");
         local.create(
                 claims,
                 "{'metadata':{'name':'a'},'spec':{'devices':{'requests':[{'name':'a','exactly':{'deviceClassName':'a'}}]}}}");
 
-        assertThatThrownBy(() -> local.patch(new Target(claims.served(), "default", "a", "status"), """
+        assertThatThrownBy(() -> local.patch(new ResourceTarget(claims.served(), "default", "a", "status"), """
                         {'status':{'allocation':{'devices':{'results':[{'request':'a','driver':'a','pool':'a','device':'a','adminAccess':true}]}}}}"""))
                 .hasMessageContaining("status.allocation.devices.results[0].adminAccess: Forbidden");
     }

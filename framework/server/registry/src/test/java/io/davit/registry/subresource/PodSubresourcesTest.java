@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.davit.model.meta.Meta;
 import io.davit.registry.LocalRegistry;
-import io.davit.registry.request.Target;
+import io.davit.registry.request.ResourceTarget;
 import io.davit.registry.resource.Body;
 import java.util.Map;
 import java.util.Objects;
@@ -26,7 +26,7 @@ class PodSubresourcesTest {
         local.create(pod(""), """
                 {'apiVersion':'v1','kind':'Pod','metadata':{'name':'p','labels':{'a':'old','own':'label'}},
                  'spec':{'containers':[{'name':'c','image':'i'}]}}""");
-        Target binding = new Target(pod("p").served(), "default", "p", "binding");
+        ResourceTarget binding = new ResourceTarget(pod("p").served(), "default", "p", "binding");
         local.registry()
                 .binding()
                 .bind(binding, pod("p"), Body.of(LocalRegistry.parsed("""
@@ -48,7 +48,7 @@ class PodSubresourcesTest {
 
     @Test
     void anEvictedPodSaysWhyItGoesAlsoWithoutABudget() {
-        Target eviction = new Target(pod("p").served(), "default", "p", "eviction");
+        ResourceTarget eviction = new ResourceTarget(pod("p").served(), "default", "p", "eviction");
         local.registry().eviction().evict(eviction, Body.of(LocalRegistry.parsed("""
                 {'apiVersion':'policy/v1','kind':'Eviction','metadata':{'name':'p'}}""")), local.options(""));
         assertThat(Meta.of(present()).isTerminating()).isTrue();
@@ -62,7 +62,7 @@ class PodSubresourcesTest {
         return Objects.requireNonNull(local.get(pod("p")));
     }
 
-    private Target pod(String name) {
+    private ResourceTarget pod(String name) {
         return local.target("v1/pods", "default", name);
     }
 }

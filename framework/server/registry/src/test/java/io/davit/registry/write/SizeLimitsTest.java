@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.davit.model.error.ApiException;
 import io.davit.registry.LocalRegistry;
-import io.davit.registry.request.Target;
+import io.davit.registry.request.ResourceTarget;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -14,7 +14,7 @@ class SizeLimitsTest {
     private static final int MIB = 1024 * 1024;
 
     private final LocalRegistry registry = new LocalRegistry();
-    private final Target template = registry.target("v1/podtemplates", "default", "t");
+    private final ResourceTarget template = registry.target("v1/podtemplates", "default", "t");
 
     @AfterEach
     void close() {
@@ -35,7 +35,7 @@ class SizeLimitsTest {
 
     @Test
     void refusesThemInEtcdsWordsWhereAsked() {
-        registry.registry().writer().refuseAsOnEtcd();
+        registry.registry().writer().enforceEtcdSizeLimit();
         String large = object(16 * MIB / 10);
 
         assertThatThrownBy(() -> registry.create(template, large))

@@ -8,7 +8,7 @@ import io.davit.model.error.Cause;
 import io.davit.model.error.Reason;
 import io.davit.model.meta.Meta;
 import io.davit.registry.LocalRegistry;
-import io.davit.registry.request.Target;
+import io.davit.registry.request.ResourceTarget;
 import java.util.Objects;
 import org.assertj.core.api.AbstractThrowableAssert;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
@@ -23,8 +23,8 @@ class WriterTest {
             "the object has been modified; please apply your changes to the latest version and try again";
 
     private final LocalRegistry registry = new LocalRegistry();
-    private final Target map = registry.target("v1/configmaps", "default", "m");
-    private final Target deployment = registry.target("apps/v1/deployments", "default", "web");
+    private final ResourceTarget map = registry.target("v1/configmaps", "default", "m");
+    private final ResourceTarget deployment = registry.target("apps/v1/deployments", "default", "web");
 
     @AfterEach
     void close() {
@@ -80,7 +80,7 @@ class WriterTest {
 
     @Test
     void aMadeUpNameThatIsTakenIsMadeUpAnew() {
-        Target any = map.named("");
+        ResourceTarget any = map.named("");
         registry.store().takeNames(2);
         ObjectNode made = registry.create(any, "{'metadata':{'generateName':'box-'}}");
 
@@ -228,7 +228,7 @@ class WriterTest {
 
     @Test
     void someKindsAreMadeByReplacing() {
-        Target lease = registry.target("coordination.k8s.io/v1/leases", "default", "l");
+        ResourceTarget lease = registry.target("coordination.k8s.io/v1/leases", "default", "l");
 
         assertThat(registry.put(lease, "{'metadata':{'name':'l'}}").created()).isTrue();
         assertThat(registry.get(lease)).isNotNull();
@@ -236,7 +236,7 @@ class WriterTest {
 
     @Test
     void someKindsWantToKnowWhichVersionIsReplaced() {
-        Target lease = registry.target("coordination.k8s.io/v1/leases", "default", "l");
+        ResourceTarget lease = registry.target("coordination.k8s.io/v1/leases", "default", "l");
         registry.create(lease, "{'metadata':{'name':'l'}}");
 
         refused(() -> registry.replace(lease, "{'metadata':{'name':'l'}}"), Reason.INVALID)
@@ -340,7 +340,7 @@ class WriterTest {
         ObjectNode patched = registry.patch(deployment, "{'status':{'replicas':7},'spec':{'replicas':2}}");
         assertThat(patched.at("/status/replicas").isMissingNode()).isTrue();
 
-        Target status = new Target(deployment.served(), "default", "web", "status");
+        ResourceTarget status = new ResourceTarget(deployment.served(), "default", "web", "status");
         ObjectNode written = registry.patch(status, "{'status':{'replicas':7},'spec':{'replicas':9}}");
         assertThat(written.at("/status/replicas").asInt()).isEqualTo(7);
         assertThat(written.at("/spec/replicas").asInt()).isEqualTo(2);

@@ -34,7 +34,7 @@ public final class CompactionSchedule implements AutoCloseable {
     private final Store store;
     private final Clock clock;
     private final Duration keep;
-    private final Notes notes;
+    private final RevisionTimeline revisionTimeline;
 
     private @Nullable Future<?> running;
     private @Nullable ScheduledExecutorService own;
@@ -44,7 +44,7 @@ public final class CompactionSchedule implements AutoCloseable {
     private CompactionSchedule(Store store, Clock clock, InstantSource passing, Duration keep) {
         this.store = store;
         this.clock = clock;
-        this.notes = new Notes(passing);
+        this.revisionTimeline = new RevisionTimeline(passing);
         this.keep = keep;
     }
 
@@ -95,17 +95,17 @@ public final class CompactionSchedule implements AutoCloseable {
         }
         try {
             if (!begun) {
-                notes.read(store.remembered(), clock.instant(), store.revision());
+                revisionTimeline.read(store.remembered(), clock.instant(), store.revision());
                 begun = true;
             }
-            notes.add(store.revision());
-            Long old = notes.takeOlderThan(keep);
+            revisionTimeline.add(store.revision());
+            Long old = revisionTimeline.takeOlderThan(keep);
             if (old != null) {
                 // The recorded revision was the latest at that time, so it was still current within the retention
                 // period.
                 store.compact(old - 1);
             }
-            store.remember(notes.write(clock.instant()));
+            store.remember(revisionTimeline.write(clock.instant()));
         } catch (StoreException e) {
             LOG.log(Level.WARNING, "compaction failed and will be retried: " + e.getMessage(), e);
         }

@@ -36,7 +36,8 @@ public final class MemoryStore implements Store {
             Math.max(16L << 20, Runtime.getRuntime().maxMemory() / 8);
 
     private final ReentrantLock turn = new ReentrantLock();
-    private final ConcurrentNavigableMap<String, Versions> keys = new ConcurrentSkipListMap<>(KeyOrder.BY_UTF8_BYTES);
+    private final ConcurrentNavigableMap<String, KeyVersions> keys =
+            new ConcurrentSkipListMap<>(KeyOrder.BY_UTF8_BYTES);
     private final ConcurrentNavigableMap<Long, Change> log = new ConcurrentSkipListMap<>();
     private final Watches watches;
     private final long mostPast;
@@ -69,10 +70,10 @@ public final class MemoryStore implements Store {
 
     /** Opens the store that {@link #checkpoint} wrote to this directory. */
     public static MemoryStore open(Path checkpoint) {
-        Image image = Image.read(checkpoint);
-        MemoryStore store = new MemoryStore(image.revision(), image.compacted(), MOST_PAST);
-        image.before().forEach(entry -> store.keep(entry.key(), entry.modRevision(), entry));
-        image.log().forEach(change -> {
+        MemoryCheckpoint memoryCheckpoint = MemoryCheckpoint.read(checkpoint);
+        MemoryStore store = new MemoryStore(memoryCheckpoint.revision(), memoryCheckpoint.compacted(), MOST_PAST);
+        memoryCheckpoint.before().forEach(entry -> store.keep(entry.key(), entry.modRevision(), entry));
+        memoryCheckpoint.log().forEach(change -> {
             store.log.put(change.revision(), change);
             store.keep(change.key(), change.revision(), change.entry());
             store.past += replaced(change);
@@ -149,7 +150,7 @@ public final class MemoryStore implements Store {
                         .sum();
                 log.headMap(revision, true).clear();
                 keys.replaceAll((key, versions) -> versions.compacted(revision));
-                keys.values().removeIf(Versions::isEmpty);
+                keys.values().removeIf(KeyVersions::isEmpty);
             }
         } finally {
             turn.unlock();
@@ -163,7 +164,7 @@ public final class MemoryStore implements Store {
             requireOpen();
             List<Entry> before = new ArrayList<>();
             keys.values().forEach(versions -> versions.at(compacted).ifPresent(before::add));
-            new Image(revision, compacted, before, List.copyOf(log.values())).write(directory);
+            new MemoryCheckpoint(revision, compacted, before, List.copyOf(log.values())).write(directory);
         } finally {
             turn.unlock();
         }
@@ -272,8 +273,8 @@ public final class MemoryStore implements Store {
         return result;
     }
 
-    private Versions versions(String key) {
-        return keys.getOrDefault(key, Versions.NONE);
+    private KeyVersions versions(String key) {
+        return keys.getOrDefault(key, KeyVersions.NONE);
     }
 
     private void requireOpen() {

@@ -77,14 +77,14 @@ class CompactionScheduleTest {
 
     @Test
     void notesOutliveTheProcess() {
-        Notes notes = new Notes(time.clock);
-        notes.add(7);
+        RevisionTimeline revisionTimeline = new RevisionTimeline(time.clock);
+        revisionTimeline.add(7);
         time.passes(Duration.ofMinutes(3));
-        notes.add(8);
-        byte[] written = notes.write(time.now);
+        revisionTimeline.add(8);
+        byte[] written = revisionTimeline.write(time.now);
 
         time.passes(Duration.ofMinutes(2));
-        Notes next = new Notes(time.clock);
+        RevisionTimeline next = new RevisionTimeline(time.clock);
         next.read(written, time.now, 100);
         assertThat(next.takeOlderThan(Duration.ofMinutes(5))).isEqualTo(7);
         assertThat(next.takeOlderThan(Duration.ofMinutes(5))).isNull();
@@ -94,11 +94,11 @@ class CompactionScheduleTest {
 
     @Test
     void notesOfALaterTimeCountAsNew() {
-        Notes notes = new Notes(time.clock);
-        notes.add(7);
-        byte[] written = notes.write(time.now.plus(Duration.ofDays(365)));
+        RevisionTimeline revisionTimeline = new RevisionTimeline(time.clock);
+        revisionTimeline.add(7);
+        byte[] written = revisionTimeline.write(time.now.plus(Duration.ofDays(365)));
 
-        Notes next = new Notes(time.clock);
+        RevisionTimeline next = new RevisionTimeline(time.clock);
         next.read(written, time.now, 100);
         assertThat(next.takeOlderThan(Duration.ofMinutes(5))).isNull();
         time.passes(Duration.ofMinutes(5));
@@ -107,12 +107,12 @@ class CompactionScheduleTest {
 
     @Test
     void notesOfRevisionsThatAreGoneDoNotCount() {
-        Notes notes = new Notes(time.clock);
-        notes.add(7);
-        byte[] written = notes.write(time.now);
+        RevisionTimeline revisionTimeline = new RevisionTimeline(time.clock);
+        revisionTimeline.add(7);
+        byte[] written = revisionTimeline.write(time.now);
 
         time.passes(Duration.ofMinutes(5));
-        Notes next = new Notes(time.clock);
+        RevisionTimeline next = new RevisionTimeline(time.clock);
         next.read(written, time.now, 6);
         assertThat(next.takeOlderThan(Duration.ofMinutes(5))).isNull();
     }

@@ -24,7 +24,7 @@ import java.util.stream.Stream;
  * <pre>
  * format    "davit-store 1": identifies the directory and its format version; written first
  * lock      locked by the process that uses the directory
- * newest    see {@link NewestMark}; written once the database exists, so without it no write was ever acknowledged
+ * newest    see {@link DurabilityMarker}; written once the database exists, so without it no write was ever acknowledged
  * db/       the database
  * damaged-N, replaced-N   earlier databases that {@link Salvage} and {@link Restore} have set aside
  * </pre>

@@ -13,23 +13,23 @@ import org.rocksdb.RocksDBException;
  * Maintains a reserve of free disk space. Writes are rejected before the disk is too full for RocksDB to flush accepted
  * writes or compact its SST files, and are accepted again once space is available.
  */
-final class DiskSpace implements Sequencer.Space {
+final class DiskSpace implements WriteSequencer.Space {
 
     private final DataDirectory directory;
     private final FileStore disk;
-    private final Rocks rocks;
+    private final RocksDatabase rocks;
     private volatile Merge merge = new Merge(-1, 0);
 
     /** The maximum output size of a RocksDB compaction, valid for one generation of SST files. */
     private record Merge(long generation, long most) {}
 
-    private DiskSpace(DataDirectory directory, FileStore disk, Rocks rocks) {
+    private DiskSpace(DataDirectory directory, FileStore disk, RocksDatabase rocks) {
         this.directory = directory;
         this.disk = disk;
         this.rocks = rocks;
     }
 
-    static DiskSpace of(DataDirectory directory, Rocks rocks) throws IOException {
+    static DiskSpace of(DataDirectory directory, RocksDatabase rocks) throws IOException {
         return new DiskSpace(directory, Files.getFileStore(directory.path()), rocks);
     }
 

@@ -42,42 +42,42 @@ public final class EmbeddedStore implements Store {
     private static final long MOST_UNFLUSHED = 500_000;
 
     private final DataDirectory directory;
-    private final Rocks rocks;
-    private final NewestMark mark;
-    private final Horizon horizon;
-    private final Reader reader;
+    private final RocksDatabase rocks;
+    private final DurabilityMarker mark;
+    private final ReadableRevisions revisions;
+    private final RevisionReader reader;
     private final Watches watches;
-    private final Sequencer sequencer;
-    private final Sweep sweep;
-    private final Sequencer.Space space;
+    private final WriteSequencer sequencer;
+    private final CompactionSweep sweep;
+    private final WriteSequencer.Space space;
     private final Object compacting = new Object();
 
     private volatile boolean closed;
     private long markedGeneration;
 
-    private EmbeddedStore(DataDirectory directory, Rocks rocks, NewestMark mark, Seams seams)
+    private EmbeddedStore(DataDirectory directory, RocksDatabase rocks, DurabilityMarker mark, Seams seams)
             throws IOException, RocksDBException {
         this.directory = directory;
         this.rocks = rocks;
         this.mark = mark;
-        this.horizon = horizon(directory, rocks, mark);
-        this.reader = new Reader(rocks, horizon);
-        this.watches = new Watches(horizon.visible, reader::replay);
-        this.sweep = new Sweep(rocks);
+        this.revisions = horizon(directory, rocks, mark);
+        this.reader = new RevisionReader(rocks, revisions);
+        this.watches = new Watches(revisions.visible, reader::replay);
+        this.sweep = new CompactionSweep(rocks);
         this.space = seams.space(directory, rocks);
-        this.sequencer =
-                new Sequencer(reader, horizon, watches, this::reached, seams.commit(rocks), space, this::failedWrite);
+        this.sequencer = new WriteSequencer(
+                reader, revisions, watches, this::reached, seams.commit(rocks), space, this::failedWrite);
         markContents();
     }
 
     /** Hooks with which tests inject disk failures. */
     interface Seams {
 
-        default Sequencer.Commit commit(Rocks rocks) {
+        default WriteSequencer.Commit commit(RocksDatabase rocks) {
             return rocks::writeDurably;
         }
 
-        default Sequencer.Space space(DataDirectory directory, Rocks rocks) throws IOException {
+        default WriteSequencer.Space space(DataDirectory directory, RocksDatabase rocks) throws IOException {
             return DiskSpace.of(directory, rocks);
         }
     }
@@ -142,7 +142,7 @@ public final class EmbeddedStore implements Store {
      */
     private static EmbeddedStore open(Path path, Seams seams, long before) {
         DataDirectory directory = DataDirectory.take(path);
-        Rocks rocks = null;
+        RocksDatabase rocks = null;
         try {
             boolean create = directory.isNew();
             if (!create && before > 0) {
@@ -152,16 +152,16 @@ public final class EmbeddedStore implements Store {
                 refuseShortened(directory);
             }
             Files.createDirectories(directory.database());
-            rocks = Rocks.open(directory.database(), create);
+            rocks = RocksDatabase.open(directory.database(), create);
             if (create) {
                 if (before > 0) {
                     // The previous store's history counts as compacted.
-                    rocks.putDurably(Rows.COMPACTED, Rows.number(before));
+                    rocks.putDurably(RowFormat.COMPACTED, RowFormat.number(before));
                 }
-                NewestMark.create(directory.mark(), Math.max(1, before));
+                DurabilityMarker.create(directory.mark(), Math.max(1, before));
                 directory.sync();
             }
-            EmbeddedStore store = new EmbeddedStore(directory, rocks, NewestMark.open(directory.mark()), seams);
+            EmbeddedStore store = new EmbeddedStore(directory, rocks, DurabilityMarker.open(directory.mark()), seams);
             rocks.flushSoon();
             store.sequencer.start();
             return store;
@@ -181,13 +181,13 @@ public final class EmbeddedStore implements Store {
     @Override
     public long revision() {
         requireOpen();
-        return horizon.visible;
+        return revisions.visible;
     }
 
     @Override
     public long compactedRevision() {
         requireOpen();
-        return horizon.compacted;
+        return revisions.compacted;
     }
 
     @Override
@@ -218,14 +218,14 @@ public final class EmbeddedStore implements Store {
     public Outcome compareAndSet(String key, long expected, byte @Nullable [] value) {
         requireOpen();
         watches.requireNotTelling();
-        return sequencer.submit(Write.prepare(reader, key, expected, value));
+        return sequencer.submit(PendingWrite.prepare(reader, key, expected, value));
     }
 
     @Override
     public Subscription watch(String prefix, long revision, WatchListener listener) {
         requireOpen();
-        if (revision < horizon.compacted) {
-            throw new CompactedException(revision, horizon.compacted);
+        if (revision < revisions.compacted) {
+            throw new CompactedException(revision, revisions.compacted);
         }
         return watches.start(prefix, revision, listener);
     }
@@ -233,15 +233,15 @@ public final class EmbeddedStore implements Store {
     @Override
     public void compact(long revision) {
         requireOpen();
-        if (revision > horizon.visible) {
-            throw new FutureRevisionException(revision, horizon.visible);
+        if (revision > revisions.visible) {
+            throw new FutureRevisionException(revision, revisions.visible);
         }
         synchronized (compacting) {
-            if (revision <= horizon.compacted) {
+            if (revision <= revisions.compacted) {
                 return;
             }
             rememberCompacted(revision);
-            horizon.compacted = revision;
+            revisions.compacted = revision;
             sweep.upTo(revision);
             if (space.shortage() != null) {
                 rocks.reclaim();
@@ -252,13 +252,13 @@ public final class EmbeddedStore implements Store {
     @Override
     public void remember(byte[] few) {
         requireOpen();
-        rocks.putLazily(Rows.REMEMBERED, few);
+        rocks.putLazily(RowFormat.REMEMBERED, few);
     }
 
     @Override
     public byte[] remembered() {
         requireOpen();
-        byte[] found = rocks.use(db -> db.get(Rows.REMEMBERED));
+        byte[] found = rocks.use(db -> db.get(RowFormat.REMEMBERED));
         return found == null ? new byte[0] : found;
     }
 
@@ -266,10 +266,10 @@ public final class EmbeddedStore implements Store {
     public void checkpoint(Path copy) {
         requireOpen();
         try {
-            long revision = horizon.visible;
+            long revision = revisions.visible;
             Files.createDirectory(copy);
             rocks.checkpoint(copy.resolve("db"));
-            NewestMark.create(copy.resolve("newest"), revision);
+            DurabilityMarker.create(copy.resolve("newest"), revision);
             DataDirectory.finish(copy);
         } catch (IOException e) {
             throw new StoreException(
@@ -301,7 +301,7 @@ public final class EmbeddedStore implements Store {
             closed = true;
         }
         sequencer.close();
-        watches.end(Rocks.closedException());
+        watches.end(RocksDatabase.closedException());
         try {
             markContents();
         } catch (RocksDBException e) {
@@ -314,11 +314,11 @@ public final class EmbeddedStore implements Store {
     }
 
     void rememberCompacted(long revision) {
-        rocks.putLazily(Rows.COMPACTED, Rows.number(revision));
+        rocks.putLazily(RowFormat.COMPACTED, RowFormat.number(revision));
     }
 
-    private static Horizon horizon(DataDirectory directory, Rocks rocks, NewestMark mark) {
-        long compacted = rocks.use(db -> Rows.number(db.get(Rows.COMPACTED)));
+    private static ReadableRevisions horizon(DataDirectory directory, RocksDatabase rocks, DurabilityMarker mark) {
+        long compacted = rocks.use(db -> RowFormat.number(db.get(RowFormat.COMPACTED)));
         long logged = rocks.iterate(EmbeddedStore::newestLogged);
         long newest = Math.max(1, Math.max(compacted, logged));
         if (newest < mark.revision()) {
@@ -333,22 +333,22 @@ public final class EmbeddedStore implements Store {
             throw damaged(directory, "revision " + missing + " is missing, although revision " + newest + " exists");
         }
         mark.advance(newest);
-        return new Horizon(newest, compacted);
+        return new ReadableRevisions(newest, compacted);
     }
 
     /* RocksDB removes tables that its manifest does not name, so this is asked before it opens the database. */
     private static void refuseShortened(DataDirectory directory) throws IOException {
-        try (NewestMark mark = NewestMark.open(directory.mark())) {
-            Contents found = Contents.in(directory.database());
+        try (DurabilityMarker mark = DurabilityMarker.open(directory.mark())) {
+            ManifestPosition found = ManifestPosition.in(directory.database());
             if (found.isBehind(mark.contents())) {
-                throw damaged(directory, Contents.file(directory.database()) + " is missing or truncated");
+                throw damaged(directory, ManifestPosition.file(directory.database()) + " is missing or truncated");
             }
         }
     }
 
     private static String damagedLog(DataDirectory directory) {
         try {
-            Path log = LogFiles.damaged(directory.database());
+            Path log = WalScanner.damaged(directory.database());
             return log == null ? "the write-ahead log is missing, and the remaining data" : log.toString();
         } catch (IOException e) {
             return "the write-ahead log cannot be read (" + e + "), and the remaining data";
@@ -358,8 +358,8 @@ public final class EmbeddedStore implements Store {
     /** Returns the first revision that is missing from the log, or 0 if the log is complete. */
     static long firstMissing(RocksIterator rows, long from, long upTo) {
         long next = from;
-        for (rows.seek(Rows.logKey(from)); next <= upTo; rows.next()) {
-            if (!rows.isValid() || !Rows.isLogKey(rows.key()) || Rows.logRevision(rows.key()) != next) {
+        for (rows.seek(RowFormat.logKey(from)); next <= upTo; rows.next()) {
+            if (!rows.isValid() || !RowFormat.isLogKey(rows.key()) || RowFormat.logRevision(rows.key()) != next) {
                 return next;
             }
             next++;
@@ -372,15 +372,15 @@ public final class EmbeddedStore implements Store {
     }
 
     static long newestLogged(RocksIterator rows) {
-        rows.seekForPrev(Rows.logKey(Long.MAX_VALUE));
-        return rows.isValid() && Rows.isLogKey(rows.key()) ? Rows.logRevision(rows.key()) : 0;
+        rows.seekForPrev(RowFormat.logKey(Long.MAX_VALUE));
+        return rows.isValid() && RowFormat.isLogKey(rows.key()) ? RowFormat.logRevision(rows.key()) : 0;
     }
 
     private StoreException failedWrite(RocksDBException e) {
-        String what = Rocks.isDiskFull(e)
+        String what = RocksDatabase.isDiskFull(e)
                 ? "the disk of " + directory.path() + " is full: " + e.getMessage()
                 : "cannot write to " + directory.path() + ": " + e.getMessage();
-        String until = Rocks.isDiskFull(e)
+        String until = RocksDatabase.isDiskFull(e)
                 ? "shortly after space is freed"
                 : "after the disk is repaired and the store is reopened";
         return new StoreException(
@@ -388,7 +388,7 @@ public final class EmbeddedStore implements Store {
     }
 
     private static StoreException unopenable(DataDirectory directory, RocksDBException e) {
-        return Rocks.isDiskFull(e)
+        return RocksDatabase.isDiskFull(e)
                 ? new StoreException(
                         "the disk of " + directory.path() + " is full: " + e.getMessage() + "; free some space", e)
                 : new DamagedException(
@@ -409,7 +409,7 @@ public final class EmbeddedStore implements Store {
 
     private void requireOpen() {
         if (closed) {
-            throw Rocks.closedException();
+            throw RocksDatabase.closedException();
         }
     }
 }

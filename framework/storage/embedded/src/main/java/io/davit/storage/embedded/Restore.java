@@ -68,7 +68,7 @@ final class Restore {
         try (EmbeddedStore store = EmbeddedStore.open(prepared)) {
             revision = store.revision();
         }
-        try (Rocks rocks = Rocks.open(prepared.resolve("db"), false)) {
+        try (RocksDatabase rocks = RocksDatabase.open(prepared.resolve("db"), false)) {
             Salvage.leap(rocks, revision);
         } catch (RocksDBException e) {
             throw new StoreException("cannot write to " + prepared + ": " + e.getMessage(), e);

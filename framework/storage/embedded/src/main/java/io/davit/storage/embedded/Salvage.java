@@ -41,7 +41,7 @@ final class Salvage {
         long acknowledged = acknowledged();
         Path kept = keep();
         long last;
-        try (Rocks rocks = open()) {
+        try (RocksDatabase rocks = open()) {
             last = lastWhole(rocks);
             if (last == 0) {
                 throw new DamagedException("nothing in " + directory.path() + " can be read");
@@ -55,7 +55,7 @@ final class Salvage {
                             + "; restore a snapshot",
                     e);
         }
-        NewestMark.create(directory.mark(), 1);
+        DurabilityMarker.create(directory.mark(), 1);
         directory.sync();
         return "the damaged data in " + directory.path() + " was recovered to revision " + last
                 + (acknowledged > last ? "; revisions " + (last + 1) + " to " + acknowledged + " are lost" : "")
@@ -63,12 +63,12 @@ final class Salvage {
     }
 
     /** Advances the revision by {@link #LEAP}, which forces existing watch clients to relist. */
-    static void leap(Rocks rocks, long revision) throws RocksDBException {
-        rocks.putDurably(Rows.COMPACTED, Rows.number(revision + LEAP));
+    static void leap(RocksDatabase rocks, long revision) throws RocksDBException {
+        rocks.putDurably(RowFormat.COMPACTED, RowFormat.number(revision + LEAP));
     }
 
     private long acknowledged() {
-        try (NewestMark mark = NewestMark.open(directory.mark())) {
+        try (DurabilityMarker mark = DurabilityMarker.open(directory.mark())) {
             return mark.revision();
         } catch (IOException | DamagedException e) {
             return 0;
@@ -79,16 +79,16 @@ final class Salvage {
      * Opens the database. If the manifest or an SST file is missing, the remaining files may still hold a complete
      * earlier state.
      */
-    private Rocks open() throws RocksDBException {
+    private RocksDatabase open() throws RocksDBException {
         try {
-            return Rocks.open(directory.database(), false);
+            return RocksDatabase.open(directory.database(), false);
         } catch (RocksDBException e) {
-            return Rocks.openWhatIsLeft(directory.database());
+            return RocksDatabase.openWhatIsLeft(directory.database());
         }
     }
 
-    private static long lastWhole(Rocks rocks) {
-        long compacted = rocks.use(db -> Rows.number(db.get(Rows.COMPACTED)));
+    private static long lastWhole(RocksDatabase rocks) {
+        long compacted = rocks.use(db -> RowFormat.number(db.get(RowFormat.COMPACTED)));
         long newest = rocks.iterate(EmbeddedStore::newestLogged);
         if (newest <= compacted) {
             return compacted;
@@ -97,14 +97,14 @@ final class Salvage {
         return missing == 0 ? newest : missing - 1;
     }
 
-    private static void forgetAfter(Rocks rocks, long last) throws RocksDBException {
+    private static void forgetAfter(RocksDatabase rocks, long last) throws RocksDBException {
         try (WriteBatch rows = new WriteBatch()) {
             rocks.scan(all -> {
                 for (all.seekToFirst(); all.isValid(); all.next()) {
                     byte[] row = all.key();
-                    boolean later = Rows.isLogKey(row)
-                            ? Rows.logRevision(row) > last
-                            : row[0] == Rows.VERSION && Rows.versionRevision(row) > last;
+                    boolean later = RowFormat.isLogKey(row)
+                            ? RowFormat.logRevision(row) > last
+                            : row[0] == RowFormat.VERSION && RowFormat.versionRevision(row) > last;
                     if (later) {
                         delete(rows, row);
                     }

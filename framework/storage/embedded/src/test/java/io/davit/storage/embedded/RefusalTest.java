@@ -194,9 +194,9 @@ class RefusalTest {
     @Test
     void refusesWhenARevisionInTheMiddleIsMissing() throws Exception {
         write(scratch, 5);
-        try (Rocks rocks = Rocks.open(scratch.resolve("db"), false);
+        try (RocksDatabase rocks = RocksDatabase.open(scratch.resolve("db"), false);
                 WriteBatch rows = new WriteBatch()) {
-            rows.delete(Rows.logKey(4));
+            rows.delete(RowFormat.logKey(4));
             rocks.writeDurably(rows);
         }
         assertRefused(
@@ -310,10 +310,10 @@ class RefusalTest {
     @Test
     @Tag("e2e")
     void losesNothingAcknowledgedWhenTheDiskIsFullToTheLastByte() throws IOException {
-        Rocks[] database = new Rocks[1];
+        RocksDatabase[] database = new RocksDatabase[1];
         EmbeddedStore.Seams withoutReserve = new EmbeddedStore.Seams() {
             @Override
-            public Sequencer.Space space(DataDirectory directory, Rocks rocks) {
+            public WriteSequencer.Space space(DataDirectory directory, RocksDatabase rocks) {
                 database[0] = rocks;
                 return () -> null;
             }
@@ -358,7 +358,7 @@ class RefusalTest {
         }
     }
 
-    private static void pause(Rocks rocks) {
+    private static void pause(RocksDatabase rocks) {
         rocks.use(db -> {
             db.pauseBackgroundWork();
             return true;
@@ -382,7 +382,7 @@ class RefusalTest {
         AtomicInteger left = new AtomicInteger(2);
         EmbeddedStore.Seams failing = new EmbeddedStore.Seams() {
             @Override
-            public Sequencer.Commit commit(Rocks rocks) {
+            public WriteSequencer.Commit commit(RocksDatabase rocks) {
                 return rows -> failAfter(left, rocks, rows, writtenNevertheless);
             }
         };
@@ -418,7 +418,7 @@ class RefusalTest {
         AtomicInteger refusals = new AtomicInteger();
         EmbeddedStore.Seams fullForAWhile = new EmbeddedStore.Seams() {
             @Override
-            public Sequencer.Commit commit(Rocks rocks) {
+            public WriteSequencer.Commit commit(RocksDatabase rocks) {
                 return rows -> {
                     if (refusals.getAndDecrement() > 0) {
                         throw new RocksDBException(new Status(Status.Code.IOError, Status.SubCode.NoSpace, "No space"));
@@ -448,7 +448,7 @@ class RefusalTest {
                 .withMessageContaining("shortly after space is freed");
     }
 
-    private static void failAfter(AtomicInteger left, Rocks rocks, WriteBatch rows, boolean writtenNevertheless)
+    private static void failAfter(AtomicInteger left, RocksDatabase rocks, WriteBatch rows, boolean writtenNevertheless)
             throws RocksDBException {
         boolean fails = left.getAndDecrement() <= 0;
         if (!fails || writtenNevertheless) {
@@ -484,7 +484,7 @@ class RefusalTest {
     /** Some of it in a sorted table, some in the log. */
     private static void writeFlushed(Path directory) {
         write(directory, 30);
-        try (Rocks rocks = Rocks.open(directory.resolve("db"), false);
+        try (RocksDatabase rocks = RocksDatabase.open(directory.resolve("db"), false);
                 FlushOptions waiting = new FlushOptions()) {
             rocks.use(db -> {
                 db.flush(waiting);

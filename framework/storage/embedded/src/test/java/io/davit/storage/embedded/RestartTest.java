@@ -156,7 +156,7 @@ class RestartTest {
     }
 
     private List<String> rowsLeft() {
-        try (Rocks rocks = Rocks.open(data.resolve("db"), false)) {
+        try (RocksDatabase rocks = RocksDatabase.open(data.resolve("db"), false)) {
             return rocks.iterate(all -> {
                 List<String> left = new ArrayList<>();
                 for (all.seekToFirst(); all.isValid(); all.next()) {

@@ -63,9 +63,9 @@ class SalvageTest {
     @Test
     void opensUpToAHoleInTheHistory() throws Exception {
         writeAll();
-        try (Rocks rocks = Rocks.open(data.resolve("db"), false);
+        try (RocksDatabase rocks = RocksDatabase.open(data.resolve("db"), false);
                 WriteBatch rows = new WriteBatch()) {
-            rows.delete(Rows.logKey(32));
+            rows.delete(RowFormat.logKey(32));
             rocks.writeDurably(rows);
         }
         assertGoesOnWith(30, 30);
@@ -136,7 +136,7 @@ class SalvageTest {
     }
 
     private void flush() throws Exception {
-        try (Rocks rocks = Rocks.open(data.resolve("db"), false);
+        try (RocksDatabase rocks = RocksDatabase.open(data.resolve("db"), false);
                 FlushOptions waiting = new FlushOptions()) {
             rocks.use(db -> {
                 db.flush(waiting);

@@ -29,12 +29,12 @@ public final class Encryption implements AutoCloseable {
     private final Path file;
     private final Thread follower;
     private volatile byte[] read;
-    private volatile Configuration configuration;
+    private volatile EncryptionConfiguration configuration;
 
     private Encryption(Path file) {
         this.file = file;
         this.read = content();
-        this.configuration = ConfigurationFile.parse(file, read);
+        this.configuration = EncryptionConfigurationReader.parse(file, read);
         this.follower = Thread.ofVirtual().name("follow-encryption").unstarted(this::follow);
     }
 
@@ -54,7 +54,8 @@ public final class Encryption implements AutoCloseable {
      * provider for them.
      */
     public Store over(Store store) {
-        return new EncryptedStore(store, () -> Configuration.PLAIN, resource -> () -> configuration.of(resource));
+        return new EncryptedStore(
+                store, () -> EncryptionConfiguration.PLAIN, resource -> () -> configuration.of(resource));
     }
 
     /** Stops reloading the file. The wrapped stores can no longer decrypt their values afterwards. */
@@ -80,8 +81,8 @@ public final class Encryption implements AutoCloseable {
             byte[] now = content();
             if (!Arrays.equals(now, read)) {
                 read = now;
-                Configuration before = configuration;
-                configuration = ConfigurationFile.parse(file, now);
+                EncryptionConfiguration before = configuration;
+                configuration = EncryptionConfigurationReader.parse(file, now);
                 LOG.log(Level.INFO, "reloaded the encryption configuration {0}", file);
                 Thread.ofVirtual().name("close-encryption").start(() -> retire(before));
             }
@@ -93,7 +94,7 @@ public final class Encryption implements AutoCloseable {
         }
     }
 
-    private static void retire(Configuration before) {
+    private static void retire(EncryptionConfiguration before) {
         try {
             Thread.sleep(LAST_USES);
         } catch (InterruptedException e) {

@@ -61,7 +61,7 @@ final class ProviderReader {
 
     private static List<Provider> keys(Section section, Algorithm algorithm) {
         List<Provider> all = new ArrayList<>();
-        for (Section key : ConfigurationFile.atLeastOne(section, "keys")) {
+        for (Section key : EncryptionConfigurationReader.atLeastOne(section, "keys")) {
             String name = key.requiredText("name");
             byte[] secret = secret(key, algorithm);
             key.end();

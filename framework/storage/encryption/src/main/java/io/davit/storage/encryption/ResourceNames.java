@@ -42,14 +42,16 @@ final class ResourceNames {
 
     /** Returns the wildcards that match a resource, most specific first. */
     static List<GroupResource> wider(GroupResource resource) {
-        return Stream.of(new GroupResource(resource.group(), Configuration.ANY), Configuration.EVERYTHING)
+        return Stream.of(
+                        new GroupResource(resource.group(), EncryptionConfiguration.ANY),
+                        EncryptionConfiguration.EVERYTHING)
                 .filter(wider -> !wider.equals(resource))
                 .toList();
     }
 
     /** Formats a resource as it is written in the configuration. */
     static String shown(GroupResource resource) {
-        return resource.resource().equals(Configuration.ANY) ? "*." + resource.group() : resource.toString();
+        return resource.resource().equals(EncryptionConfiguration.ANY) ? "*." + resource.group() : resource.toString();
     }
 
     private static GroupResource parse(String name) {

@@ -57,13 +57,13 @@ public final class EtcdStore implements Store {
 
     private final Members members;
     private final KeySpace keys;
-    private final Kv kv;
-    private final Reached reached;
-    private final Compaction compaction;
-    private final Recent recent;
+    private final KvMapper kv;
+    private final WatchProgress watchProgress;
+    private final CompactedRevision compaction;
+    private final RecentChanges recent;
     private final Watches watches;
-    private final Feed feed;
-    private final Reads reads;
+    private final SharedWatch sharedWatch;
+    private final EtcdReader reads;
     private final CompletableFuture<StoreException> lost = new CompletableFuture<>();
 
     private volatile @Nullable StoreException ended;
@@ -71,14 +71,15 @@ public final class EtcdStore implements Store {
     private EtcdStore(Members members, KeySpace keys) {
         this.members = members;
         this.keys = keys;
-        this.kv = new Kv(keys);
-        this.reached = new Reached(Reads.newest(members, keys.mark()));
-        this.compaction = new Compaction(members, keys.mark(), reached);
-        this.recent = new Recent(reached.revision(), MOST_RECENT);
-        Progress progress = new Progress(members, keys.mark());
-        this.watches = new Watches(reached.revision(), new Past(members, keys, progress, recent, compaction));
-        this.feed = new Feed(members, keys, progress, reached, compaction, new Telling());
-        this.reads = new Reads(members, keys, reached, compaction, feed);
+        this.kv = new KvMapper(keys);
+        this.watchProgress = new WatchProgress(EtcdReader.newest(members, keys.mark()));
+        this.compaction = new CompactedRevision(members, keys.mark(), watchProgress);
+        this.recent = new RecentChanges(watchProgress.revision(), MOST_RECENT);
+        ProgressRequester progress = new ProgressRequester(members, keys.mark());
+        this.watches =
+                new Watches(watchProgress.revision(), new EtcdHistory(members, keys, progress, recent, compaction));
+        this.sharedWatch = new SharedWatch(members, keys, progress, watchProgress, compaction, new Telling());
+        this.reads = new EtcdReader(members, keys, watchProgress, compaction, sharedWatch);
     }
 
     /**
@@ -122,7 +123,7 @@ public final class EtcdStore implements Store {
         try {
             store = new EtcdStore(members, keys);
             store.compaction.find();
-            store.feed.start();
+            store.sharedWatch.start();
             return store;
         } catch (RuntimeException e) {
             if (store == null) {
@@ -141,7 +142,7 @@ public final class EtcdStore implements Store {
      * @param keep the minimum time for which history stays readable
      */
     public AutoCloseable compactKeeping(Duration keep) {
-        return CompactionTurns.start(members, compaction, keep);
+        return EtcdCompactor.start(members, compaction, keep);
     }
 
     /**
@@ -159,7 +160,7 @@ public final class EtcdStore implements Store {
     public void raise(long revision) {
         requireOpen();
         for (long newest = newest(); newest < revision; newest = newest()) {
-            new Raise(members, keys.mark()).to(Math.min(revision, newest + MOST_EMPTY));
+            new RevisionBump(members, keys.mark()).to(Math.min(revision, newest + MOST_EMPTY));
             catchUp();
             compact(revision());
         }
@@ -180,7 +181,7 @@ public final class EtcdStore implements Store {
     @Override
     public long revision() {
         requireOpen();
-        return reached.revision();
+        return watchProgress.revision();
     }
 
     @Override
@@ -192,8 +193,8 @@ public final class EtcdStore implements Store {
     public void catchUp() {
         requireOpen();
         long revision = newest();
-        feed.expect(revision);
-        if (!reached.await(revision, MOST_LATE)) {
+        sharedWatch.expect(revision);
+        if (!watchProgress.await(revision, MOST_LATE)) {
             throw UnavailableException.late("etcd does not tell what others wrote: try again");
         }
         requireOpen();
@@ -230,7 +231,8 @@ public final class EtcdStore implements Store {
         if (value == null && expected == 0) {
             return new Outcome.Stale(get(key).orElse(null));
         }
-        TxnResponse answer = members.write(KVGrpc.getTxnMethod(), Kv.compareAndSet(keys.theirs(key), expected, value));
+        TxnResponse answer =
+                members.write(KVGrpc.getTxnMethod(), KvMapper.compareAndSet(keys.theirs(key), expected, value));
         if (!answer.getSucceeded()) {
             ResponseOp read = answer.getResponses(0);
             return new Outcome.Stale(kv.first(read.getResponseRange()).orElse(null));
@@ -238,10 +240,10 @@ public final class EtcdStore implements Store {
         long revision = answer.getHeader().getRevision();
         if (expected == 0 && value != null) {
             // A new key has no previous value, so the change can be published without etcd's event.
-            feed.wrote(new Change(key, revision, new Entry(key, value.clone(), revision, revision), null));
+            sharedWatch.wrote(new Change(key, revision, new Entry(key, value.clone(), revision, revision), null));
         }
-        if (!reached.await(revision, MOST_WAIT)) {
-            feed.expect(revision);
+        if (!watchProgress.await(revision, MOST_WAIT)) {
+            sharedWatch.expect(revision);
         }
         return new Outcome.Committed(revision);
     }
@@ -293,14 +295,14 @@ public final class EtcdStore implements Store {
             }
             ended = cause;
         }
-        feed.close();
+        sharedWatch.close();
         members.close();
         watches.end(cause);
-        reached.tell(Long.MAX_VALUE);
+        watchProgress.tell(Long.MAX_VALUE);
     }
 
     private long newest() {
-        return Reads.newest(members, keys.mark());
+        return EtcdReader.newest(members, keys.mark());
     }
 
     private void requireOpen() {
@@ -311,13 +313,13 @@ public final class EtcdStore implements Store {
     }
 
     /** Publishes etcd's events to the watches of this process. */
-    private final class Telling implements Feed.Sink {
+    private final class Telling implements SharedWatch.Sink {
 
         @Override
         public void told(List<Change> changes, long upTo) {
             recent.add(changes);
-            watches.publish(changes, upTo, reached::show);
-            reached.tell(upTo);
+            watches.publish(changes, upTo, watchProgress::show);
+            watchProgress.tell(upTo);
         }
 
         @Override

@@ -48,7 +48,8 @@ final class EtcdBench {
                 double calls = rate(
                         clients,
                         () -> bare.write(
-                                KVGrpc.getTxnMethod(), Kv.compareAndSet(ByteString.copyFromUtf8(key()), 0, value)));
+                                KVGrpc.getTxnMethod(),
+                                KvMapper.compareAndSet(ByteString.copyFromUtf8(key()), 0, value)));
                 double creates =
                         rate(clients, () -> require(store.compareAndSet(key(), 0, value) instanceof Outcome.Committed));
                 print("create", clients, calls, creates);

@@ -49,7 +49,7 @@ final class PodAdmission {
             return with(rejected, new ResourceRequirements());
         }
         if (!quota && !limitRange && user != null && tried.add(Change.NON_ROOT)) {
-            return OwnPods.restricted(rejected, user);
+            return HelperPodSpecs.restricted(rejected, user);
         }
         String advice;
         if (quota || limitRange) {
@@ -60,7 +60,7 @@ final class PodAdmission {
                     "The pod must run as root, because the owner of the files is unknown. Allow the baseline Pod Security"
                             + " Standard until it has finished";
         } else {
-            advice = "Exempt pods with the label " + Pods.OWN + " from the policy";
+            advice = "Exempt pods with the label " + ExecPods.OWN + " from the policy";
         }
         throw new BackupException(
                 "PodRejected",

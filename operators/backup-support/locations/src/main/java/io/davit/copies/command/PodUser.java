@@ -22,7 +22,7 @@ public record PodUser(
 
     /** Returns the user of the first container that mounts the PVC and is known not to run as root. */
     public static Optional<PodUser> of(Pod pod, String claim) {
-        List<String> volumes = Pods.volumesOf(pod, claim);
+        List<String> volumes = ExecPods.volumesOf(pod, claim);
         return pod.getSpec().getContainers().stream()
                 .filter(container ->
                         container.getVolumeMounts().stream().anyMatch(mount -> volumes.contains(mount.getName())))

@@ -59,7 +59,7 @@ public final class RunningCommand implements AutoCloseable {
     private final Diagnostics diagnostics;
     private final StandardError errors;
     private final CompletableFuture<WebSocket> socket = new CompletableFuture<>();
-    private final Received output = new Received(() -> socket.thenAccept(WebSocket::request));
+    private final CommandOutputStream output = new CommandOutputStream(() -> socket.thenAccept(WebSocket::request));
 
     private RunningCommand(List<String> command, PodContainer place, Diagnostics diagnostics) {
         this.diagnostics = diagnostics;

@@ -31,9 +31,9 @@ public final class VolumeFiles implements AutoCloseable {
     }
 
     private final KubernetesClient client;
-    private final OwnPod pod;
+    private final HelperPod pod;
 
-    public VolumeFiles(KubernetesClient client, OwnPod pod) {
+    public VolumeFiles(KubernetesClient client, HelperPod pod) {
         this.client = client;
         this.pod = pod;
     }
@@ -67,7 +67,7 @@ public final class VolumeFiles implements AutoCloseable {
     public List<String> archive(Tar tar, ArchiveConsumer consumer) throws IOException {
         TarMessages messages = new TarMessages(true);
         try (RunningCommand running =
-                RunningCommand.start(client, pod.place(), tar.create(OwnPods.FILES), false, messages)) {
+                RunningCommand.start(client, pod.container(), tar.create(HelperPodSpecs.FILES), false, messages)) {
             consumer.accept(running.output());
         } catch (IOException | RuntimeException e) {
             requireAccess(messages, e);
@@ -85,7 +85,7 @@ public final class VolumeFiles implements AutoCloseable {
     public List<String> extract(Tar tar, InputStream archive) throws IOException {
         TarMessages messages = new TarMessages(false);
         try (RunningCommand running =
-                RunningCommand.start(client, pod.place(), tar.extract(OwnPods.FILES), true, messages)) {
+                RunningCommand.start(client, pod.container(), tar.extract(HelperPodSpecs.FILES), true, messages)) {
             running.feed(archive);
         } catch (IOException e) {
             requireAccess(messages, e);
@@ -116,12 +116,12 @@ public final class VolumeFiles implements AutoCloseable {
 
     private String withoutRoot() {
         return "namespace %s does not admit root, so the data mover ran as user %d"
-                .formatted(pod.place().namespace(), pod.nonRootUser().orElseThrow());
+                .formatted(pod.container().namespace(), pod.nonRootUser().orElseThrow());
     }
 
     private String run(String script) throws IOException {
-        List<String> command = List.of("sh", "-c", "cd " + OwnPods.FILES + " || exit 1\n" + script);
-        try (RunningCommand running = RunningCommand.start(client, pod.place(), command, false)) {
+        List<String> command = List.of("sh", "-c", "cd " + HelperPodSpecs.FILES + " || exit 1\n" + script);
+        try (RunningCommand running = RunningCommand.start(client, pod.container(), command, false)) {
             String output = new String(running.output().readNBytes(LONGEST_OUTPUT), StandardCharsets.UTF_8);
             running.await();
             return output.strip();

@@ -2,8 +2,8 @@ package io.davit.repository.crypto;
 
 import io.davit.model.error.ApiException;
 import io.davit.model.json.Json;
-import io.davit.repository.blobstore.Place;
-import io.davit.repository.blobstore.Place.Stored;
+import io.davit.repository.blobstore.BlobStore;
+import io.davit.repository.blobstore.BlobStore.BlobInfo;
 import io.davit.repository.blobstore.Prefixes;
 import io.davit.repository.error.RepositoryException;
 import io.davit.repository.error.RepositoryException.Reason;
@@ -23,43 +23,43 @@ public final class KeyFiles {
     private static final String FIRST = FOLDER + "1";
     private static final String SECOND = FOLDER + "2";
 
-    private final Place place;
+    private final BlobStore blobStore;
 
     @SuppressWarnings("ArrayRecordComponent")
     private record Opened(byte[] file, byte[] repositoryKey) {}
 
-    public KeyFiles(Place place) {
-        this.place = place;
+    public KeyFiles(BlobStore blobStore) {
+        this.blobStore = blobStore;
     }
 
     public boolean exist() {
-        return !place.list(FOLDER).isEmpty();
+        return !blobStore.list(FOLDER).isEmpty();
     }
 
     /**
      * Generates and stores the repository key. If another process initialized the repository first, its key prevails.
      */
-    public void first(Key key) {
-        if (!place.list(Prefixes.PACKS).isEmpty() && !exist()) {
+    public void first(KeyEncryptionKey key) {
+        if (!blobStore.list(Prefixes.PACKS).isEmpty() && !exist()) {
             throw new RepositoryException(
                     Reason.Missing,
-                    place + " is missing " + FOLDER
+                    blobStore + " is missing " + FOLDER
                             + ", which is required to read it; recover that directory from a replica, or use an empty location");
         }
-        place.create(FIRST, key.wrap(Key.random()));
-        place.create(SECOND, place.read(FIRST));
+        blobStore.create(FIRST, key.wrap(KeyEncryptionKey.random()));
+        blobStore.create(SECOND, blobStore.read(FIRST));
     }
 
     /** Unwraps and returns the repository key. */
-    public byte[] open(Key key) {
+    public byte[] open(KeyEncryptionKey key) {
         return read(key).repositoryKey;
     }
 
-    private Opened read(Key key) {
+    private Opened read(KeyEncryptionKey key) {
         Optional<GeneralSecurityException> problem = Optional.empty();
         Optional<RepositoryException> damage = Optional.empty();
-        for (Stored file : place.list(FOLDER)) {
-            byte[] content = place.read(file.name());
+        for (BlobInfo file : blobStore.list(FOLDER)) {
+            byte[] content = blobStore.read(file.name());
             try {
                 ObjectNode wrapped = Json.parseObject(content);
                 if (key.made(wrapped)) {
@@ -74,39 +74,41 @@ public final class KeyFiles {
         if (problem.isPresent() && key.isRemote()) {
             throw new RepositoryException(
                     Reason.Unavailable,
-                    "cannot decrypt the key of the repository in " + place + ": "
+                    "cannot decrypt the key of the repository in " + blobStore + ": "
                             + problem.get().getMessage(),
                     problem.get());
         }
         GeneralSecurityException cause = problem.orElse(null);
         throw damage.orElseGet(() -> new RepositoryException(
                 Reason.WrongKey,
-                "the repository in " + place + " cannot be opened with this key; use the key that it was created with",
+                "the repository in " + blobStore
+                        + " cannot be opened with this key; use the key that it was created with",
                 cause));
     }
 
     private RepositoryException damaged(String name, RuntimeException cause) {
         return new RepositoryException(
                 Reason.Damaged,
-                place + "/" + name + " is damaged, and no other key file matches this key; recover it from a replica",
+                blobStore + "/" + name
+                        + " is damaged, and no other key file matches this key; recover it from a replica",
                 cause);
     }
 
-    public void add(Key key, Secrets secrets) {
-        byte[] file = secrets.wrap(key);
-        int number = place.list(FOLDER).size();
+    public void add(KeyEncryptionKey key, DerivedKeys derivedKeys) {
+        byte[] file = derivedKeys.wrap(key);
+        int number = blobStore.list(FOLDER).size();
         for (int copies = 0; copies < 2; copies++) {
             do {
                 number++;
-            } while (!place.create(FOLDER + number, file));
+            } while (!blobStore.create(FOLDER + number, file));
         }
     }
 
-    public void removeAllBut(Key key) {
+    public void removeAllBut(KeyEncryptionKey key) {
         byte[] own = read(key).file;
-        place.list(FOLDER).stream()
-                .map(Stored::name)
-                .filter(name -> !Arrays.equals(place.read(name), own))
-                .forEach(place::delete);
+        blobStore.list(FOLDER).stream()
+                .map(BlobInfo::name)
+                .filter(name -> !Arrays.equals(blobStore.read(name), own))
+                .forEach(blobStore::delete);
     }
 }

@@ -33,7 +33,7 @@ public final class Spool implements AutoCloseable {
     private static final int MAX_DIRTY = 16 << 20;
 
     private final Path directory;
-    private final SecretKey key = new SecretKeySpec(Key.random(), "AES");
+    private final SecretKey key = new SecretKeySpec(KeyEncryptionKey.random(), "AES");
     private final AtomicInteger parts = new AtomicInteger();
     private @Nullable FileChannel file;
     private int inMemory;
@@ -63,7 +63,7 @@ public final class Spool implements AutoCloseable {
             return () -> Zstd.decompress(compressed, plain);
         }
         int number = parts.getAndIncrement();
-        byte[] sealed = Frames.seal(key, number, compressed);
+        byte[] sealed = FrameCipher.seal(key, number, compressed);
         int length = sealed.length;
         long position = append(sealed);
         return () -> Zstd.decompress(read(number, position, length), plain);
@@ -100,7 +100,7 @@ public final class Spool implements AutoCloseable {
                     throw new EOFException("the file is truncated");
                 }
             }
-            return Frames.open(key, number, bytes.array());
+            return FrameCipher.open(key, number, bytes.array());
         } catch (IOException | GeneralSecurityException e) {
             throw failure("read", e);
         }

@@ -1,10 +1,10 @@
 package io.davit.repository.index;
 
 import com.google.protobuf.CodedInputStream;
-import io.davit.repository.chunk.Hash;
+import io.davit.repository.chunk.ContentHash;
 import io.davit.repository.error.RepositoryException;
 import io.davit.repository.error.RepositoryException.Reason;
-import io.davit.repository.pack.Location;
+import io.davit.repository.pack.ChunkLocation;
 import io.davit.repository.pack.PackId;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -18,7 +18,7 @@ public final class ListReader {
 
     private final CodedInputStream in;
     private String path = "";
-    private @Nullable Location location;
+    private @Nullable ChunkLocation location;
 
     private interface Step<T> {
         T read() throws IOException;
@@ -48,38 +48,38 @@ public final class ListReader {
         });
     }
 
-    Hash hash() {
-        return read(() -> Hash.read(in));
+    ContentHash hash() {
+        return read(() -> ContentHash.read(in));
     }
 
     long number() {
         return read(in::readUInt64);
     }
 
-    public Location location() {
+    public ChunkLocation location() {
         return read(() -> {
-            Location next = next();
+            ChunkLocation next = next();
             location = next;
             return next;
         });
     }
 
-    private Location next() throws IOException {
+    private ChunkLocation next() throws IOException {
         int kind = in.readUInt32();
         if (kind == ListWriter.NEW_PACK) {
             PackId pack = new PackId(in.readFixed64(), in.readUInt32());
-            return new Location(pack, in.readUInt32(), in.readUInt32(), in.readUInt32(), in.readUInt32());
+            return new ChunkLocation(pack, in.readUInt32(), in.readUInt32(), in.readUInt32(), in.readUInt32());
         }
-        Location before = location;
+        ChunkLocation before = location;
         if (before == null) {
             throw new IOException("the first chunk location is relative to a missing predecessor");
         }
         if (kind == ListWriter.SAME_PACK) {
             int offset = before.offset() + before.length() + in.readSInt32();
-            return new Location(before.pack(), offset, in.readUInt32(), in.readUInt32(), in.readUInt32());
+            return new ChunkLocation(before.pack(), offset, in.readUInt32(), in.readUInt32(), in.readUInt32());
         }
         int position = before.position() + before.size() + in.readSInt32();
-        return new Location(before.pack(), before.offset(), before.length(), position, in.readUInt32());
+        return new ChunkLocation(before.pack(), before.offset(), before.length(), position, in.readUInt32());
     }
 
     private static <T> T read(Step<T> step) {

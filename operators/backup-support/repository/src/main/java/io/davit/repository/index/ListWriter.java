@@ -1,8 +1,8 @@
 package io.davit.repository.index;
 
 import com.google.protobuf.CodedOutputStream;
-import io.davit.repository.chunk.Hash;
-import io.davit.repository.pack.Location;
+import io.davit.repository.chunk.ContentHash;
+import io.davit.repository.pack.ChunkLocation;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -21,7 +21,7 @@ public final class ListWriter {
     private final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     private final CodedOutputStream out = CodedOutputStream.newInstance(bytes, 512);
     private String path = "";
-    private @Nullable Location location;
+    private @Nullable ChunkLocation location;
 
     private interface Step {
         void write() throws IOException;
@@ -42,7 +42,7 @@ public final class ListWriter {
         });
     }
 
-    public ListWriter hash(Hash hash) {
+    public ListWriter hash(ContentHash hash) {
         return write(() -> hash.write(out));
     }
 
@@ -50,8 +50,8 @@ public final class ListWriter {
         return write(() -> out.writeUInt64NoTag(number));
     }
 
-    public ListWriter location(Location next) {
-        Location before = location;
+    public ListWriter location(ChunkLocation next) {
+        ChunkLocation before = location;
         location = next;
         return write(() -> {
             if (before != null && before.sharesBlock(next)) {
@@ -66,7 +66,7 @@ public final class ListWriter {
         });
     }
 
-    private void block(@Nullable Location before, Location next) throws IOException {
+    private void block(@Nullable ChunkLocation before, ChunkLocation next) throws IOException {
         if (before != null && before.pack().equals(next.pack())) {
             out.writeUInt32NoTag(SAME_PACK);
             out.writeSInt32NoTag(next.offset() - before.offset() - before.length());

@@ -1,7 +1,7 @@
 package io.davit.repository.run;
 
 import io.davit.model.json.Json;
-import io.davit.repository.index.EntryList;
+import io.davit.repository.index.IndexWriter;
 import io.davit.repository.index.ListReader;
 import io.davit.repository.index.ListWriter;
 import io.davit.repository.pack.PackId;
@@ -24,7 +24,7 @@ import tools.jackson.databind.node.ObjectNode;
  * @param list the root of the entry index
  * @param packs all packs that the run references
  */
-public record Manifest(Run run, EntryList.Root list, Map<PackId, PackUsage> packs) {
+public record Manifest(Run run, IndexWriter.Root list, Map<PackId, PackUsage> packs) {
 
     ObjectNode toJson() {
         ObjectNode json = Json.object()
@@ -79,7 +79,7 @@ public record Manifest(Run run, EntryList.Root list, Map<PackId, PackUsage> pack
         byte[] page = Base64.getDecoder().decode(json.path("list").asString());
         return new Manifest(
                 run,
-                new EntryList.Root(
+                new IndexWriter.Root(
                         new ListReader(page).location(), json.path("height").asInt()),
                 packs);
     }

@@ -18,7 +18,7 @@ final class OldS3Server implements AutoCloseable {
     /** The answers to the next requests, such as {@code 503 SlowDown}. */
     final Queue<String> failures = new ConcurrentLinkedQueue<>();
 
-    final MemoryPlace files = new MemoryPlace();
+    final InMemoryBlobStore files = new InMemoryBlobStore();
     private final HttpServer server;
 
     OldS3Server() throws IOException {

@@ -19,12 +19,12 @@ class S3FailureTest {
     private static final int ATTEMPTS = 2;
 
     private OldS3Server server;
-    private S3Place place;
+    private S3BlobStore place;
 
     @BeforeEach
     void start() throws IOException {
         server = new OldS3Server();
-        place = new S3Place(server.bucket(), ATTEMPTS);
+        place = new S3BlobStore(server.bucket(), ATTEMPTS);
     }
 
     @AfterEach
@@ -62,28 +62,28 @@ class S3FailureTest {
     void serversWithoutConditionalWritesKeepWhatIsThere() {
         assertThat(place.create("runs/a", "one".getBytes(UTF_8))).isTrue();
         assertThat(place.create("runs/a", "two".getBytes(UTF_8))).isFalse();
-        assertThat(new S3Place(server.bucket(), ATTEMPTS).create("runs/a", "two".getBytes(UTF_8)))
+        assertThat(new S3BlobStore(server.bucket(), ATTEMPTS).create("runs/a", "two".getBytes(UTF_8)))
                 .isFalse();
         assertThat(place.read("runs/a")).asString(UTF_8).isEqualTo("one");
     }
 
     @Test
     void extraSlashesInAPrefixAreIgnored() {
-        try (S3Place west = new S3Place(server.bucket().withPrefix("/clusters//west"))) {
+        try (S3BlobStore west = new S3BlobStore(server.bucket().withPrefix("/clusters//west"))) {
             west.create("keys/1", new byte[1]);
-            assertThat(west.list("keys/")).extracting(Place.Stored::name).containsExactly("keys/1");
+            assertThat(west.list("keys/")).extracting(BlobStore.BlobInfo::name).containsExactly("keys/1");
         }
-        assertThat(place.list("")).extracting(Place.Stored::name).containsExactly("clusters/west/keys/1");
+        assertThat(place.list("")).extracting(BlobStore.BlobInfo::name).containsExactly("clusters/west/keys/1");
     }
 
     @Test
     void aRepositoryThatExistsUnderALeadingSlashStaysThere() {
         server.files.create("/west/keys/1", new byte[1]);
-        try (S3Place west = new S3Place(server.bucket().withPrefix("/west"))) {
+        try (S3BlobStore west = new S3BlobStore(server.bucket().withPrefix("/west"))) {
             assertThat(west.read("keys/1")).hasSize(1);
             west.create("runs/a", new byte[1]);
         }
-        assertThat(place.list("")).extracting(Place.Stored::name).containsExactly("/west/keys/1", "/west/runs/a");
+        assertThat(place.list("")).extracting(BlobStore.BlobInfo::name).containsExactly("/west/keys/1", "/west/runs/a");
     }
 
     @Test

@@ -5,23 +5,23 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.davit.model.json.Json;
 import io.davit.repository.Repository;
-import io.davit.repository.blobstore.MemoryPlace;
-import io.davit.repository.blobstore.Place;
-import io.davit.repository.blobstore.Place.Stored;
-import io.davit.repository.blobstore.StepwisePlace;
-import io.davit.repository.crypto.Documents;
-import io.davit.repository.crypto.Key;
+import io.davit.repository.blobstore.BlobStore;
+import io.davit.repository.blobstore.BlobStore.BlobInfo;
+import io.davit.repository.blobstore.InMemoryBlobStore;
+import io.davit.repository.blobstore.StepwiseBlobStore;
+import io.davit.repository.crypto.DerivedKeys;
+import io.davit.repository.crypto.EncryptedDocuments;
+import io.davit.repository.crypto.KeyEncryptionKey;
 import io.davit.repository.crypto.KeyFiles;
-import io.davit.repository.crypto.Secrets;
 import io.davit.repository.error.RepositoryException;
 import io.davit.repository.error.RepositoryException.Reason;
 import io.davit.repository.pack.PackId;
-import io.davit.repository.run.Catalog;
 import io.davit.repository.run.Run;
+import io.davit.repository.run.RunCatalog;
 import io.davit.repository.run.RunId;
 import io.davit.repository.run.RunReader;
+import io.davit.repository.run.RunSlot;
 import io.davit.repository.run.RunWriter;
-import io.davit.repository.run.Slot;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -41,10 +41,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 class CollectionOrderTest {
 
     private static final int ORDERS = Integer.getInteger("davit.repository.orders", 75);
-    private static final Key KEY = Key.of(Key.random());
+    private static final KeyEncryptionKey KEY = KeyEncryptionKey.of(KeyEncryptionKey.random());
     private static final Instant START = Instant.parse("2026-12-21T01:00:00Z");
 
-    private final MemoryPlace memory = new MemoryPlace();
+    private final InMemoryBlobStore memory = new InMemoryBlobStore();
     private final Set<RunId> complete = ConcurrentHashMap.newKeySet();
     private final Set<RunId> deleted = ConcurrentHashMap.newKeySet();
     private volatile Instant now = START;
@@ -68,39 +68,39 @@ class CollectionOrderTest {
         deleted.clear();
         now = START;
         write(memory, Duration.ZERO, 0, random);
-        List<StepwisePlace> processes = new ArrayList<>();
+        List<StepwiseBlobStore> processes = new ArrayList<>();
         int writers = random.nextInt(1, 4);
         for (int i = 1; i <= writers; i++) {
             int number = i;
             Duration wrong = wrongClock(random);
             Random own = new Random(random.nextLong());
-            processes.add(new StepwisePlace(memory, place -> {
-                write(place, wrong, number, own);
-                write(place, wrong, number + 10, own);
+            processes.add(new StepwiseBlobStore(memory, blobStore -> {
+                write(blobStore, wrong, number, own);
+                write(blobStore, wrong, number + 10, own);
             }));
         }
         for (int i = 0; i < 2; i++) {
             Duration wrong = wrongClock(random);
-            processes.add(new StepwisePlace(memory, place -> {
+            processes.add(new StepwiseBlobStore(memory, blobStore -> {
                 for (int times = 0; times < 4; times++) {
-                    open(place, wrong).collectGarbage();
+                    open(blobStore, wrong).collectGarbage();
                 }
             }));
         }
         Random own = new Random(random.nextLong());
-        processes.add(new StepwisePlace(memory, place -> delete(place, own)));
+        processes.add(new StepwiseBlobStore(memory, blobStore -> delete(blobStore, own)));
         run(processes, random);
         assertThatNothingIsLost();
         assertThatGarbageGoes();
     }
 
     /** Some processes get many turns in a row, others one by one, with days between them. */
-    private void run(List<StepwisePlace> processes, Random random) {
-        List<StepwisePlace> alive = new ArrayList<>(processes);
-        Map<StepwisePlace, Integer> speeds = new HashMap<>();
+    private void run(List<StepwiseBlobStore> processes, Random random) {
+        List<StepwiseBlobStore> alive = new ArrayList<>(processes);
+        Map<StepwiseBlobStore, Integer> speeds = new HashMap<>();
         processes.forEach(each -> speeds.put(each, random.nextBoolean() ? 2 : 50));
         while (!alive.isEmpty()) {
-            StepwisePlace next = alive.get(random.nextInt(alive.size()));
+            StepwiseBlobStore next = alive.get(random.nextInt(alive.size()));
             if (random.nextInt(150) == 0) {
                 next.kill();
             }
@@ -110,12 +110,12 @@ class CollectionOrderTest {
             for (int turns = random.nextInt(1, speeds.getOrDefault(next, 2)); turns > 0 && !next.isOver(); turns--) {
                 next.step();
             }
-            alive.removeIf(StepwisePlace::isOver);
+            alive.removeIf(StepwiseBlobStore::isOver);
         }
     }
 
-    private Repository open(Place place, Duration wrong) {
-        return Repository.open(place, KEY, () -> now.plus(wrong));
+    private Repository open(BlobStore blobStore, Duration wrong) {
+        return Repository.open(blobStore, KEY, () -> now.plus(wrong));
     }
 
     private static Duration wrongClock(Random random) {
@@ -123,12 +123,12 @@ class CollectionOrderTest {
     }
 
     /** Two of the contents are those of other runs. */
-    private void write(Place place, Duration wrong, int number, Random random) {
+    private void write(BlobStore blobStore, Duration wrong, int number, Random random) {
         RunId id = new RunId("shop/nightly", Integer.toString(number % 10));
-        try (RunWriter writer = open(place, wrong).begin(id)) {
+        try (RunWriter writer = open(blobStore, wrong).begin(id)) {
             writer.add("a", ("content " + random.nextInt(3)).getBytes(UTF_8));
             for (int times = random.nextInt(8); times > 0; times--) {
-                place.list("takes its time/");
+                blobStore.list("takes its time/");
                 writer.add("b", ("content " + random.nextInt(3)).getBytes(UTF_8));
             }
             writer.add("c", ("content of " + number).getBytes(UTF_8));
@@ -139,8 +139,8 @@ class CollectionOrderTest {
         }
     }
 
-    private void delete(Place place, Random random) {
-        Repository repository = open(place, Duration.ZERO);
+    private void delete(BlobStore blobStore, Random random) {
+        Repository repository = open(blobStore, Duration.ZERO);
         for (int times = 0; times < 3; times++) {
             List<Run> runs = repository.runs();
             if (!runs.isEmpty()) {
@@ -176,12 +176,12 @@ class CollectionOrderTest {
         }
         assertThatNothingIsLost();
         Set<String> needed = new HashSet<>();
-        Documents documents = new Documents(memory, new Secrets(new KeyFiles(memory).open(KEY)));
-        Catalog catalog = new Catalog(memory, documents);
+        EncryptedDocuments documents = new EncryptedDocuments(memory, new DerivedKeys(new KeyFiles(memory).open(KEY)));
+        RunCatalog catalog = new RunCatalog(memory, documents);
         catalog.slots("")
                 .forEach(slot -> catalog.manifest(slot).packs().keySet().forEach(pack -> needed.add(pack.file())));
-        assertThat(memory.list(PackId.FOLDER)).extracting(Stored::name).containsExactlyInAnyOrderElementsOf(needed);
-        assertThat(memory.list(Slot.MARKS)).isEmpty();
-        assertThat(memory.list(Condemned.FOLDER)).isEmpty();
+        assertThat(memory.list(PackId.FOLDER)).extracting(BlobInfo::name).containsExactlyInAnyOrderElementsOf(needed);
+        assertThat(memory.list(RunSlot.MARKS)).isEmpty();
+        assertThat(memory.list(UnreferencedPacks.FOLDER)).isEmpty();
     }
 }

@@ -1,9 +1,9 @@
 package io.davit.controllers.accounts;
 
-import io.davit.controllers.workloads.Writer;
+import io.davit.controllers.workloads.ControllerClient;
 import io.davit.operator.runtime.controller.Cluster;
+import io.davit.operator.runtime.informer.InformerCache;
 import io.davit.operator.runtime.watch.Key;
-import io.davit.operator.runtime.watch.Watched;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Namespace;
 import io.fabric8.kubernetes.client.KubernetesClientException;
@@ -21,7 +21,7 @@ final class ActiveNamespaces {
         return new Key(null, object.getMetadata().getNamespace());
     }
 
-    static boolean contain(Watched<Namespace> namespaces, Key namespace) {
+    static boolean contain(InformerCache<Namespace> namespaces, Key namespace) {
         return namespaces
                 .get(namespace)
                 .filter(found -> found.getMetadata().getDeletionTimestamp() == null)
@@ -29,7 +29,7 @@ final class ActiveNamespaces {
     }
 
     /** Delays readiness until the namespaces {@code default} and {@code kube-system} have the object. */
-    static void requireAtStartup(Cluster cluster, Watched<?> objects, String kind, String name) {
+    static void requireAtStartup(Cluster cluster, InformerCache<?> objects, String kind, String name) {
         for (String namespace : List.of("default", "kube-system")) {
             cluster.addStartupCheck(() -> objects.get(new Key(namespace, name)).isPresent()
                     ? Optional.empty()
@@ -42,7 +42,7 @@ final class ActiveNamespaces {
         try {
             cluster.client().resource(object).create();
         } catch (KubernetesClientException e) {
-            if (!Writer.isTaken(e) && e.getCode() != 404 && !Writer.isNamespaceEnding(e)) {
+            if (!ControllerClient.isTaken(e) && e.getCode() != 404 && !ControllerClient.isNamespaceEnding(e)) {
                 throw e;
             }
         }

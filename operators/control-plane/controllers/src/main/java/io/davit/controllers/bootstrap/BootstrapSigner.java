@@ -2,11 +2,11 @@ package io.davit.controllers.bootstrap;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.davit.controllers.workloads.Writer;
+import io.davit.controllers.workloads.ControllerClient;
 import io.davit.operator.runtime.controller.Cluster;
 import io.davit.operator.runtime.controller.Controller;
+import io.davit.operator.runtime.informer.InformerCache;
 import io.davit.operator.runtime.watch.Key;
-import io.davit.operator.runtime.watch.Watched;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import io.fabric8.kubernetes.api.model.Secret;
@@ -40,12 +40,12 @@ public final class BootstrapSigner implements Controller {
 
     @Override
     public Reconcile start(Cluster cluster) {
-        Watched<ConfigMap> maps = cluster.watchSelected(
+        InformerCache<ConfigMap> maps = cluster.watchSelected(
                 ConfigMap.class, "metadata.namespace=kube-public,metadata.name=cluster-info", Key::of);
-        Watched<Secret> secrets =
+        InformerCache<Secret> secrets =
                 cluster.watchSelected(Secret.class, BootstrapToken.FIELD_SELECTOR, any -> CLUSTER_INFO);
-        Writer writer = new Writer(cluster.api());
-        return Writer.retrying(key -> {
+        ControllerClient controllerClient = new ControllerClient(cluster.api());
+        return ControllerClient.retrying(key -> {
             Instant now = cluster.now();
             List<BootstrapToken> tokens = secrets.all().stream()
                     .map(BootstrapToken::new)
@@ -56,7 +56,7 @@ public final class BootstrapSigner implements Controller {
                     .ifPresent(map -> {
                         Map<String, String> data = signed(map.getData(), tokens);
                         if (!data.equals(map.getData())) {
-                            writer.replace(
+                            controllerClient.replace(
                                     new ConfigMapBuilder(map).withData(data).build());
                         }
                     });

@@ -2,8 +2,8 @@ package io.davit.controllers.bootstrap;
 
 import io.davit.operator.runtime.controller.Cluster;
 import io.davit.operator.runtime.controller.Controller;
+import io.davit.operator.runtime.informer.InformerCache;
 import io.davit.operator.runtime.watch.Key;
-import io.davit.operator.runtime.watch.Watched;
 import io.fabric8.kubernetes.api.model.DeletionPropagation;
 import io.fabric8.kubernetes.api.model.Secret;
 import java.time.Duration;
@@ -19,7 +19,7 @@ public final class TokenCleaner implements Controller {
 
     @Override
     public Reconcile start(Cluster cluster) {
-        Watched<Secret> secrets = cluster.watchSelected(Secret.class, BootstrapToken.FIELD_SELECTOR, Key::of);
+        InformerCache<Secret> secrets = cluster.watchSelected(Secret.class, BootstrapToken.FIELD_SELECTOR, Key::of);
         return key -> {
             Optional<Secret> secret = secrets.get(key).filter(found -> !found.isMarkedForDeletion());
             Optional<Duration> left = secret.map(BootstrapToken::new)

@@ -3,7 +3,7 @@ package io.davit.controllers.diagnosis;
 import static java.util.stream.Collectors.joining;
 
 import io.davit.operator.runtime.api.ObjectSource;
-import io.davit.operator.runtime.explain.Columns;
+import io.davit.operator.runtime.explain.TextTable;
 import io.fabric8.kubernetes.api.model.Event;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Node;
@@ -45,8 +45,7 @@ public final class Diagnosis {
 
     public static Optional<String> ofClaim(ObjectSource cluster, String namespace, String name) {
         return cluster.find(PersistentVolumeClaim.class, namespace, name)
-                .map(claim ->
-                        text(claim, ClaimCauses.of(claim, cluster).stream().toList(), List.of(), cluster));
+                .map(claim -> text(claim, PvcCauses.of(claim, cluster).stream().toList(), List.of(), cluster));
     }
 
     /** An abnormal condition, or an Event. */
@@ -62,7 +61,7 @@ public final class Diagnosis {
         StringBuilder text = new StringBuilder();
         causes.forEach(
                 cause -> text.append(name).append(": ").append(cause).append(cause.endsWith(".") ? "\n" : ".\n"));
-        Columns table = new Columns();
+        TextTable table = new TextTable();
         table.add(List.of("SAID BY", "REASON", "MESSAGE"));
         conditions.forEach(each -> table.add(List.of(each.from(), each.reason(), each.message())));
         events(about, cluster)

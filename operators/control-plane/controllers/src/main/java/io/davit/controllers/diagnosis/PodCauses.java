@@ -1,7 +1,7 @@
 package io.davit.controllers.diagnosis;
 
 import io.davit.controllers.diagnosis.Diagnosis.Said;
-import io.davit.controllers.workloads.Pods;
+import io.davit.controllers.workloads.PodStates;
 import io.davit.operator.runtime.api.ObjectSource;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerStateTerminated;
@@ -57,8 +57,8 @@ final class PodCauses {
                         PersistentVolumeClaim.class, pod.getMetadata().getNamespace(), name);
                 if (claim.isEmpty()) {
                     causes.add("there is no claim " + name);
-                } else if (!ClaimCauses.waitsForPod(claim.get(), cluster)) {
-                    ClaimCauses.of(claim.get(), cluster)
+                } else if (!PvcCauses.waitsForPod(claim.get(), cluster)) {
+                    PvcCauses.of(claim.get(), cluster)
                             .ifPresent(why -> causes.add("the claim " + name + " has no volume: " + why));
                 }
             }
@@ -79,7 +79,7 @@ final class PodCauses {
                         status.getInitContainerStatuses().stream(), status.getContainerStatuses().stream())
                 .flatMap(each -> cause(each).stream())
                 .toList();
-        if (!causes.isEmpty() || Pods.isReady(pod) || "Succeeded".equals(status.getPhase())) {
+        if (!causes.isEmpty() || PodStates.isReady(pod) || "Succeeded".equals(status.getPhase())) {
             return causes;
         }
         return List.of(

@@ -18,7 +18,7 @@ import java.util.TreeMap;
 record CustomScales(ApiClient api) {
 
     /** Returns the owner's desired replicas; empty if it no longer exists. */
-    Optional<Integer> replicas(String namespace, OwnerReference owner) throws Replicas.Unknown {
+    Optional<Integer> replicas(String namespace, OwnerReference owner) throws ExpectedScale.UnknownScaleException {
         String version = (owner.getApiVersion().contains("/") ? "/apis/" : "/api/") + owner.getApiVersion();
         Map<String, String> kinds = new TreeMap<>();
         resources(version, owner)
@@ -28,7 +28,8 @@ record CustomScales(ApiClient api) {
         String resource = kinds.keySet().stream()
                 .filter(name -> owner.getKind().equals(kinds.get(name)) && kinds.containsKey(name + "/scale"))
                 .findFirst()
-                .orElseThrow(() -> new Replicas.Unknown(owner.getKind() + " does not implement the scale subresource"));
+                .orElseThrow(() -> new ExpectedScale.UnknownScaleException(
+                        owner.getKind() + " does not implement the scale subresource"));
         try {
             JsonNode scale =
                     read("%s/namespaces/%s/%s/%s/scale".formatted(version, namespace, resource, owner.getName()));
@@ -43,12 +44,12 @@ record CustomScales(ApiClient api) {
         }
     }
 
-    private JsonNode resources(String version, OwnerReference owner) throws Replicas.Unknown {
+    private JsonNode resources(String version, OwnerReference owner) throws ExpectedScale.UnknownScaleException {
         try {
             return read(version);
         } catch (KubernetesClientException e) {
             if (e.getCode() == 404) {
-                throw new Replicas.Unknown("the server has no " + owner.getApiVersion());
+                throw new ExpectedScale.UnknownScaleException("the server has no " + owner.getApiVersion());
             }
             throw e;
         }

@@ -1,10 +1,10 @@
 package io.davit.controllers.endpoints;
 
-import io.davit.controllers.workloads.Pods;
+import io.davit.controllers.workloads.PodStates;
 import io.davit.operator.runtime.controller.Cluster;
+import io.davit.operator.runtime.informer.InformerCache;
 import io.davit.operator.runtime.match.SelectorKeys;
 import io.davit.operator.runtime.watch.Key;
-import io.davit.operator.runtime.watch.Watched;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Service;
 import java.util.List;
@@ -19,12 +19,12 @@ final class ServicePods {
     private static final String SELECTOR = "selector";
     private static final String LABELS = "labels";
 
-    private final Watched<Service> services;
-    private final Watched<Pod> pods;
+    private final InformerCache<Service> services;
+    private final InformerCache<Pod> pods;
 
     ServicePods(Cluster cluster) {
         services = cluster.indexed(
-                Service.class, SELECTOR, service -> isOurs(service) ? List.of(key(service)) : List.of());
+                Service.class, SELECTOR, service -> isManaged(service) ? List.of(key(service)) : List.of());
         pods = cluster.indexed(Pod.class, LABELS, SelectorKeys::ofObject);
         cluster.watch(Service.class, Key::of);
         cluster.watchAll(
@@ -50,25 +50,25 @@ final class ServicePods {
     }
 
     /** Returns whether the controllers manage the Service's endpoints. */
-    static boolean isOurs(Service service) {
+    static boolean isManaged(Service service) {
         return service.getSpec().getSelector() != null
                 && !service.getSpec().getSelector().isEmpty()
                 && !"ExternalName".equals(service.getSpec().getType());
     }
 
     /** Returns the selected pods that have an IP address and have not terminated. */
-    List<Backend> of(Service service) {
+    List<PodEndpoint> of(Service service) {
         return pods.find(LABELS, key(service)).stream()
-                .filter(pod -> selects(service, pod) && !Pods.hasEnded(pod))
+                .filter(pod -> selects(service, pod) && !PodStates.hasEnded(pod))
                 .filter(pod -> pod.getStatus() != null
                         && pod.getStatus().getPodIP() != null
                         && !pod.getStatus().getPodIP().isEmpty())
-                .map(pod -> Backend.of(service, pod))
+                .map(pod -> PodEndpoint.of(service, pod))
                 .toList();
     }
 
     private static boolean selects(Service service, Pod pod) {
-        return isOurs(service)
+        return isManaged(service)
                 && Objects.requireNonNullElse(pod.getMetadata().getLabels(), Map.<String, String>of())
                         .entrySet()
                         .containsAll(service.getSpec().getSelector().entrySet());

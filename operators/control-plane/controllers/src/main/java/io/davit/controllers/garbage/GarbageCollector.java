@@ -1,6 +1,6 @@
 package io.davit.controllers.garbage;
 
-import io.davit.controllers.resources.AllObjects;
+import io.davit.controllers.resources.MetadataInformers;
 import io.davit.operator.runtime.controller.Cluster;
 import io.davit.operator.runtime.controller.Controller;
 import io.davit.operator.runtime.discovery.ServerResource;
@@ -23,9 +23,9 @@ public final class GarbageCollector implements Controller {
     /** The number of workers. More would slow down the other clients of a small server. */
     private static final int AT_ONCE = 2;
 
-    private final AllObjects objects;
+    private final MetadataInformers objects;
 
-    public GarbageCollector(AllObjects objects) {
+    public GarbageCollector(MetadataInformers objects) {
         this.objects = objects;
     }
 
@@ -36,25 +36,25 @@ public final class GarbageCollector implements Controller {
 
     @Override
     public Reconcile start(Cluster cluster) {
-        Graph graph = new Graph();
-        AllObjects.Watching resources = objects.in(cluster, new AllObjects.Listener() {
+        DependencyGraph graph = new DependencyGraph();
+        MetadataInformers.Started resources = objects.in(cluster, new MetadataInformers.Listener() {
             @Override
             public void present(ServerResource resource, ObjectMeta object) {
-                wake(graph.observe(new Item(resource, object)));
+                wake(graph.observe(new GraphNode(resource, object)));
             }
 
             @Override
             public void gone(ServerResource resource, ObjectMeta object) {
-                wake(graph.remove(new Item(resource, object)));
+                wake(graph.remove(new GraphNode(resource, object)));
             }
 
             private void wake(Iterable<String> uids) {
-                uids.forEach(uid -> cluster.wake(Collector.keyOf(uid)));
+                uids.forEach(uid -> cluster.wake(GarbageCollectorWorker.keyOf(uid)));
             }
         });
-        Collector collector = new Collector(cluster, graph, resources);
+        GarbageCollectorWorker collector = new GarbageCollectorWorker(cluster, graph, resources);
         Semaphore places = new Semaphore(AT_ONCE);
-        return resources.beside(key -> {
+        return resources.wrap(key -> {
             places.acquire();
             try {
                 return graph.get(key.name()).map(collector::attend).orElseGet(Next::change);

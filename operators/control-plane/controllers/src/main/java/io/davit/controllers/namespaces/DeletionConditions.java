@@ -22,7 +22,7 @@ final class DeletionConditions {
             List<NamespaceCondition> before,
             Map<String, String> undiscovered,
             Map<String, String> undeleted,
-            Remaining remaining,
+            RemainingContent remaining,
             Instant now) {
         List<NamespaceCondition> conditions = new ArrayList<>(List.of(
                 condition(

@@ -1,6 +1,6 @@
 package io.davit.controllers.nodes;
 
-import io.davit.controllers.workloads.Writer;
+import io.davit.controllers.workloads.ControllerClient;
 import io.davit.operator.runtime.controller.Cluster;
 import io.davit.operator.runtime.controller.Controller;
 
@@ -20,6 +20,6 @@ public final class AttachDetachController implements Controller {
 
     @Override
     public Reconcile start(Cluster cluster) {
-        return Writer.retrying(new AttachDetachReconciler(cluster));
+        return ControllerClient.retrying(new AttachDetachReconciler(cluster));
     }
 }

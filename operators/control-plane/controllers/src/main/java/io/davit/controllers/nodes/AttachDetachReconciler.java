@@ -2,14 +2,14 @@ package io.davit.controllers.nodes;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.davit.controllers.workloads.Writer;
+import io.davit.controllers.workloads.ControllerClient;
 import io.davit.operator.runtime.api.Kind;
 import io.davit.operator.runtime.controller.Cluster;
 import io.davit.operator.runtime.controller.Controller.Next;
 import io.davit.operator.runtime.controller.Controller.Reconcile;
 import io.davit.operator.runtime.event.EventRecorder;
+import io.davit.operator.runtime.informer.InformerCache;
 import io.davit.operator.runtime.watch.Key;
-import io.davit.operator.runtime.watch.Watched;
 import io.fabric8.kubernetes.api.model.AttachedVolume;
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.NodeStatus;
@@ -44,24 +44,24 @@ final class AttachDetachReconciler implements Reconcile {
     private static final Duration MAX_WAIT_FOR_UNMOUNT = Duration.ofMinutes(6);
 
     private final Cluster cluster;
-    private final Writer writer;
+    private final ControllerClient controllerClient;
     private final PodVolumes volumes;
-    private final Watched<Node> nodes;
-    private final Watched<CSIDriver> drivers;
-    private final Watched<VolumeAttachment> byNode;
-    private final Watched<VolumeAttachment> byVolume;
+    private final InformerCache<Node> nodes;
+    private final InformerCache<CSIDriver> drivers;
+    private final InformerCache<VolumeAttachment> byNode;
+    private final InformerCache<VolumeAttachment> byVolume;
 
     /** Since when each mounted volume has had no pod, by node and unique name. */
     private final Map<String, Map<String, Instant>> unusedSince = new ConcurrentHashMap<>();
 
     AttachDetachReconciler(Cluster cluster) {
         this.cluster = cluster;
-        writer = new Writer(cluster.api());
+        controllerClient = new ControllerClient(cluster.api());
         volumes = new PodVolumes(cluster);
         nodes = cluster.watch(Node.class, Key::of);
         drivers = cluster.watchAll(
                 CSIDriver.class, any -> nodes.all().stream().map(Key::of).toList());
-        byNode = cluster.indexed(VolumeAttachment.class, PodsOfNode.INDEX, each -> List.of(nodeName(each)));
+        byNode = cluster.indexed(VolumeAttachment.class, PodReadinessMarker.INDEX, each -> List.of(nodeName(each)));
         byVolume = cluster.indexed(VolumeAttachment.class, BY_VOLUME, each -> List.of(volumeName(each)));
         cluster.watchAll(VolumeAttachment.class, this::affectedNodes);
     }
@@ -79,7 +79,7 @@ final class AttachDetachReconciler implements Reconcile {
     public Next reconcile(Key key) {
         Optional<Node> node = nodes.get(key);
         Map<String, List<Pod>> used = volumes.on(key.name());
-        List<VolumeAttachment> unused = byNode.find(PodsOfNode.INDEX, key.name()).stream()
+        List<VolumeAttachment> unused = byNode.find(PodReadinessMarker.INDEX, key.name()).stream()
                 .filter(each -> !each.isMarkedForDeletion() && !used.containsKey(volumeName(each)))
                 .toList();
         Map<String, Instant> since = new HashMap<>();
@@ -92,7 +92,7 @@ final class AttachDetachReconciler implements Reconcile {
         Optional<Node> managed = node.filter(AttachDetachReconciler::isManaged);
         // First, so that the kubelet does not mount a volume that is about to be detached.
         managed.ifPresent(present -> updateStatus(present, used, detachable));
-        detachable.forEach(writer::delete);
+        detachable.forEach(controllerClient::delete);
         managed.ifPresent(present -> used.forEach(
                 (volume, pods) -> attachable(volume, pods).ifPresent(found -> attach(key.name(), found, pods))));
         return since.values().stream()
@@ -123,7 +123,7 @@ final class AttachDetachReconciler implements Reconcile {
         }
         Instant start = unusedSince.getOrDefault(nodeName, Map.of()).getOrDefault(name.get(), cluster.now());
         since.put(name.get(), start);
-        return !Outage.isReady(node).orElse(false) && !cluster.now().isBefore(start.plus(MAX_WAIT_FOR_UNMOUNT));
+        return !ZoneHealth.isReady(node).orElse(false) && !cluster.now().isBefore(start.plus(MAX_WAIT_FOR_UNMOUNT));
     }
 
     /** A driver without a CSIDriver object requires attaching. */
@@ -163,7 +163,7 @@ final class AttachDetachReconciler implements Reconcile {
         } else {
             byVolume.write(
                     key,
-                    () -> writer.create(new VolumeAttachmentBuilder()
+                    () -> controllerClient.create(new VolumeAttachmentBuilder()
                             .withNewMetadata()
                             .withName(key.name())
                             .endMetadata()
@@ -182,7 +182,7 @@ final class AttachDetachReconciler implements Reconcile {
     private void updateStatus(Node node, Map<String, List<Pod>> used, List<VolumeAttachment> detachable) {
         String nodeName = node.getMetadata().getName();
         Set<String> attached = new HashSet<>();
-        byNode.find(PodsOfNode.INDEX, nodeName).stream()
+        byNode.find(PodReadinessMarker.INDEX, nodeName).stream()
                 .filter(each -> each.getStatus() != null
                         && Boolean.TRUE.equals(each.getStatus().getAttached()))
                 .filter(each -> !each.isMarkedForDeletion())

@@ -22,7 +22,7 @@ public record EvictionRates(double usual, double secondary, double unhealthy, in
      * Returns a zone's eviction rate. The normal rate applies to a zone without any ready node, because that zone has
      * failed while others have not.
      */
-    double in(Outage.Zone zone) {
+    double in(ZoneHealth.Zone zone) {
         boolean partly = zone.ready() > 0 && zone.bad() > FEW && zone.bad() >= unhealthy * zone.size();
         return !partly ? usual : zone.size() > large ? secondary : 0;
     }

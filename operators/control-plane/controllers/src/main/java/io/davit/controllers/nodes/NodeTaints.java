@@ -75,7 +75,7 @@ final class NodeTaints {
     }
 
     /** Returns whether the node has a {@code NoExecute} taint for not being ready. */
-    static boolean clears(Node node) {
+    static boolean evictsPods(Node node) {
         return node.getSpec().getTaints().stream()
                 .anyMatch(taint -> taint.getEffect().equals(Taints.NO_EXECUTE) && isOwn(taint));
     }
@@ -89,7 +89,7 @@ final class NodeTaints {
      *     node shutdown</a>
      */
     static boolean isOutOfService(Node node) {
-        return !Outage.isReady(node).orElse(false)
+        return !ZoneHealth.isReady(node).orElse(false)
                 && node.getSpec().getTaints().stream()
                         .anyMatch(taint -> taint.getKey().equals(OUT_OF_SERVICE));
     }

@@ -1,9 +1,9 @@
 package io.davit.controllers.nodes;
 
-import io.davit.controllers.workloads.Pods;
+import io.davit.controllers.workloads.PodStates;
 import io.davit.operator.runtime.controller.Cluster;
+import io.davit.operator.runtime.informer.InformerCache;
 import io.davit.operator.runtime.watch.Key;
-import io.davit.operator.runtime.watch.Watched;
 import io.fabric8.kubernetes.api.model.ObjectReference;
 import io.fabric8.kubernetes.api.model.PersistentVolume;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
@@ -22,10 +22,10 @@ final class PodVolumes {
     private static final String BY_NODE = "node of pods with PVCs";
     private static final String BY_CLAIM = "PVCs of scheduled pods";
 
-    private final Watched<Pod> byNode;
-    private final Watched<Pod> byClaim;
-    private final Watched<PersistentVolumeClaim> claims;
-    private final Watched<PersistentVolume> volumes;
+    private final InformerCache<Pod> byNode;
+    private final InformerCache<Pod> byClaim;
+    private final InformerCache<PersistentVolumeClaim> claims;
+    private final InformerCache<PersistentVolume> volumes;
 
     PodVolumes(Cluster cluster) {
         byNode = cluster.indexed(Pod.class, BY_NODE, PodVolumes::nodes);
@@ -79,7 +79,7 @@ final class PodVolumes {
 
     /** The PVC of an ephemeral volume counts only if the pod owns it. */
     private Optional<PersistentVolumeClaim> claim(Pod pod, Volume volume) {
-        return Pods.claim(pod, volume)
+        return PodStates.claim(pod, volume)
                 .flatMap(name -> claims.get(new Key(pod.getMetadata().getNamespace(), name)))
                 .filter(claim -> volume.getEphemeral() == null
                         || claim.getMetadata().getOwnerReferences().stream()
@@ -92,14 +92,14 @@ final class PodVolumes {
     }
 
     private static List<String> nodes(Pod pod) {
-        return claimKeys(pod).isEmpty() ? List.of() : PodsOfNode.nodes(pod);
+        return claimKeys(pod).isEmpty() ? List.of() : PodReadinessMarker.nodes(pod);
     }
 
     private static List<String> claimKeys(Pod pod) {
-        return Pods.hasEnded(pod) || PodsOfNode.nodes(pod).isEmpty()
+        return PodStates.hasEnded(pod) || PodReadinessMarker.nodes(pod).isEmpty()
                 ? List.of()
                 : pod.getSpec().getVolumes().stream()
-                        .flatMap(volume -> Pods.claim(pod, volume).stream())
+                        .flatMap(volume -> PodStates.claim(pod, volume).stream())
                         .map(name -> new Key(pod.getMetadata().getNamespace(), name).toString())
                         .distinct()
                         .toList();

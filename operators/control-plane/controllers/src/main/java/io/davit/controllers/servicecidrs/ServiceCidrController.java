@@ -2,14 +2,14 @@ package io.davit.controllers.servicecidrs;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.davit.controllers.workloads.Writer;
+import io.davit.controllers.workloads.ControllerClient;
 import io.davit.model.name.Cidr;
 import io.davit.model.name.Ip;
 import io.davit.operator.runtime.api.Kind;
 import io.davit.operator.runtime.controller.Cluster;
 import io.davit.operator.runtime.controller.Controller;
+import io.davit.operator.runtime.informer.InformerCache;
 import io.davit.operator.runtime.watch.Key;
-import io.davit.operator.runtime.watch.Watched;
 import io.fabric8.kubernetes.api.model.networking.v1.IPAddress;
 import io.fabric8.kubernetes.api.model.networking.v1.ServiceCIDR;
 import java.time.Duration;
@@ -41,15 +41,15 @@ public final class ServiceCidrController implements Controller {
 
     @Override
     public Reconcile start(Cluster cluster) {
-        Watched<ServiceCIDR> ranges = cluster.watch(ServiceCIDR.class, Key::of);
+        InformerCache<ServiceCIDR> ranges = cluster.watch(ServiceCIDR.class, Key::of);
         cluster.watchAll(ServiceCIDR.class, any -> terminating(ranges));
-        Watched<IPAddress> addresses = cluster.watchAll(IPAddress.class, any -> terminating(ranges));
-        return Writer.retrying(key -> ranges.get(key)
+        InformerCache<IPAddress> addresses = cluster.watchAll(IPAddress.class, any -> terminating(ranges));
+        return ControllerClient.retrying(key -> ranges.get(key)
                 .map(range -> reconcile(cluster, range, ranges, addresses))
                 .orElse(Next.change()));
     }
 
-    private static List<Key> terminating(Watched<ServiceCIDR> ranges) {
+    private static List<Key> terminating(InformerCache<ServiceCIDR> ranges) {
         return ranges.all().stream()
                 .filter(ServiceCIDR::isMarkedForDeletion)
                 .map(Key::of)
@@ -57,7 +57,7 @@ public final class ServiceCidrController implements Controller {
     }
 
     private static Next reconcile(
-            Cluster cluster, ServiceCIDR range, Watched<ServiceCIDR> ranges, Watched<IPAddress> addresses) {
+            Cluster cluster, ServiceCIDR range, InformerCache<ServiceCIDR> ranges, InformerCache<IPAddress> addresses) {
         if (!range.isMarkedForDeletion()) {
             setFinalizer(cluster, range, true);
             setReady(cluster, range, "True", "", "Kubernetes Service CIDR is ready");
@@ -115,7 +115,7 @@ public final class ServiceCidrController implements Controller {
                 .objectNode()
                 .put("resourceVersion", range.getMetadata().getResourceVersion());
         metadata.set("finalizers", cluster.api().valueTree(finalizers));
-        new Writer(cluster.api()).patchMetadata(range, metadata);
+        new ControllerClient(cluster.api()).patchMetadata(range, metadata);
     }
 
     private static void setReady(Cluster cluster, ServiceCIDR range, String status, String reason, String message) {

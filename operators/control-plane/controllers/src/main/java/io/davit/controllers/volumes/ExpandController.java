@@ -3,8 +3,8 @@ package io.davit.controllers.volumes;
 import io.davit.operator.runtime.controller.Cluster;
 import io.davit.operator.runtime.controller.Controller;
 import io.davit.operator.runtime.event.EventRecorder;
+import io.davit.operator.runtime.informer.InformerCache;
 import io.davit.operator.runtime.watch.Key;
-import io.davit.operator.runtime.watch.Watched;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Quantity;
 
@@ -26,7 +26,7 @@ public final class ExpandController implements Controller {
 
     @Override
     public Reconcile start(Cluster cluster) {
-        Watched<PersistentVolumeClaim> claims =
+        InformerCache<PersistentVolumeClaim> claims =
                 cluster.watch(PersistentVolumeClaim.class, claim -> awaitsResizer(claim) ? Key.of(claim) : null);
         return key -> {
             claims.get(key)

@@ -24,7 +24,7 @@ final class Finalizers {
                 && object.getMetadata().getFinalizers().contains(finalizer);
     }
 
-    /** Removes a finalizer. A conflict is thrown: see {@link io.davit.controllers.workloads.Writer#retrying}. */
+    /** Removes a finalizer. A conflict is thrown: see {@link io.davit.controllers.workloads.ControllerClient#retrying}. */
     static <T extends HasMetadata> void remove(Cluster cluster, T object, String finalizer) {
         ObjectMeta meta = object.getMetadata();
         String path = Kind.of(object).path(meta.getNamespace(), meta.getName());

@@ -59,9 +59,12 @@ class CertificatesTest {
         keys = KeyPairGenerator.getInstance("EC").generateKeyPair();
         controllers = ControlPlane.start(
                 running.config("admin"),
-                CertificateSigning.by(
+                CsrSigningController.by(
                         running.signer(),
-                        List.of(new CertificateApproval(), new CertificateSigning(null), new CertificateCleaning())));
+                        List.of(
+                                new CsrApprovingController(),
+                                new CsrSigningController(null),
+                                new CsrCleanerController())));
     }
 
     @AfterAll
@@ -75,7 +78,7 @@ class CertificatesTest {
                 ask(client, "mary", "CN=mary,O=devs", SignerRules.CLIENT, List.of("client auth"));
         approve("mary");
 
-        String certificate = await(asked, Requests::isIssued).getStatus().getCertificate();
+        String certificate = await(asked, Csrs::isIssued).getStatus().getCertificate();
 
         Config config = new ConfigBuilder(davit.config("admin"))
                 .withOauthToken(null)
@@ -123,12 +126,12 @@ class CertificatesTest {
         CertificateSigningRequest admins = ask(client, "admins", node, SignerRules.KUBELET_CLIENT, KUBELET);
 
         CertificateSigningRequestCondition approved =
-                Requests.conditions(await(admins, Requests::isIssued)).getFirst();
+                Csrs.conditions(await(admins, Csrs::isIssued)).getFirst();
 
         assertThat(approved.getReason()).isEqualTo("AutoApproved");
         assertThat(approved.getMessage())
                 .isEqualTo("Auto approving kubelet client certificate after SubjectAccessReview.");
-        assertThat(Requests.conditions(client.resource(janes).get())).isEmpty();
+        assertThat(Csrs.conditions(client.resource(janes).get())).isEmpty();
     }
 
     @Test
@@ -138,9 +141,9 @@ class CertificatesTest {
         approve("serving");
 
         CertificateSigningRequest failed =
-                await(asked, each -> Requests.condition(each, Requests.FAILED).isPresent());
+                await(asked, each -> Csrs.condition(each, Csrs.FAILED).isPresent());
 
-        assertThat(Requests.condition(failed, Requests.FAILED)).hasValueSatisfying(condition -> {
+        assertThat(Csrs.condition(failed, Csrs.FAILED)).hasValueSatisfying(condition -> {
             assertThat(condition.getReason()).isEqualTo("SignerValidationFailure");
             assertThat(condition.getMessage()).isEqualTo("subject organization is not system:nodes");
         });
@@ -193,16 +196,17 @@ class CertificatesTest {
                 .endMetadata()
                 .build();
 
-        assertThat(CertificateCleaning.end(open)).contains(made.plus(Duration.ofDays(1)));
-        assertThat(CertificateCleaning.end(decided(open, "Denied", ""))).contains(made.plus(Duration.ofHours(3)));
-        assertThat(CertificateCleaning.end(decided(open, "Approved", ""))).isEmpty();
+        assertThat(CsrCleanerController.end(open)).contains(made.plus(Duration.ofDays(1)));
+        assertThat(CsrCleanerController.end(decided(open, "Denied", ""))).contains(made.plus(Duration.ofHours(3)));
+        assertThat(CsrCleanerController.end(decided(open, "Approved", ""))).isEmpty();
         String old = Pem.certificates(List.of(davit.signer()
                 .sign(
                         SigningRequest.fromPem(request("CN=one")),
                         List.of("client auth"),
                         Duration.ofMinutes(10),
                         made)));
-        assertThat(CertificateCleaning.end(decided(open, "Approved", old))).contains(made.plus(Duration.ofMinutes(10)));
+        assertThat(CsrCleanerController.end(decided(open, "Approved", old)))
+                .contains(made.plus(Duration.ofMinutes(10)));
     }
 
     private static CertificateSigningRequest decided(CertificateSigningRequest open, String type, String certificate) {

@@ -25,7 +25,7 @@ class CustomScalesTest {
                 .build();
 
         assertThatThrownBy(() -> scales.replicas("default", owner))
-                .isInstanceOf(Replicas.Unknown.class)
+                .isInstanceOf(ExpectedScale.UnknownScaleException.class)
                 .hasMessage("the server has no example.com/v1");
     }
 }

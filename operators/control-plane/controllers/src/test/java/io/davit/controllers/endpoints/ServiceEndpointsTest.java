@@ -52,7 +52,7 @@ class ServiceEndpointsTest {
         service(ports);
         pod("http", "192.0.2.1");
         pod("other", "192.0.2.2");
-        cluster.start(new EndpointsOfServices());
+        cluster.start(new EndpointsController());
         cluster.eventually(() -> assertThat(cluster.list(Endpoints.class))
                 .flatExtracting(Endpoints::getSubsets)
                 .extracting(subset ->
@@ -84,7 +84,7 @@ class ServiceEndpointsTest {
     @Test
     void anOrphanedSliceGetsItsServiceAsOwner() {
         HasMetadata service = service(NAMED);
-        cluster.start(new EndpointSlices());
+        cluster.start(new EndpointSliceController());
         cluster.eventually(() -> assertThat(cluster.list(EndpointSlice.class)).isNotEmpty());
 
         cluster.patch(cluster.only(EndpointSlice.class), "{metadata: {ownerReferences: []}}");

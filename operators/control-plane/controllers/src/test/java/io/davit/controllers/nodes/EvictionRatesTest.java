@@ -41,36 +41,37 @@ class EvictionRatesTest {
         "0, 60, 0.1"
     })
     void theMoreOfAZoneFailsTheSlowerItLosesItsPods(int ready, int bad, double rate) {
-        assertThat(EvictionRates.USUAL.in(new Outage.Zone(ready, bad))).isEqualTo(rate);
+        assertThat(EvictionRates.USUAL.in(new ZoneHealth.Zone(ready, bad))).isEqualTo(rate);
     }
 
     @Test
     void flagsSayWhatIsManyAndHowFast() {
         EvictionRates rates = new EvictionRates(2, 1, 0.3, 5);
 
-        assertThat(rates.in(new Outage.Zone(8, 2))).isEqualTo(2);
-        assertThat(rates.in(new Outage.Zone(7, 3))).isEqualTo(1);
-        assertThat(rates.in(new Outage.Zone(2, 3))).isZero();
+        assertThat(rates.in(new ZoneHealth.Zone(8, 2))).isEqualTo(2);
+        assertThat(rates.in(new ZoneHealth.Zone(7, 3))).isEqualTo(1);
+        assertThat(rates.in(new ZoneHealth.Zone(2, 3))).isZero();
     }
 
     @Test
     void anOutageIsTotalIfNoZoneHasAReadyNode() {
-        Outage outage = Outage.of(List.of(node("a", "Unknown"), node("b", "True"), node("b", "False")));
+        ZoneHealth zoneHealth = ZoneHealth.of(List.of(node("a", "Unknown"), node("b", "True"), node("b", "False")));
 
-        assertThat(outage.isTotal()).isFalse();
-        assertThat(outage.around(node("b", "True"))).isEqualTo(new Outage.Zone(1, 1));
-        assertThat(Outage.of(List.of(node("a", "Unknown"), node("b", "False"))).isTotal())
+        assertThat(zoneHealth.isTotal()).isFalse();
+        assertThat(zoneHealth.around(node("b", "True"))).isEqualTo(new ZoneHealth.Zone(1, 1));
+        assertThat(ZoneHealth.of(List.of(node("a", "Unknown"), node("b", "False")))
+                        .isTotal())
                 .isTrue();
     }
 
     @Test
     void nodesOfAZoneTakeTurns() {
-        Turns turns = new Turns();
+        ZoneEvictionLimiter limiter = new ZoneEvictionLimiter();
 
-        assertThat(turns.wait("a", "node1", 0.1, START)).isZero();
-        assertThat(turns.wait("a", "node2", 0.1, START.plusSeconds(4))).isEqualTo(Duration.ofSeconds(6));
-        assertThat(turns.wait("a", "node1", 0.1, START.plusSeconds(4))).isZero();
-        assertThat(turns.wait("b", "node3", 0.1, START.plusSeconds(4))).isZero();
-        assertThat(turns.wait("a", "node2", 0.1, START.plusSeconds(10))).isZero();
+        assertThat(limiter.wait("a", "node1", 0.1, START)).isZero();
+        assertThat(limiter.wait("a", "node2", 0.1, START.plusSeconds(4))).isEqualTo(Duration.ofSeconds(6));
+        assertThat(limiter.wait("a", "node1", 0.1, START.plusSeconds(4))).isZero();
+        assertThat(limiter.wait("b", "node3", 0.1, START.plusSeconds(4))).isZero();
+        assertThat(limiter.wait("a", "node2", 0.1, START.plusSeconds(10))).isZero();
     }
 }

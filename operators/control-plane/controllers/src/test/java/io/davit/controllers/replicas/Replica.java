@@ -1,6 +1,6 @@
 package io.davit.controllers.replicas;
 
-import io.davit.controllers.accounts.DefaultServiceAccounts;
+import io.davit.controllers.accounts.ServiceAccountController;
 import io.davit.operator.Desired;
 import io.davit.operator.Operator;
 import io.fabric8.kubernetes.api.model.ConfigMap;
@@ -18,7 +18,7 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.context.support.GenericApplicationContext;
 
 /** One replica: an annotated operator and a controller. */
-record Replica(Process process, Route route) {
+record Replica(Process process, PartitionableProxy route) {
 
     static final String LEASE = "lamps";
 
@@ -48,13 +48,13 @@ record Replica(Process process, Route route) {
                     .initializers(context -> {
                         GenericApplicationContext beans = (GenericApplicationContext) context;
                         beans.registerBean(Lamps.class);
-                        beans.registerBean(DefaultServiceAccounts.class);
+                        beans.registerBean(ServiceAccountController.class);
                     })
                     .run(arguments);
         }
     }
 
-    static Replica start(String name, Path kubeconfig, Route route, Path log) throws IOException {
+    static Replica start(String name, Path kubeconfig, PartitionableProxy proxy, Path log) throws IOException {
         List<String> command = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-XX:TieredStopAtLevel=1",
@@ -73,7 +73,7 @@ record Replica(Process process, Route route) {
         builder.environment().put("HOSTNAME", name);
         File output = log.toFile();
         return new Replica(
-                builder.redirectErrorStream(true).redirectOutput(output).start(), route);
+                builder.redirectErrorStream(true).redirectOutput(output).start(), proxy);
     }
 
     /** Sends a signal, such as {@code STOP}. */

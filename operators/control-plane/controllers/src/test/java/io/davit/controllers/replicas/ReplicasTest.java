@@ -3,7 +3,7 @@ package io.davit.controllers.replicas;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.davit.await.Await;
-import io.davit.generator.crd.Definitions;
+import io.davit.generator.crd.CrdGenerator;
 import io.davit.test.DavitExtension;
 import io.davit.test.RunningDavit;
 import io.fabric8.kubernetes.api.model.ConfigMap;
@@ -38,7 +38,7 @@ class ReplicasTest {
     /** Stays, with the logs of the replicas. */
     private final Path directory = Path.of("target", "replicas");
 
-    private Acts acts;
+    private WriteHistory writeHistory;
 
     ReplicasTest(RunningDavit davit) {
         this.davit = davit;
@@ -47,9 +47,9 @@ class ReplicasTest {
     @BeforeEach
     void start() throws Exception {
         Files.createDirectories(directory);
-        Definitions.of(List.of(Lamp.class))
+        CrdGenerator.of(List.of(Lamp.class))
                 .forEach(each -> davit.client().resource(each).create());
-        acts = new Acts(davit.client());
+        writeHistory = new WriteHistory(davit.client());
         for (String name : List.of("first", "second", "third")) {
             start(name);
         }
@@ -57,7 +57,7 @@ class ReplicasTest {
 
     @AfterEach
     void stop() throws Exception {
-        acts.close();
+        writeHistory.close();
         for (Replica each : replicas.values()) {
             each.process().destroyForcibly().waitFor();
             each.route().close();
@@ -66,33 +66,33 @@ class ReplicasTest {
 
     @Test
     void oneReplicaActsWhateverHappensToItAndNothingIsMissed() throws Exception {
-        await("a leader", () -> !acts.holder().isEmpty());
-        Traffic traffic = new Traffic(davit.client());
-        traffic.start();
+        await("a leader", () -> !writeHistory.holder().isEmpty());
+        LoadGenerator loadGenerator = new LoadGenerator(davit.client());
+        loadGenerator.start();
 
-        String killed = acts.holder();
+        String killed = writeHistory.holder();
         replica(killed).process().destroyForcibly();
         awaitOtherThan(killed);
         start("fourth");
 
-        String stopped = acts.holder();
+        String stopped = writeHistory.holder();
         replica(stopped).signal("STOP");
         awaitOtherThan(stopped);
         replica(stopped).signal("CONT");
 
-        String cutOff = acts.holder();
+        String cutOff = writeHistory.holder();
         replica(cutOff).route().cut();
         awaitOtherThan(cutOff);
         replica(cutOff).route().mend();
 
-        Map<String, String> colours = traffic.stop();
+        Map<String, String> colours = loadGenerator.stop();
         Await.atMost(PATIENCE)
                 .pollInterval(Duration.ofMillis(50))
                 .untilAsserted(() -> assertThat(lights())
                         .as("the lights of all lamps that are left")
                         .containsAllEntriesOf(colours));
         // What a process had already sent when it was stopped arrives once it goes on; the new leader corrects it.
-        assertThat(acts.intruders()).isSubsetOf(stopped);
+        assertThat(writeHistory.intruders()).isSubsetOf(stopped);
     }
 
     private Map<String, String> lights() {
@@ -110,9 +110,9 @@ class ReplicasTest {
     }
 
     private void start(String name) throws IOException {
-        Route route = new Route(davit.url().getPort());
+        PartitionableProxy proxy = new PartitionableProxy(davit.url().getPort());
         replicas.put(
-                name, Replica.start(name, kubeconfig(name, route.port()), route, directory.resolve(name + ".log")));
+                name, Replica.start(name, kubeconfig(name, proxy.port()), proxy, directory.resolve(name + ".log")));
     }
 
     private Path kubeconfig(String name, int port) throws IOException {
@@ -129,7 +129,7 @@ class ReplicasTest {
     }
 
     private void awaitOtherThan(String replica) throws Exception {
-        await("another leader than " + replica, () -> !acts.holder().equals(replica));
+        await("another leader than " + replica, () -> !writeHistory.holder().equals(replica));
         // Both have something to do now.
         Thread.sleep(1_000);
     }

@@ -33,7 +33,7 @@ class VolumeControllersTest {
     void start(RunningDavit davit) {
         client = davit.client();
         controllers = ControlPlane.start(
-                davit.config("admin"), List.of(new VolumeAttributesClassProtection(), new ExpandController()), clock);
+                davit.config("admin"), List.of(new VacProtectionController(), new ExpandController()), clock);
     }
 
     @AfterEach

@@ -5,11 +5,11 @@ import static java.util.stream.Collectors.toSet;
 import io.davit.operator.runtime.controller.Cluster;
 import io.davit.operator.runtime.controller.Controller;
 import io.davit.operator.runtime.event.EventRecorder.Type;
+import io.davit.operator.runtime.informer.InformerCache;
 import io.davit.operator.runtime.watch.Key;
-import io.davit.operator.runtime.watch.Watched;
 import io.davit.scheduler.Scheduler;
-import io.davit.scheduler.cluster.KnownObjects;
-import io.davit.scheduler.plugin.Filter;
+import io.davit.scheduler.cluster.Listers;
+import io.davit.scheduler.plugin.FilterPlugin;
 import io.davit.scheduler.profile.Profile;
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -71,10 +71,10 @@ public final class ClusterAutoscaler implements Controller {
     private final class Scan {
 
         private final Cluster cluster;
-        private final Watched<Node> nodes;
-        private final Watched<Pod> pods;
-        private final KnownObjects known;
-        private final List<Filter.Named> filters =
+        private final InformerCache<Node> nodes;
+        private final InformerCache<Pod> pods;
+        private final Listers known;
+        private final List<FilterPlugin.Named> filters =
                 Profile.usual(Scheduler.DEFAULT).filters();
         private final NodeRemoval drain;
         private final Map<String, Instant> starting = new HashMap<>();
@@ -86,7 +86,7 @@ public final class ClusterAutoscaler implements Controller {
             this.cluster = cluster;
             this.nodes = cluster.watch(Node.class, node -> null);
             this.pods = cluster.watch(Pod.class, pod -> null);
-            this.known = KnownObjects.of(cluster);
+            this.known = Listers.of(cluster);
             this.drain = new NodeRemoval(cluster, machines);
         }
 

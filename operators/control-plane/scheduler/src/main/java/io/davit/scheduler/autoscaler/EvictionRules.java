@@ -1,6 +1,6 @@
 package io.davit.scheduler.autoscaler;
 
-import io.davit.scheduler.cluster.Board;
+import io.davit.scheduler.cluster.SchedulerCache;
 import io.fabric8.kubernetes.api.model.OwnerReference;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Volume;
@@ -36,7 +36,7 @@ final class EvictionRules {
      * Returns whether the pod must be rescheduled when its node is removed. Per-node and terminated pods need not be.
      */
     static boolean isMoved(Pod pod) {
-        return Board.takesRoom(pod)
+        return SchedulerCache.takesRoom(pod)
                 && !isOfEachNode(pod)
                 && !isExpendable(pod)
                 && pod.getMetadata().getDeletionTimestamp() == null;

@@ -1,7 +1,7 @@
 package io.davit.scheduler.autoscaler;
 
-import io.davit.operator.runtime.match.Requests;
-import io.davit.scheduler.cluster.NodeState;
+import io.davit.operator.runtime.match.PodRequests;
+import io.davit.scheduler.cluster.NodeInfo;
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.util.ArrayList;
@@ -132,10 +132,10 @@ record ScaleUp(Optional<Added> added, List<Pod> helped, Map<Pod, String> refused
         return Optional.of(new Option(new Added(group, group.most() - spare.size(), added), helped, idle));
     }
 
-    private static double idle(NodeState node) {
-        long cpu = Math.max(1, node.allocatable(Requests.CPU));
-        long memory = Math.max(1, node.allocatable(Requests.MEMORY));
+    private static double idle(NodeInfo node) {
+        long cpu = Math.max(1, node.allocatable(PodRequests.CPU));
+        long memory = Math.max(1, node.allocatable(PodRequests.MEMORY));
         // Memory breaks ties in CPU.
-        return (double) node.free(Requests.CPU) / cpu + 1e-6 * node.free(Requests.MEMORY) / memory;
+        return (double) node.free(PodRequests.CPU) / cpu + 1e-6 * node.free(PodRequests.MEMORY) / memory;
     }
 }

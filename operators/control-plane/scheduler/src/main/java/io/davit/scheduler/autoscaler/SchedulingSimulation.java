@@ -1,13 +1,13 @@
 package io.davit.scheduler.autoscaler;
 
-import io.davit.scheduler.cluster.Board;
-import io.davit.scheduler.cluster.ClusterState;
-import io.davit.scheduler.cluster.KnownObjects;
-import io.davit.scheduler.cluster.NodeState;
-import io.davit.scheduler.cluster.PodDemand;
-import io.davit.scheduler.plugin.Filter;
-import io.davit.scheduler.plugin.Filter.Reason;
-import io.davit.scheduler.plugin.Fitness;
+import io.davit.scheduler.cluster.ClusterSnapshot;
+import io.davit.scheduler.cluster.Listers;
+import io.davit.scheduler.cluster.NodeInfo;
+import io.davit.scheduler.cluster.PodInfo;
+import io.davit.scheduler.cluster.SchedulerCache;
+import io.davit.scheduler.plugin.FilterPlugin;
+import io.davit.scheduler.plugin.FilterPlugin.Reason;
+import io.davit.scheduler.plugin.FilterRunner;
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
@@ -19,38 +19,39 @@ import java.util.Optional;
 /** Simulates scheduling on a snapshot of nodes and pods, without preemption. */
 final class SchedulingSimulation {
 
-    private final Board board = new Board();
-    private final KnownObjects known;
-    private final List<Filter.Named> filters;
+    private final SchedulerCache schedulerCache = new SchedulerCache();
+    private final Listers known;
+    private final List<FilterPlugin.Named> filters;
 
-    SchedulingSimulation(Collection<Node> nodes, Collection<Pod> pods, KnownObjects known, List<Filter.Named> filters) {
+    SchedulingSimulation(
+            Collection<Node> nodes, Collection<Pod> pods, Listers known, List<FilterPlugin.Named> filters) {
         this.known = known;
         this.filters = filters;
-        nodes.forEach(board::put);
-        pods.stream().filter(Board::takesRoom).forEach(board::put);
+        nodes.forEach(schedulerCache::put);
+        pods.stream().filter(SchedulerCache::takesRoom).forEach(schedulerCache::put);
     }
 
     void add(Node node) {
-        board.put(node);
+        schedulerCache.put(node);
     }
 
     void remove(String node) {
-        board.removeNode(node);
+        schedulerCache.removeNode(node);
     }
 
     /** Places the pod on a node that fits it, if any, and returns the node's name. */
     Optional<String> place(Pod pod) {
-        PodDemand demand = demand(pod);
-        ClusterState cluster = board.state(known);
-        Fitness fitness = Fitness.of(demand, cluster, filters);
-        if (fitness.refusal().isPresent()) {
+        PodInfo demand = demand(pod);
+        ClusterSnapshot cluster = schedulerCache.state(known);
+        FilterRunner filterRunner = FilterRunner.of(demand, cluster, filters);
+        if (filterRunner.rejection().isPresent()) {
             return Optional.empty();
         }
         Optional<String> node = cluster.nodes().stream()
-                .filter(fitness::isGiven)
-                .map(NodeState::name)
+                .filter(filterRunner::isGiven)
+                .map(NodeInfo::name)
                 .findFirst();
-        node.ifPresent(name -> board.place(demand, name));
+        node.ifPresent(name -> schedulerCache.place(demand, name));
         return node;
     }
 
@@ -62,15 +63,15 @@ final class SchedulingSimulation {
      * @return whether the node was removed
      */
     boolean empty(Node node, Collection<Pod> pods, Collection<String> to) {
-        board.removeNode(node.getMetadata().getName());
+        schedulerCache.removeNode(node.getMetadata().getName());
         List<Pod> moved = new ArrayList<>();
         List<String> targets = new ArrayList<>();
         for (Pod pod : pods) {
             Optional<String> target = place(pod);
             if (target.isEmpty()) {
-                moved.forEach(each ->
-                        board.place(PodDemand.of(each), node.getMetadata().getName()));
-                board.put(node);
+                moved.forEach(each -> schedulerCache.place(
+                        PodInfo.of(each), node.getMetadata().getName()));
+                schedulerCache.put(node);
                 return false;
             }
             moved.add(pod);
@@ -82,27 +83,28 @@ final class SchedulingSimulation {
 
     /** Returns why the pod does not fit the node, or an empty list if it does. */
     List<String> reasons(Pod pod, String node) {
-        ClusterState cluster = board.state(known);
-        Fitness fitness = Fitness.of(demand(pod), cluster, filters);
-        return fitness.refusal()
+        ClusterSnapshot cluster = schedulerCache.state(known);
+        FilterRunner filterRunner = FilterRunner.of(demand(pod), cluster, filters);
+        return filterRunner
+                .rejection()
                 .map(List::of)
                 .orElseGet(() -> cluster.nodes().stream()
                         .filter(each -> each.name().equals(node))
-                        .flatMap(each -> fitness.reasons(each).stream())
+                        .flatMap(each -> filterRunner.reasons(each).stream())
                         .map(Reason::text)
                         .toList());
     }
 
-    NodeState node(String name) {
-        return board.nodes().stream()
+    NodeInfo node(String name) {
+        return schedulerCache.nodes().stream()
                 .filter(each -> each.name().equals(name))
                 .findFirst()
                 .orElseThrow();
     }
 
     /** Returns the pod's requirements, ignoring its current node. */
-    private static PodDemand demand(Pod pod) {
-        return PodDemand.of(
+    private static PodInfo demand(Pod pod) {
+        return PodInfo.of(
                 new PodBuilder(pod).editSpec().withNodeName(null).endSpec().build());
     }
 }

@@ -1,11 +1,11 @@
 package io.davit.scheduler.autoscaler;
 
-import io.davit.operator.runtime.match.Requests;
+import io.davit.operator.runtime.match.PodRequests;
 import io.davit.operator.runtime.match.Selectors;
 import io.davit.operator.runtime.watch.Key;
-import io.davit.scheduler.cluster.NodeState;
-import io.davit.scheduler.cluster.PodDemand;
-import io.davit.scheduler.decision.Budgets;
+import io.davit.scheduler.cluster.NodeInfo;
+import io.davit.scheduler.cluster.PodInfo;
+import io.davit.scheduler.decision.DisruptionBudgets;
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
@@ -86,30 +86,30 @@ record UnneededNodes(Map<String, List<Pod>> idle, Map<String, String> kept) {
 
     /** Returns why the node cannot be removed, regardless of the other nodes. */
     private static Optional<String> reason(
-            Node node, NodeState state, List<Pod> moved, Collection<PodDisruptionBudget> budgets) {
+            Node node, NodeInfo state, List<Pod> moved, Collection<PodDisruptionBudget> budgets) {
         Map<String, String> annotations =
                 Objects.requireNonNullElse(node.getMetadata().getAnnotations(), Map.of());
         if ("true".equals(annotations.get(DISABLED))) {
             return Optional.of("has the annotation " + DISABLED);
         }
-        double used = Math.max(used(state, Requests.CPU), used(state, Requests.MEMORY));
+        double used = Math.max(used(state, PodRequests.CPU), used(state, PodRequests.MEMORY));
         if (used >= BUSY) {
             return Optional.of("%.0f%% of its resources are requested".formatted(100 * used));
         }
-        List<PodDemand> demands = new ArrayList<>();
+        List<PodInfo> demands = new ArrayList<>();
         for (Pod pod : moved) {
             Optional<String> obstacle = EvictionRules.obstacle(pod, isBudgeted(pod, budgets));
             if (obstacle.isPresent()) {
                 return Optional.of("pod " + Key.of(pod) + " " + obstacle.get());
             }
-            demands.add(PodDemand.of(pod));
+            demands.add(PodInfo.of(pod));
         }
-        return Budgets.violated(demands, budgets).stream()
+        return DisruptionBudgets.violated(demands, budgets).stream()
                 .findFirst()
                 .map(pod -> "pod " + Key.of(pod.pod()) + " has a disruption budget that allows no disruption");
     }
 
-    private static double used(NodeState node, String resource) {
+    private static double used(NodeInfo node, String resource) {
         return (double) node.requested(resource) / Math.max(1, node.allocatable(resource));
     }
 

@@ -3,7 +3,7 @@ package io.davit.scheduler.binding;
 import io.davit.operator.runtime.api.Kind;
 import io.davit.operator.runtime.controller.Cluster;
 import io.davit.operator.runtime.event.EventRecorder;
-import io.davit.scheduler.cluster.PodDemand;
+import io.davit.scheduler.cluster.PodInfo;
 import io.davit.scheduler.profile.Extender;
 import io.davit.scheduler.profile.Profile;
 import io.fabric8.kubernetes.api.model.BindingBuilder;
@@ -28,7 +28,7 @@ public final class Binder {
 
     /** Binds the pod to the node. Returns false if the pod was deleted or is already bound. */
     public boolean bind(Pod pod, Profile profile, String node) {
-        PodDemand demand = PodDemand.of(pod);
+        PodInfo demand = PodInfo.of(pod);
         Optional<Extender> other =
                 profile.extenders().stream().filter(each -> each.binds(demand)).findFirst();
         if (other.isPresent()) {
@@ -80,7 +80,7 @@ public final class Binder {
         cluster.events()
                 .record(pod, pod.getSpec().getSchedulerName(), EventRecorder.Type.Warning, "FailedScheduling", message);
         PodCondition before = PodStatusPatch.condition(pod, SCHEDULED);
-        if (before == null || !message.equals(before.getMessage()) || !nominated.equals(PodDemand.nominatedNode(pod))) {
+        if (before == null || !message.equals(before.getMessage()) || !nominated.equals(PodInfo.nominatedNode(pod))) {
             status.condition(pod, SCHEDULED, "False", reason, message, nominated);
         }
     }

@@ -30,27 +30,27 @@ public final class PodIndex {
     private final Map<String, Map<String, Siblings>> kept = new HashMap<>();
 
     /** A pod with its node. */
-    public record Located(NodeState node, PodDemand pod) {}
+    public record Located(NodeInfo node, PodInfo pod) {}
 
     /**
      * The pods of one controller on one node.
      *
      * @param count excludes terminating pods
      */
-    public record Siblings(NodeState node, int count) {}
+    public record Siblings(NodeInfo node, int count) {}
 
-    static PodIndex of(Collection<NodeState> nodes) {
+    static PodIndex of(Collection<NodeInfo> nodes) {
         PodIndex index = new PodIndex();
         nodes.forEach(index::add);
         return index;
     }
 
     /** Adds a node's pods. */
-    void add(NodeState node) {
+    void add(NodeInfo node) {
         node.pods().forEach(pod -> add(node, pod));
     }
 
-    void add(NodeState node, PodDemand pod) {
+    void add(NodeInfo node, PodInfo pod) {
         Located located = new Located(node, pod);
         Located before = all.put(pod.uid(), located);
         if (before != null) {
@@ -61,7 +61,7 @@ public final class PodIndex {
         wanted(pod).forEach(label -> put(choosy, label, located));
     }
 
-    void remove(PodDemand pod) {
+    void remove(PodInfo pod) {
         Located before = all.remove(pod.uid());
         if (before != null) {
             count(before, -1);
@@ -79,7 +79,7 @@ public final class PodIndex {
     }
 
     private void count(Located located, int difference) {
-        PodDemand pod = located.pod();
+        PodInfo pod = located.pod();
         if (pod.controller().isEmpty() || pod.isLeaving()) {
             return;
         }
@@ -114,7 +114,7 @@ public final class PodIndex {
     }
 
     /** Returns the pods whose affinity or anti-affinity terms may match this pod. */
-    public Collection<Located> choosyAbout(PodDemand pod) {
+    public Collection<Located> choosyAbout(PodInfo pod) {
         if (choosy.isEmpty()) {
             return List.of();
         }
@@ -124,8 +124,8 @@ public final class PodIndex {
     }
 
     /** Returns an index label for each affinity term of the pod. */
-    private static Set<String> wanted(PodDemand pod) {
-        PodTerms terms = pod.terms();
+    private static Set<String> wanted(PodInfo pod) {
+        AffinityTerms terms = pod.terms();
         if (terms.isEmpty()) {
             return Set.of();
         }
@@ -154,7 +154,7 @@ public final class PodIndex {
                 .put(located.pod().uid(), located);
     }
 
-    private static void take(Map<String, Map<String, Located>> index, String label, PodDemand pod) {
+    private static void take(Map<String, Map<String, Located>> index, String label, PodInfo pod) {
         Map<String, Located> there = index.get(label);
         if (there != null && there.remove(pod.uid()) != null && there.isEmpty()) {
             index.remove(label);

@@ -10,10 +10,10 @@ import java.util.Set;
 /** The topology domains, such as zones, derived from node labels. */
 public final class Topology {
 
-    private final List<NodeState> nodes;
+    private final List<NodeInfo> nodes;
     private final Map<List<String>, Set<String>> domains = new HashMap<>();
 
-    Topology(List<NodeState> nodes) {
+    Topology(List<NodeInfo> nodes) {
         this.nodes = nodes;
     }
 
@@ -26,7 +26,7 @@ public final class Topology {
 
     private Set<String> find(String key, List<String> labels) {
         Set<String> found = new HashSet<>();
-        for (NodeState node : nodes) {
+        for (NodeInfo node : nodes) {
             String value = node.label(key);
             if (value != null && node.labels().keySet().containsAll(labels)) {
                 found.add(value);

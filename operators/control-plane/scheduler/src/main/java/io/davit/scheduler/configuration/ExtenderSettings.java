@@ -32,8 +32,8 @@ public record ExtenderSettings(
 
     private static final Pattern TIME = Pattern.compile("([1-9][0-9]{0,5})(ms|s|m)");
 
-    static ExtenderSettings of(Part part) {
-        part.only(
+    static ExtenderSettings of(ConfigurationSection section) {
+        section.only(
                 "urlPrefix",
                 "filterVerb",
                 "prioritizeVerb",
@@ -43,17 +43,17 @@ public record ExtenderSettings(
                 "nodeCacheCapable",
                 "ignorable",
                 "managedResources");
-        List<Part> managed = part.parts("managedResources");
+        List<ConfigurationSection> managed = section.parts("managedResources");
         managed.forEach(each -> each.only("name", "ignoredByScheduler"));
         return new ExtenderSettings(
-                address(part),
-                part.text("filterVerb", ""),
-                part.text("prioritizeVerb", ""),
-                part.text("bindVerb", ""),
-                part.number("weight", 1, 1, 1_000_000),
-                timeout(part),
-                part.flag("nodeCacheCapable"),
-                part.flag("ignorable"),
+                address(section),
+                section.text("filterVerb", ""),
+                section.text("prioritizeVerb", ""),
+                section.text("bindVerb", ""),
+                section.number("weight", 1, 1, 1_000_000),
+                timeout(section),
+                section.flag("nodeCacheCapable"),
+                section.flag("ignorable"),
                 managed.stream().map(each -> each.needed("name")).collect(Collectors.toUnmodifiableSet()),
                 managed.stream()
                         .filter(each -> each.flag("ignoredByScheduler"))
@@ -61,8 +61,8 @@ public record ExtenderSettings(
                         .collect(Collectors.toUnmodifiableSet()));
     }
 
-    private static URI address(Part part) {
-        String prefix = part.needed("urlPrefix");
+    private static URI address(ConfigurationSection section) {
+        String prefix = section.needed("urlPrefix");
         try {
             URI address = URI.create(prefix.endsWith("/") ? prefix : prefix + "/");
             if (Set.of("http", "https").contains(String.valueOf(address.getScheme())) && address.getHost() != null) {
@@ -71,14 +71,14 @@ public record ExtenderSettings(
         } catch (IllegalArgumentException e) {
             // reported below
         }
-        throw part.problem("urlPrefix", "must be a URL such as http://127.0.0.1:8888/scheduler, not " + prefix);
+        throw section.problem("urlPrefix", "must be a URL such as http://127.0.0.1:8888/scheduler, not " + prefix);
     }
 
-    private static Duration timeout(Part part) {
-        String text = part.text("httpTimeout", "5s");
+    private static Duration timeout(ConfigurationSection section) {
+        String text = section.text("httpTimeout", "5s");
         Matcher time = TIME.matcher(text);
         if (!time.matches()) {
-            throw part.problem("httpTimeout", "must be a duration such as 500ms or 5s, not " + text);
+            throw section.problem("httpTimeout", "must be a duration such as 500ms or 5s, not " + text);
         }
         long number = Long.parseLong(time.group(1));
         return switch (time.group(2)) {

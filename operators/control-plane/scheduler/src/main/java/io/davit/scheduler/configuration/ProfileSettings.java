@@ -10,7 +10,7 @@ import java.util.Map;
  * @param percentage {@code percentageOfNodesToScore}; 0 for a default that decreases with cluster size
  * @param packing the resource scoring strategy
  */
-public record ProfileSettings(String schedulerName, int percentage, Plugins plugins, Packing packing) {
+public record ProfileSettings(String schedulerName, int percentage, PluginOverrides plugins, Packing packing) {
 
     private static final String FIT = "NodeResourcesFit";
 
@@ -23,18 +23,18 @@ public record ProfileSettings(String schedulerName, int percentage, Plugins plug
         public static final Packing USUAL = new Packing(false, Map.of("cpu", 1, "memory", 1));
     }
 
-    static ProfileSettings of(Part profile, int percentage, boolean single) {
+    static ProfileSettings of(ConfigurationSection profile, int percentage, boolean single) {
         profile.only("schedulerName", "percentageOfNodesToScore", "plugins", "pluginConfig");
         return new ProfileSettings(
                 single ? profile.text("schedulerName", "default-scheduler") : profile.needed("schedulerName"),
                 profile.number("percentageOfNodesToScore", percentage, 0, 100),
-                Plugins.of(profile.part("plugins")),
+                PluginOverrides.of(profile.part("plugins")),
                 packing(profile.parts("pluginConfig")));
     }
 
-    private static Packing packing(List<Part> configurations) {
+    private static Packing packing(List<ConfigurationSection> configurations) {
         Packing packing = Packing.USUAL;
-        for (Part each : configurations) {
+        for (ConfigurationSection each : configurations) {
             if (!each.only("name", "args").needed("name").equals(FIT)) {
                 throw each.problem("name", "must be " + FIT + ": arguments of other plugins are not supported");
             }
@@ -46,7 +46,7 @@ public record ProfileSettings(String schedulerName, int percentage, Plugins plug
         return packing;
     }
 
-    private static Packing packing(Part strategy) {
+    private static Packing packing(ConfigurationSection strategy) {
         String type = strategy.text("type", "LeastAllocated");
         if (!type.equals("LeastAllocated") && !type.equals("MostAllocated")) {
             throw strategy.problem("type", "must be LeastAllocated or MostAllocated, not " + type);

@@ -41,7 +41,7 @@ public record SchedulerConfiguration(
     }
 
     private static SchedulerConfiguration of(JsonNode content) {
-        Part file = new Part("", content);
+        ConfigurationSection file = new ConfigurationSection("", content);
         if (!file.text("kind", "").equals(KIND) || !file.text("apiVersion", "").equals(GROUP)) {
             throw new ConfigurationException("the file must begin with apiVersion: " + GROUP + " and kind: " + KIND);
         }
@@ -77,8 +77,8 @@ public record SchedulerConfiguration(
         }
     }
 
-    private static List<ProfileSettings> profiles(Part file, int percentage) {
-        List<Part> parts = file.parts("profiles");
+    private static List<ProfileSettings> profiles(ConfigurationSection file, int percentage) {
+        List<ConfigurationSection> parts = file.parts("profiles");
         if (parts.isEmpty()) {
             throw file.problem(
                     "profiles", "is required: define at least one profile, such as profiles: [{schedulerName: mine}]");

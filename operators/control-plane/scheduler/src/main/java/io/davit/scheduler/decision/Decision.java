@@ -1,17 +1,17 @@
 package io.davit.scheduler.decision;
 
-import io.davit.scheduler.cluster.ClusterState;
-import io.davit.scheduler.cluster.NodeState;
-import io.davit.scheduler.cluster.PodDemand;
-import io.davit.scheduler.plugin.Failure;
-import io.davit.scheduler.plugin.Fitness;
-import io.davit.scheduler.plugin.Score;
+import io.davit.scheduler.cluster.ClusterSnapshot;
+import io.davit.scheduler.cluster.NodeInfo;
+import io.davit.scheduler.cluster.PodInfo;
+import io.davit.scheduler.plugin.FilterRunner;
+import io.davit.scheduler.plugin.SchedulingException;
+import io.davit.scheduler.plugin.ScorePlugin;
 import io.davit.scheduler.profile.Extender;
 import io.davit.scheduler.profile.Profile;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The result of a scheduling cycle. It is deterministic for a given state and {@link Variation}. */
+/** The result of a scheduling cycle. It is deterministic for a given state and {@link SchedulerRandom}. */
 public sealed interface Decision {
 
     record Chosen(String node) implements Decision {}
@@ -19,7 +19,7 @@ public sealed interface Decision {
     /**
      * @param message the message for the pod's condition and Event
      */
-    record Nowhere(String message) implements Decision {}
+    record Unschedulable(String message) implements Decision {}
 
     /** Scheduling failed with an error, such as an unavailable extender. */
     record Failed(String message) implements Decision {}
@@ -32,40 +32,41 @@ public sealed interface Decision {
      *
      * @param message why the pod is currently unschedulable
      */
-    record Preempting(String node, List<PodDemand> victims, String message) implements Decision {}
+    record Preempting(String node, List<PodInfo> victims, String message) implements Decision {}
 
-    static Decision of(PodDemand pod, ClusterState cluster, Profile profile, Variation variation) {
-        List<NodeState> nodes = cluster.nodes();
+    static Decision of(PodInfo pod, ClusterSnapshot cluster, Profile profile, SchedulerRandom schedulerRandom) {
+        List<NodeInfo> nodes = cluster.nodes();
         if (nodes.isEmpty()) {
-            return new Nowhere("no nodes available to schedule pods");
+            return new Unschedulable("no nodes available to schedule pods");
         }
-        Fitness fitness = Fitness.of(pod, cluster, profile.filters());
-        String refusal = fitness.refusal().orElse("");
+        FilterRunner filterRunner = FilterRunner.of(pod, cluster, profile.filters());
+        String refusal = filterRunner.rejection().orElse("");
         if (!refusal.isEmpty()) {
-            return new Nowhere(FailureText.ofPod(refusal, nodes.size()));
+            return new Unschedulable(UnschedulableMessage.ofPod(refusal, nodes.size()));
         }
-        Search found;
+        FilterResult found;
         try {
-            found = Search.of(pod, nodes, fitness, profile, variation);
-        } catch (Failure e) {
+            found = FilterResult.of(pod, nodes, filterRunner, profile, schedulerRandom);
+        } catch (SchedulingException e) {
             return new Failed(String.valueOf(e.getMessage()));
         }
         return switch (found.fitting().size()) {
             case 0 ->
                 profile.preempting()
-                        ? new Preemption(pod, cluster, fitness).instead(found.rejected(), variation)
-                        : new Nowhere(FailureText.counted(found.rejected().values()));
+                        ? new Preemption(pod, cluster, filterRunner).instead(found.rejected(), schedulerRandom)
+                        : new Unschedulable(
+                                UnschedulableMessage.counted(found.rejected().values()));
             case 1 -> new Chosen(found.fitting().getFirst().name());
             default ->
-                new Chosen(variation
+                new Chosen(schedulerRandom
                         .oneOf(best(pod, found.fitting(), cluster, profile))
                         .name());
         };
     }
 
-    private static List<NodeState> best(PodDemand pod, List<NodeState> nodes, ClusterState cluster, Profile profile) {
+    private static List<NodeInfo> best(PodInfo pod, List<NodeInfo> nodes, ClusterSnapshot cluster, Profile profile) {
         long[] totals = new long[nodes.size()];
-        for (Score.Weighted each : profile.scores()) {
+        for (ScorePlugin.Weighted each : profile.scores()) {
             long[] scores = each.score().of(pod, nodes, cluster);
             for (int i = 0; i < totals.length; i++) {
                 totals[i] += each.weight() * scores[i];
@@ -78,7 +79,7 @@ public sealed interface Decision {
             }
         }
         long most = Long.MIN_VALUE;
-        List<NodeState> best = new ArrayList<>();
+        List<NodeInfo> best = new ArrayList<>();
         for (int i = 0; i < totals.length; i++) {
             if (totals[i] > most) {
                 most = totals[i];

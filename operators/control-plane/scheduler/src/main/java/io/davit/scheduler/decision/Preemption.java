@@ -1,11 +1,11 @@
 package io.davit.scheduler.decision;
 
-import io.davit.scheduler.cluster.ClusterState;
-import io.davit.scheduler.cluster.NodeState;
-import io.davit.scheduler.cluster.PodDemand;
-import io.davit.scheduler.plugin.Filter.Reason;
-import io.davit.scheduler.plugin.Fitness;
-import io.davit.scheduler.plugin.devices.DevicesFilter;
+import io.davit.scheduler.cluster.ClusterSnapshot;
+import io.davit.scheduler.cluster.NodeInfo;
+import io.davit.scheduler.cluster.PodInfo;
+import io.davit.scheduler.plugin.FilterPlugin.Reason;
+import io.davit.scheduler.plugin.FilterRunner;
+import io.davit.scheduler.plugin.devices.DynamicResourcesFilter;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -31,8 +31,8 @@ final class Preemption {
     private static final int ENOUGH = 100;
 
     /** Sorts the most important pods first. */
-    private static final Comparator<PodDemand> IMPORTANCE =
-            Comparator.comparing(PodDemand::priority).reversed().thenComparing(PodDemand::started);
+    private static final Comparator<PodInfo> IMPORTANCE =
+            Comparator.comparing(PodInfo::priority).reversed().thenComparing(PodInfo::started);
 
     private static final Comparator<Candidate> CHOICE = Comparator.comparing(Candidate::violations)
             .thenComparing(candidate -> candidate.top().priority())
@@ -40,27 +40,27 @@ final class Preemption {
             .thenComparing(candidate -> candidate.victims().size())
             .thenComparing(candidate -> candidate.top().started(), Comparator.reverseOrder());
 
-    private final PodDemand pod;
-    private final Fitness fitness;
+    private final PodInfo pod;
+    private final FilterRunner filterRunner;
     private final List<PodDisruptionBudget> budgets;
 
     /** The part of the message about the pod's ResourceClaims, which are checked before preemption. */
     private final String claims;
 
-    Preemption(PodDemand pod, ClusterState cluster, Fitness fitness) {
+    Preemption(PodInfo pod, ClusterSnapshot cluster, FilterRunner filterRunner) {
         this.pod = pod;
-        this.fitness = fitness;
+        this.filterRunner = filterRunner;
         this.budgets = cluster.known().budgets().all();
-        this.claims = DevicesFilter.outlook(pod, cluster);
+        this.claims = DynamicResourcesFilter.outlook(pod, cluster);
     }
 
     /**
      * @param violations the number of victims whose eviction violates a PodDisruptionBudget
      */
-    private record Candidate(NodeState node, List<PodDemand> victims, int violations) {
+    private record Candidate(NodeInfo node, List<PodInfo> victims, int violations) {
 
         /** Returns the most important victim: the longest-running of those with the highest priority. */
-        PodDemand top() {
+        PodInfo top() {
             return victims.stream().min(IMPORTANCE).orElseThrow();
         }
 
@@ -72,20 +72,20 @@ final class Preemption {
         }
     }
 
-    private String text(Map<NodeState, List<Reason>> rejected, String preemption) {
-        return FailureText.of(rejected.values(), claims, preemption);
+    private String text(Map<NodeInfo, List<Reason>> rejected, String preemption) {
+        return UnschedulableMessage.of(rejected.values(), claims, preemption);
     }
 
     /** Attempts preemption for an unschedulable pod. */
-    Decision instead(Map<NodeState, List<Reason>> rejected, Variation variation) {
+    Decision instead(Map<NodeInfo, List<Reason>> rejected, SchedulerRandom schedulerRandom) {
         if ("Never".equals(pod.pod().getSpec().getPreemptionPolicy())) {
-            return new Decision.Nowhere(text(rejected, "not eligible due to preemptionPolicy=Never."));
+            return new Decision.Unschedulable(text(rejected, "not eligible due to preemptionPolicy=Never."));
         }
         if (isWaiting(rejected)) {
             return new Decision.Waiting(text(rejected, "not eligible due to a terminating pod on the nominated node."));
         }
-        Map<NodeState, List<Reason>> useless = new LinkedHashMap<>();
-        List<NodeState> helpful = new ArrayList<>();
+        Map<NodeInfo, List<Reason>> useless = new LinkedHashMap<>();
+        List<NodeInfo> helpful = new ArrayList<>();
         rejected.forEach((node, reasons) -> {
             if (reasons.stream().allMatch(Reason::solvable)) {
                 helpful.add(node);
@@ -95,7 +95,7 @@ final class Preemption {
         });
         int enough = Math.max(ENOUGH, rejected.size() / 10);
         List<Candidate> candidates = new ArrayList<>();
-        for (NodeState node : variation.shuffled(helpful)) {
+        for (NodeInfo node : schedulerRandom.shuffled(helpful)) {
             if (candidates.size() < enough) {
                 List<Reason> reasons = tryOn(node, candidates);
                 if (!reasons.isEmpty()) {
@@ -106,12 +106,13 @@ final class Preemption {
         return candidates.stream()
                 .min(CHOICE)
                 .<Decision>map(best -> new Decision.Preempting(
-                        best.node().name(), best.victims(), FailureText.counted(rejected.values())))
-                .orElseGet(() -> new Decision.Nowhere(text(rejected, FailureText.counted(useless.values()))));
+                        best.node().name(), best.victims(), UnschedulableMessage.counted(rejected.values())))
+                .orElseGet(() ->
+                        new Decision.Unschedulable(text(rejected, UnschedulableMessage.counted(useless.values()))));
     }
 
     /** Returns whether victims are still terminating on the pod's nominated node. */
-    private boolean isWaiting(Map<NodeState, List<Reason>> rejected) {
+    private boolean isWaiting(Map<NodeInfo, List<Reason>> rejected) {
         return rejected.entrySet().stream()
                 .filter(each -> each.getKey().name().equals(pod.nominatedNode()))
                 .filter(each -> each.getValue().stream().allMatch(Reason::solvable))
@@ -120,23 +121,24 @@ final class Preemption {
     }
 
     /** Adds the node to the candidates, or returns why it is not one. */
-    private List<Reason> tryOn(NodeState node, List<Candidate> candidates) {
-        List<PodDemand> lower = node.pods().stream()
+    private List<Reason> tryOn(NodeInfo node, List<Candidate> candidates) {
+        List<PodInfo> lower = node.pods().stream()
                 .filter(other -> other.priority() < pod.priority())
                 .sorted(IMPORTANCE)
                 .toList();
         if (lower.isEmpty()) {
             return NO_VICTIMS;
         }
-        NodeState trial = node.copy();
+        NodeInfo trial = node.copy();
         lower.forEach(other -> trial.remove(other.uid()));
-        List<Reason> reasons = fitness.reasons(trial);
+        List<Reason> reasons = filterRunner.reasons(trial);
         if (!reasons.isEmpty()) {
             return reasons;
         }
-        Set<String> budgeted =
-                Budgets.violated(lower, budgets).stream().map(PodDemand::uid).collect(Collectors.toSet());
-        List<PodDemand> victims = new ArrayList<>(lower.stream()
+        Set<String> budgeted = DisruptionBudgets.violated(lower, budgets).stream()
+                .map(PodInfo::uid)
+                .collect(Collectors.toSet());
+        List<PodInfo> victims = new ArrayList<>(lower.stream()
                 .filter(other -> budgeted.contains(other.uid()))
                 .filter(other -> !staysOn(trial, other))
                 .toList());
@@ -150,9 +152,9 @@ final class Preemption {
     }
 
     /** Reprieves a victim if both it and the preemptor fit. */
-    private boolean staysOn(NodeState trial, PodDemand other) {
+    private boolean staysOn(NodeInfo trial, PodInfo other) {
         trial.add(other);
-        if (fitness.isGiven(trial)) {
+        if (filterRunner.isGiven(trial)) {
             return true;
         }
         trial.remove(other.uid());

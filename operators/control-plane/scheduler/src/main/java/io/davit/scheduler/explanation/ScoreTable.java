@@ -2,11 +2,11 @@ package io.davit.scheduler.explanation;
 
 import static java.util.stream.Collectors.joining;
 
-import io.davit.operator.runtime.explain.Columns;
-import io.davit.scheduler.cluster.ClusterState;
-import io.davit.scheduler.cluster.NodeState;
-import io.davit.scheduler.cluster.PodDemand;
-import io.davit.scheduler.plugin.Score;
+import io.davit.operator.runtime.explain.TextTable;
+import io.davit.scheduler.cluster.ClusterSnapshot;
+import io.davit.scheduler.cluster.NodeInfo;
+import io.davit.scheduler.cluster.PodInfo;
+import io.davit.scheduler.plugin.ScorePlugin;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -19,17 +19,17 @@ import java.util.stream.IntStream;
  */
 final class ScoreTable {
 
-    private final List<NodeState> nodes;
+    private final List<NodeInfo> nodes;
     private final List<Column> columns;
 
-    private record Column(Score.Weighted plugin, long[] scores) {
+    private record Column(ScorePlugin.Weighted plugin, long[] scores) {
 
         boolean tellsApart() {
             return Arrays.stream(scores).distinct().count() > 1;
         }
     }
 
-    ScoreTable(PodDemand pod, List<NodeState> nodes, ClusterState cluster, List<Score.Weighted> plugins) {
+    ScoreTable(PodInfo pod, List<NodeInfo> nodes, ClusterSnapshot cluster, List<ScorePlugin.Weighted> plugins) {
         this.nodes = nodes;
         this.columns = plugins.stream()
                 .map(each -> new Column(each, each.score().of(pod, nodes, cluster)))
@@ -45,7 +45,7 @@ final class ScoreTable {
     @Override
     public String toString() {
         List<Column> telling = columns.stream().filter(Column::tellsApart).toList();
-        Columns table = new Columns();
+        TextTable table = new TextTable();
         List<String> header = new ArrayList<>(List.of("NODE", "TOTAL"));
         telling.forEach(
                 each -> header.add(each.plugin().plugin() + " ×" + each.plugin().weight()));

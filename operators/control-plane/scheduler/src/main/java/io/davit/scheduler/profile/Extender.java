@@ -6,12 +6,12 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.davit.operator.runtime.api.KubernetesJson;
-import io.davit.scheduler.cluster.NodeState;
-import io.davit.scheduler.cluster.PodDemand;
+import io.davit.scheduler.cluster.NodeInfo;
+import io.davit.scheduler.cluster.PodInfo;
 import io.davit.scheduler.configuration.ExtenderSettings;
-import io.davit.scheduler.plugin.Failure;
-import io.davit.scheduler.plugin.Filter.Reason;
-import io.davit.scheduler.plugin.Score;
+import io.davit.scheduler.plugin.FilterPlugin.Reason;
+import io.davit.scheduler.plugin.SchedulingException;
+import io.davit.scheduler.plugin.ScorePlugin;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.io.IOException;
@@ -45,7 +45,7 @@ public final class Extender {
         this.client = HttpClient.newBuilder().connectTimeout(settings.timeout()).build();
     }
 
-    private boolean concerns(PodDemand pod) {
+    private boolean concerns(PodInfo pod) {
         return settings.resources().isEmpty()
                 || pod.requests().keySet().stream()
                         .anyMatch(resource -> settings.resources().contains(resource));
@@ -56,7 +56,7 @@ public final class Extender {
      *
      * @param rejected receives the other nodes
      */
-    public List<NodeState> filter(PodDemand pod, List<NodeState> nodes, Map<NodeState, List<Reason>> rejected) {
+    public List<NodeInfo> filter(PodInfo pod, List<NodeInfo> nodes, Map<NodeInfo, List<Reason>> rejected) {
         if (settings.filterVerb().isEmpty() || !concerns(pod) || nodes.isEmpty()) {
             return nodes;
         }
@@ -64,18 +64,18 @@ public final class Extender {
         try {
             answer = ask(settings.filterVerb(), question(pod, nodes));
             if (!answer.path("Error").asText("").isEmpty()) {
-                throw new Failure(address(settings.filterVerb()) + ": "
+                throw new SchedulingException(address(settings.filterVerb()) + ": "
                         + answer.path("Error").asText());
             }
-        } catch (Failure e) {
+        } catch (SchedulingException e) {
             if (settings.ignorable()) {
                 return nodes;
             }
             throw e;
         }
         Set<String> left = names(answer);
-        List<NodeState> fitting = new ArrayList<>();
-        for (NodeState node : nodes) {
+        List<NodeInfo> fitting = new ArrayList<>();
+        for (NodeInfo node : nodes) {
             JsonNode lasting = answer.path("FailedAndUnresolvableNodes").path(node.name());
             JsonNode solvable = answer.path("FailedNodes").path(node.name());
             if (left.contains(node.name())) {
@@ -103,7 +103,7 @@ public final class Extender {
     }
 
     /** Returns the extender's weighted scores. A failed call does not affect the ranking. */
-    public long[] scores(PodDemand pod, List<NodeState> nodes) {
+    public long[] scores(PodInfo pod, List<NodeInfo> nodes) {
         if (settings.prioritizeVerb().isEmpty() || !concerns(pod)) {
             return new long[nodes.size()];
         }
@@ -112,13 +112,13 @@ public final class Extender {
             ask(settings.prioritizeVerb(), question(pod, nodes))
                     .forEach(each -> scores.put(
                             each.path("Host").asText(), each.path("Score").asLong()));
-        } catch (Failure e) {
+        } catch (SchedulingException e) {
             return new long[nodes.size()];
         }
-        return Score.each(nodes, node -> scores.getOrDefault(node.name(), 0L) * SCALE * settings.weight());
+        return ScorePlugin.each(nodes, node -> scores.getOrDefault(node.name(), 0L) * SCALE * settings.weight());
     }
 
-    public boolean binds(PodDemand pod) {
+    public boolean binds(PodInfo pod) {
         return !settings.bindVerb().isEmpty() && concerns(pod);
     }
 
@@ -133,12 +133,12 @@ public final class Extender {
                         .put("PodUID", meta.getUid())
                         .put("Node", node));
         if (!answer.path("Error").asText("").isEmpty()) {
-            throw new Failure(
+            throw new SchedulingException(
                     address(settings.bindVerb()) + ": " + answer.path("Error").asText());
         }
     }
 
-    private ObjectNode question(PodDemand pod, List<NodeState> nodes) {
+    private ObjectNode question(PodInfo pod, List<NodeInfo> nodes) {
         ObjectNode question = JSON.createObjectNode();
         question.set("Pod", JSON.valueToTree(pod.pod()));
         if (settings.namesOnly()) {
@@ -169,16 +169,16 @@ public final class Extender {
                     .build();
             HttpResponse<byte[]> response = client.send(request, HttpResponse.BodyHandlers.ofByteArray());
             if (response.statusCode() != 200) {
-                throw new Failure(address(verb) + " answered " + response.statusCode());
+                throw new SchedulingException(address(verb) + " answered " + response.statusCode());
             }
             return JSON.readTree(response.body());
         } catch (JsonProcessingException e) {
-            throw new Failure(address(verb) + " did not respond with JSON");
+            throw new SchedulingException(address(verb) + " did not respond with JSON");
         } catch (IOException e) {
-            throw new Failure(address(verb) + " did not respond: " + e);
+            throw new SchedulingException(address(verb) + " did not respond: " + e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new Failure(address(verb) + ": interrupted");
+            throw new SchedulingException(address(verb) + ": interrupted");
         }
     }
 }

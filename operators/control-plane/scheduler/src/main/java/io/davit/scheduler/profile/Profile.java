@@ -3,8 +3,8 @@ package io.davit.scheduler.profile;
 import io.davit.scheduler.configuration.ProfileSettings;
 import io.davit.scheduler.configuration.ProfileSettings.Packing;
 import io.davit.scheduler.configuration.SchedulerConfiguration;
-import io.davit.scheduler.plugin.Filter;
-import io.davit.scheduler.plugin.Score;
+import io.davit.scheduler.plugin.FilterPlugin;
+import io.davit.scheduler.plugin.ScorePlugin;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -18,8 +18,8 @@ import java.util.stream.Collectors;
  */
 public record Profile(
         String schedulerName,
-        List<Filter.Named> filters,
-        List<Score.Weighted> scores,
+        List<FilterPlugin.Named> filters,
+        List<ScorePlugin.Weighted> scores,
         int percentage,
         boolean preempting,
         List<Extender> extenders) {
@@ -29,7 +29,12 @@ public record Profile(
 
     public static Profile usual(String schedulerName) {
         return new Profile(
-                schedulerName, AllPlugins.filters(Set.of()), AllPlugins.scores(Packing.USUAL), 0, true, List.of());
+                schedulerName,
+                PluginRegistry.filters(Set.of()),
+                PluginRegistry.scores(Packing.USUAL),
+                0,
+                true,
+                List.of());
     }
 
     public static List<Profile> of(SchedulerConfiguration configuration) {
@@ -46,10 +51,10 @@ public record Profile(
     private static Profile of(ProfileSettings settings, Set<String> ignored, List<Extender> extenders) {
         return new Profile(
                 settings.schedulerName(),
-                AllPlugins.filters(ignored).stream()
+                PluginRegistry.filters(ignored).stream()
                         .filter(each -> settings.plugins().filters(each.plugin()))
                         .toList(),
-                AllPlugins.scores(settings.packing()).stream()
+                PluginRegistry.scores(settings.packing()).stream()
                         .filter(each -> settings.plugins().scores(each.plugin()))
                         .map(each -> each.weighing(settings.plugins().weight(each.plugin(), each.weight())))
                         .toList(),

@@ -13,11 +13,11 @@ import org.junit.jupiter.params.provider.CsvSource;
 class ScaleUpTest {
 
     /** One node is there, with one core left. */
-    private static NodeGroupScene town() {
-        return new NodeGroupScene().group("worker 1-4 cpu 4", 1).pod("worker1", "3", "");
+    private static NodeGroupFixture town() {
+        return new NodeGroupFixture().group("worker 1-4 cpu 4", 1).pod("worker1", "3", "");
     }
 
-    private static List<Pod> waiting(NodeGroupScene town, String cpus) {
+    private static List<Pod> waiting(NodeGroupFixture town, String cpus) {
         return Stream.of(cpus.split(" ")).map(cpu -> town.waiting(cpu, "")).toList();
     }
 
@@ -35,7 +35,7 @@ class ScaleUpTest {
             5 2               | worker 1->2 (max: 4)
             """)
     void addsAsManyNodesAsPodsNeed(String cpus, String added) {
-        NodeGroupScene town = town();
+        NodeGroupFixture town = town();
 
         assertThat(town.grow(waiting(town, cpus)).added().map(Object::toString).orElse(null))
                 .isEqualTo(added);
@@ -47,7 +47,7 @@ class ScaleUpTest {
             2          | spec: {nodeSelector: {group: other}}     | 1 node(s) didn't match Pod's node affinity/selector
             """)
     void saysWhyNodesWouldNotHelp(String cpu, String more, String reasons) {
-        NodeGroupScene town = town();
+        NodeGroupFixture town = town();
         Pod pod = town.waiting(cpu, more == null ? "" : more);
 
         assertThat(town.grow(List.of(pod)).refused()).containsExactly(Map.entry(pod, reasons));
@@ -55,7 +55,7 @@ class ScaleUpTest {
 
     @Test
     void saysThatAGroupIsFull() {
-        NodeGroupScene town = new NodeGroupScene()
+        NodeGroupFixture town = new NodeGroupFixture()
                 .group("worker 1-1 cpu 4", 1)
                 .group("large 0-0 cpu 8", 0)
                 .pod("worker1", "4", "");
@@ -65,7 +65,8 @@ class ScaleUpTest {
 
     @Test
     void takesTheGroupThatLeavesLeastIdle() {
-        NodeGroupScene town = new NodeGroupScene().group("large 0-3 cpu 16", 0).group("small 0-3 cpu 4", 0);
+        NodeGroupFixture town =
+                new NodeGroupFixture().group("large 0-3 cpu 16", 0).group("small 0-3 cpu 4", 0);
 
         assertThat(town.grow(waiting(town, "3")).added()).hasToString("Optional[small 0->1 (max: 3)]");
         assertThat(town.grow(waiting(town, "5 5 5")).added()).hasToString("Optional[large 0->1 (max: 3)]");
@@ -76,7 +77,8 @@ class ScaleUpTest {
 
     @Test
     void helpsTheOthersNextTime() {
-        NodeGroupScene town = new NodeGroupScene().group("large 0-3 cpu 16", 0).group("small 0-3 cpu 4", 0);
+        NodeGroupFixture town =
+                new NodeGroupFixture().group("large 0-3 cpu 16", 0).group("small 0-3 cpu 4", 0);
         Pod large = town.waiting("10", "");
         Pod small = town.waiting("1", "spec: {nodeSelector: {group: small}}");
 

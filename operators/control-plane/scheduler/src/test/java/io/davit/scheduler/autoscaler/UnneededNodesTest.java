@@ -34,7 +34,7 @@ class UnneededNodesTest {
                         .replace(
                                 "OWNED",
                                 "ownerReferences: [{apiVersion: apps/v1, kind: ReplicaSet, name: w, uid: w, controller: true}]");
-        NodeGroupScene town = new NodeGroupScene()
+        NodeGroupFixture town = new NodeGroupFixture()
                 .group("worker 1-2 cpu 4", 2)
                 .pod("worker2", "2", "")
                 .pod("worker1", cpu, more);
@@ -44,7 +44,7 @@ class UnneededNodesTest {
 
     @Test
     void isKeptByDisruptionBudgets() {
-        NodeGroupScene town = new NodeGroupScene()
+        NodeGroupFixture town = new NodeGroupFixture()
                 .group("worker 1-2 cpu 4", 2)
                 .pod("worker2", "2", "")
                 .pod("worker1", "1", "")
@@ -57,7 +57,8 @@ class UnneededNodesTest {
 
     @Test
     void leavesEachGroupItsLeastSize() {
-        NodeGroupScene town = new NodeGroupScene().group("worker 1-3 cpu 4", 3).group("spare 1-3 cpu 4", 1);
+        NodeGroupFixture town =
+                new NodeGroupFixture().group("worker 1-3 cpu 4", 3).group("spare 1-3 cpu 4", 1);
 
         assertThat(town.idle("worker1")).isEqualTo("idle");
         assertThat(town.idle("worker2")).isEqualTo("idle");
@@ -67,7 +68,7 @@ class UnneededNodesTest {
 
     @Test
     void isKeptForThePodsOfAnother() {
-        NodeGroupScene town = new NodeGroupScene()
+        NodeGroupFixture town = new NodeGroupFixture()
                 .group("worker 0-2 cpu 4", 2)
                 .pod("worker1", "1", "")
                 .pod("worker2", "1", "");
@@ -78,8 +79,8 @@ class UnneededNodesTest {
 
     @Test
     void isKeptOnRequest() {
-        NodeGroupScene town =
-                new NodeGroupScene().group("worker 0-1 cpu 4", 1).annotate("worker1", UnneededNodes.DISABLED, "true");
+        NodeGroupFixture town =
+                new NodeGroupFixture().group("worker 0-1 cpu 4", 1).annotate("worker1", UnneededNodes.DISABLED, "true");
 
         assertThat(town.idle("worker1")).isEqualTo("has the annotation " + UnneededNodes.DISABLED);
     }

@@ -1,38 +1,38 @@
 package io.davit.scheduler.decision;
 
-import static io.davit.scheduler.decision.Scene.cpu;
+import static io.davit.scheduler.decision.ClusterFixture.cpu;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.davit.scheduler.cluster.NodeState;
-import io.davit.scheduler.cluster.PodDemand;
+import io.davit.scheduler.cluster.NodeInfo;
+import io.davit.scheduler.cluster.PodInfo;
 import io.fabric8.kubernetes.api.model.PodBuilder;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class DecisionTest {
 
-    private final Scene scene = new Scene();
-    private final List<NodeState> nodes = scene.nodes;
+    private final ClusterFixture clusterFixture = new ClusterFixture();
+    private final List<NodeInfo> nodes = clusterFixture.nodes;
 
-    private NodeState node(String name, String spec, String labels) {
-        return scene.node(name, spec, labels);
+    private NodeInfo node(String name, String spec, String labels) {
+        return clusterFixture.node(name, spec, labels);
     }
 
-    private NodeState node(String name) {
-        return scene.node(name);
+    private NodeInfo node(String name) {
+        return clusterFixture.node(name);
     }
 
-    private PodDemand pod(String labels, String spec) {
-        return scene.pod(labels, spec);
+    private PodInfo pod(String labels, String spec) {
+        return clusterFixture.pod(labels, spec);
     }
 
-    private Decision decide(PodDemand pod) {
-        return scene.decide(pod);
+    private Decision decide(PodInfo pod) {
+        return clusterFixture.decide(pod);
     }
 
-    private void assertNowhere(PodDemand pod, String reasons, String preemption) {
+    private void assertNowhere(PodInfo pod, String reasons, String preemption) {
         assertThat(decide(pod))
-                .isEqualTo(new Decision.Nowhere(
+                .isEqualTo(new Decision.Unschedulable(
                         "0/%1$d nodes are available: %2$s. no new claims to deallocate, preemption: 0/%1$d nodes are available: %3$s."
                                 .formatted(nodes.size(), reasons, preemption)));
     }
@@ -59,7 +59,7 @@ class DecisionTest {
     @Test
     void aPodThatNeedsANewFeatureGoesWhereItIsDeclared() {
         node("old");
-        PodDemand pod = pod("", "hostNetwork: true\nhostUsers: false");
+        PodInfo pod = pod("", "hostNetwork: true\nhostUsers: false");
         assertNowhere(
                 pod,
                 "1 node declared features check failed - unsatisfied requirements: UserNamespacesHostNetworkSupport",
@@ -71,7 +71,7 @@ class DecisionTest {
 
     @Test
     void saysThatThereAreNoNodes() {
-        assertThat(decide(pod("", ""))).isEqualTo(new Decision.Nowhere("no nodes available to schedule pods"));
+        assertThat(decide(pod("", ""))).isEqualTo(new Decision.Unschedulable("no nodes available to schedule pods"));
     }
 
     @Test
@@ -177,15 +177,15 @@ class DecisionTest {
     void keepsPodsOfOneControllerApart() {
         node("a");
         node("b");
-        PodDemand first = owned(pod("", cpu("100m")));
+        PodInfo first = owned(pod("", cpu("100m")));
         nodes.getFirst().add(first);
         nodes.getLast().add(pod("", cpu("1")));
 
         assertThat(decide(owned(pod("", cpu("100m"))))).isEqualTo(new Decision.Chosen("b"));
     }
 
-    private static PodDemand owned(PodDemand pod) {
-        return PodDemand.of(new PodBuilder(pod.pod())
+    private static PodInfo owned(PodInfo pod) {
+        return PodInfo.of(new PodBuilder(pod.pod())
                 .editMetadata()
                 .addNewOwnerReference()
                 .withKind("ReplicaSet")

@@ -3,10 +3,10 @@ package io.davit.scheduler.decision;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.davit.scheduler.cluster.NodeState;
-import io.davit.scheduler.cluster.PodDemand;
+import io.davit.scheduler.cluster.NodeInfo;
+import io.davit.scheduler.cluster.PodInfo;
+import io.davit.scheduler.plugin.devices.BindingConditions;
 import io.davit.scheduler.plugin.devices.DevicePlan;
-import io.davit.scheduler.plugin.devices.Preparation;
 import io.fabric8.kubernetes.api.model.OwnerReference;
 import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.fabric8.kubernetes.api.model.resource.v1.AllocationResult;
@@ -30,13 +30,13 @@ class DevicesTest {
     private static final String OTHER =
             "{name: other, attributes: {model: {string: x1}, numa: {int: 1}}, capacity: {memory: {value: 80Gi}}}";
 
-    private final Scene scene = new Scene();
-    private final NodeState a = scene.node("a");
-    private final NodeState b = scene.node("b");
+    private final ClusterFixture clusterFixture = new ClusterFixture();
+    private final NodeInfo a = clusterFixture.node("a");
+    private final NodeInfo b = clusterFixture.node("b");
 
     @BeforeEach
     void gpus() {
-        scene.add(DeviceClass.class, """
+        clusterFixture.add(DeviceClass.class, """
                 apiVersion: resource.k8s.io/v1
                 kind: DeviceClass
                 metadata: {name: gpu}
@@ -45,7 +45,7 @@ class DevicesTest {
     }
 
     private void slice(String node, int count, String... devices) {
-        scene.add(ResourceSlice.class, """
+        clusterFixture.add(ResourceSlice.class, """
                 apiVersion: resource.k8s.io/v1
                 kind: ResourceSlice
                 metadata: {name: slice-%s}
@@ -58,7 +58,7 @@ class DevicesTest {
     }
 
     private void claim(String name, String devices, String status) {
-        scene.add(ResourceClaim.class, """
+        clusterFixture.add(ResourceClaim.class, """
                 apiVersion: resource.k8s.io/v1
                 kind: ResourceClaim
                 metadata: {name: %s, namespace: default, uid: %s}
@@ -77,22 +77,26 @@ class DevicesTest {
                 nodeSelector: {nodeSelectorTerms: [{matchFields: [{key: metadata.name, operator: In, values: [%s]}]}]}}%s""".formatted(node, device, node, more).replace('\n', ' ');
     }
 
-    private PodDemand pod() {
-        return scene.pod("", "resourceClaims: [{name: mine, resourceClaimName: mine}]");
+    private PodInfo pod() {
+        return clusterFixture.pod("", "resourceClaims: [{name: mine, resourceClaimName: mine}]");
     }
 
     private void assertNowhere(String text) {
-        assertThat(scene.decide(pod()))
+        assertThat(clusterFixture.decide(pod()))
                 .isInstanceOfSatisfying(
-                        Decision.Nowhere.class,
-                        nowhere -> assertThat(nowhere.message()).startsWith("0/2 nodes are available: " + text));
+                        Decision.Unschedulable.class,
+                        unschedulable ->
+                                assertThat(unschedulable.message()).startsWith("0/2 nodes are available: " + text));
     }
 
-    private AllocationResult given(NodeState node) {
-        return DevicePlan.of(pod(), node, scene.state()).getFirst().getStatus().getAllocation();
+    private AllocationResult given(NodeInfo node) {
+        return DevicePlan.of(pod(), node, clusterFixture.state())
+                .getFirst()
+                .getStatus()
+                .getAllocation();
     }
 
-    private List<String> names(NodeState node) {
+    private List<String> names(NodeInfo node) {
         return given(node).getDevices().getResults().stream()
                 .map(DeviceRequestAllocationResult::getDevice)
                 .toList();
@@ -107,7 +111,7 @@ class DevicesTest {
                 gpus(", selectors: [{cel: {expression: \"device.attributes['gpu.example.com'].model == 'x1'\"}}]"),
                 "");
 
-        assertThat(scene.decide(pod())).isEqualTo(new Decision.Chosen("b"));
+        assertThat(clusterFixture.decide(pod())).isEqualTo(new Decision.Chosen("b"));
         assertThat(names(b)).containsExactly("large");
         assertThat(given(b).getNodeSelector().getNodeSelectorTerms().getFirst().getMatchFields())
                 .singleElement()
@@ -130,7 +134,7 @@ class DevicesTest {
         claim("mine", gpus(", allocationMode: ExactCount, count: 2"), "");
         assertThat(names(a)).containsExactly("small", "large");
 
-        assertThat(scene.decide(pod())).isEqualTo(new Decision.Chosen("a"));
+        assertThat(clusterFixture.decide(pod())).isEqualTo(new Decision.Chosen("a"));
     }
 
     @Test
@@ -178,7 +182,7 @@ class DevicesTest {
     void partsOfACardShareWhatItHas() {
         String needs = ", consumesCounters: [{counterSet: card, counters: {memory: {value: 6Gi}}}]}";
         slice("a", 2, "{name: left" + needs, "{name: right" + needs);
-        scene.add(ResourceSlice.class, """
+        clusterFixture.add(ResourceSlice.class, """
                 apiVersion: resource.k8s.io/v1
                 kind: ResourceSlice
                 metadata: {name: counters}
@@ -189,7 +193,7 @@ class DevicesTest {
                   sharedCounters: [{name: card, counters: {memory: {value: 10Gi}}}]
                 """);
         claim("mine", gpus(""), "");
-        assertThat(scene.decide(pod())).isEqualTo(new Decision.Chosen("a"));
+        assertThat(clusterFixture.decide(pod())).isEqualTo(new Decision.Chosen("a"));
 
         claim("theirs", gpus(""), has("a", "left", ""));
         assertNowhere("2 cannot allocate all claims.");
@@ -200,8 +204,8 @@ class DevicesTest {
         slice("a", 1, SMALL);
         claim("mine", gpus(""), has("a", "small", ", reservedFor: [{resource: pods, name: x, uid: x}]"));
 
-        assertThat(scene.decide(pod())).isEqualTo(new Decision.Chosen("a"));
-        assertThat(DevicePlan.of(pod(), a, scene.state()))
+        assertThat(clusterFixture.decide(pod())).isEqualTo(new Decision.Chosen("a"));
+        assertThat(DevicePlan.of(pod(), a, clusterFixture.state()))
                 .singleElement()
                 .satisfies(
                         claim -> assertThat(claim.getStatus().getReservedFor()).hasSize(2));
@@ -242,8 +246,8 @@ class DevicesTest {
                 devices: [{driver: gpu.example.com, pool: a, device: far, conditions: [%s]}],
                 allocation: {allocationTimestamp: "%s", devices: {results: [{request: gpu, driver: gpu.example.com, pool: a,
                 device: far, bindingConditions: [attached], bindingFailureConditions: [broken]}]}}""".formatted(condition, begin).replace('\n', ' '));
-        return Preparation.left(
-                List.of(scene.all(ResourceClaim.class).getLast()), begin.plus(Duration.ofMinutes(minutes)));
+        return BindingConditions.left(
+                List.of(clusterFixture.all(ResourceClaim.class).getLast()), begin.plus(Duration.ofMinutes(minutes)));
     }
 
     @Test
@@ -263,30 +267,31 @@ class DevicesTest {
                 gpus(", selectors: [{cel: {expression: \"device.attributes['gpu.example.com'].cores > 1\"}}]"),
                 "");
 
-        assertThat(scene.decide(pod()))
+        assertThat(clusterFixture.decide(pod()))
                 .isEqualTo(new Decision.Failed("running \"DynamicResources\" filter plugin: claim default/mine:"
                         + " selector #0 on device gpu.example.com/a/small: CEL runtime error: no such key: cores"));
     }
 
     @Test
     void waitsForTheClaimThatIsMadeFromATemplate() {
-        PodDemand pod = scene.pod("", "resourceClaims: [{name: mine, resourceClaimTemplateName: gpus}]");
-        assertThat(scene.decide(pod))
-                .isEqualTo(new Decision.Nowhere(
+        PodInfo pod = clusterFixture.pod("", "resourceClaims: [{name: mine, resourceClaimTemplateName: gpus}]");
+        assertThat(clusterFixture.decide(pod))
+                .isEqualTo(new Decision.Unschedulable(
                         "0/2 nodes are available: pod \"default/%s\": ResourceClaim not created yet. not found"
                                 .formatted(pod.name())));
 
         claim("mine-x", gpus(""), "");
-        scene.all(ResourceClaim.class)
+        clusterFixture
+                .all(ResourceClaim.class)
                 .getFirst()
                 .getMetadata()
                 .setOwnerReferences(List.of(new OwnerReference("v1", true, true, "Pod", pod.name(), pod.uid())));
         slice("b", 1, SMALL);
-        PodDemand known = PodDemand.of(new PodBuilder(pod.pod())
+        PodInfo known = PodInfo.of(new PodBuilder(pod.pod())
                 .editOrNewStatus()
                 .addNewResourceClaimStatus("mine", "mine-x")
                 .endStatus()
                 .build());
-        assertThat(scene.decide(known)).isEqualTo(new Decision.Chosen("b"));
+        assertThat(clusterFixture.decide(known)).isEqualTo(new Decision.Chosen("b"));
     }
 }

@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.sun.net.httpserver.HttpServer;
-import io.davit.scheduler.cluster.PodDemand;
+import io.davit.scheduler.cluster.PodInfo;
 import io.davit.scheduler.configuration.SchedulerConfiguration;
 import io.davit.scheduler.profile.Extender;
 import io.davit.scheduler.profile.Profile;
@@ -24,16 +24,16 @@ import org.junit.jupiter.api.Test;
 class ExtenderTest {
 
     private final Map<String, JsonNode> questions = new ConcurrentHashMap<>();
-    private final Scene scene = new Scene();
+    private final ClusterFixture clusterFixture = new ClusterFixture();
     private HttpServer server;
 
     @BeforeEach
     void start() throws IOException {
         server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         server.start();
-        scene.node("a");
-        scene.node("b");
-        scene.node("c");
+        clusterFixture.node("a");
+        clusterFixture.node("b");
+        clusterFixture.node("c");
     }
 
     @AfterEach
@@ -66,8 +66,8 @@ class ExtenderTest {
                 .getFirst();
     }
 
-    private Decision decide(PodDemand pod, String settings) {
-        return Decision.of(pod, scene.state(), profile(settings), new Variation(1));
+    private Decision decide(PodInfo pod, String settings) {
+        return Decision.of(pod, clusterFixture.state(), profile(settings), new SchedulerRandom(1));
     }
 
     @Test
@@ -77,7 +77,9 @@ class ExtenderTest {
         answer("/x/score", 200, """
                 [{"Host": "b", "Score": 1}, {"Host": "c", "Score": 9}]""");
 
-        assertThat(decide(scene.pod("", ""), "filterVerb: filter, prioritizeVerb: score, nodeCacheCapable: true"))
+        assertThat(decide(
+                        clusterFixture.pod("", ""),
+                        "filterVerb: filter, prioritizeVerb: score, nodeCacheCapable: true"))
                 .isEqualTo(new Decision.Chosen("c"));
         assertThat(question("/x/filter").path("NodeNames")).hasSize(3);
         assertThat(question("/x/filter")
@@ -95,8 +97,8 @@ class ExtenderTest {
                 {"Nodes": {"items": []}, "FailedNodes": {"a": "too warm", "b": "too warm"},
                  "FailedAndUnresolvableNodes": {"c": "no power"}}""");
 
-        assertThat(decide(scene.pod("", ""), "filterVerb: filter"))
-                .isEqualTo(new Decision.Nowhere(
+        assertThat(decide(clusterFixture.pod("", ""), "filterVerb: filter"))
+                .isEqualTo(new Decision.Unschedulable(
                         "0/3 nodes are available: 1 no power, 2 too warm. no new claims to deallocate, preemption:"
                                 + " 0/3 nodes are available: 1 Preemption is not helpful for scheduling, 2 No"
                                 + " preemption victims found for incoming pod."));
@@ -114,11 +116,11 @@ class ExtenderTest {
     void holdPodsUpOnlyIfTheyMatter() {
         answer("/x/filter", 500, "");
 
-        assertThat(decide(scene.pod("", ""), "filterVerb: filter"))
+        assertThat(decide(clusterFixture.pod("", ""), "filterVerb: filter"))
                 .isInstanceOfSatisfying(
                         Decision.Failed.class,
                         made -> assertThat(made.message()).endsWith("/x/filter answered 500"));
-        assertThat(decide(scene.pod("", ""), "filterVerb: filter, ignorable: true"))
+        assertThat(decide(clusterFixture.pod("", ""), "filterVerb: filter, ignorable: true"))
                 .isInstanceOf(Decision.Chosen.class);
     }
 
@@ -126,11 +128,11 @@ class ExtenderTest {
     void areAskedOnlyAboutTheirResources() {
         String settings = "filterVerb: filter, managedResources: [{name: example.com/lamp, ignoredByScheduler: true}]";
 
-        assertThat(decide(scene.pod("", ""), settings)).isInstanceOf(Decision.Chosen.class);
+        assertThat(decide(clusterFixture.pod("", ""), settings)).isInstanceOf(Decision.Chosen.class);
         answer("/x/filter", 200, """
                 {"Nodes": {"items": [{"metadata": {"name": "b"}}]}}""");
         assertThat(decide(
-                        scene.pod(
+                        clusterFixture.pod(
                                 "", "containers: [{name: c, image: i, resources: {requests: {example.com/lamp: 1}}}]"),
                         settings))
                 .isEqualTo(new Decision.Chosen("b"));
@@ -141,7 +143,7 @@ class ExtenderTest {
         answer("/x/bind", 200, "{}");
         answer("/x/refuse", 200, """
                 {"Error": "no"}""");
-        PodDemand pod = scene.pod("", "");
+        PodInfo pod = clusterFixture.pod("", "");
         Extender binder = profile("bindVerb: bind").extenders().getFirst();
 
         assertThat(binder.binds(pod)).isTrue();

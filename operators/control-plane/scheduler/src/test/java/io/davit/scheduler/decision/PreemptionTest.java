@@ -1,10 +1,10 @@
 package io.davit.scheduler.decision;
 
-import static io.davit.scheduler.decision.Scene.cpu;
+import static io.davit.scheduler.decision.ClusterFixture.cpu;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.davit.scheduler.cluster.NodeState;
-import io.davit.scheduler.cluster.PodDemand;
+import io.davit.scheduler.cluster.NodeInfo;
+import io.davit.scheduler.cluster.PodInfo;
 import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
 import java.util.stream.Collectors;
@@ -15,12 +15,12 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Where room is made for a pod with priority 100 that needs 3 cpus, on nodes that have 4. */
 class PreemptionTest {
 
-    private final Scene scene = new Scene();
+    private final ClusterFixture clusterFixture = new ClusterFixture();
 
     /** @param notation {@code name/cpus/priority/start} of pods, for each node */
     private void fill(String notation) {
         for (String line : notation.split(";")) {
-            NodeState node = scene.node(line.strip().substring(0, 1));
+            NodeInfo node = clusterFixture.node(line.strip().substring(0, 1));
             for (String pod : line.strip().substring(2).strip().split(" +")) {
                 String[] parts = pod.split("/");
                 node.add(running(parts[0], parts[1], parts[2], parts[3]));
@@ -28,8 +28,9 @@ class PreemptionTest {
         }
     }
 
-    private PodDemand running(String name, String cpus, String priority, String start) {
-        return PodDemand.of(new PodBuilder(scene.pod("app: " + name, cpu(cpus) + "\npriority: " + priority)
+    private PodInfo running(String name, String cpus, String priority, String start) {
+        return PodInfo.of(new PodBuilder(clusterFixture
+                        .pod("app: " + name, cpu(cpus) + "\npriority: " + priority)
                         .pod())
                 .editMetadata()
                 .withName(name)
@@ -40,15 +41,15 @@ class PreemptionTest {
                 .build());
     }
 
-    private PodDemand important(String more) {
-        return scene.pod("", cpu("3") + "\npriority: 100\n" + more);
+    private PodInfo important(String more) {
+        return clusterFixture.pod("", cpu("3") + "\npriority: 100\n" + more);
     }
 
     /** @param notation {@code name=disruptions} */
     private void protect(String notation) {
         for (String each : notation.split(" ")) {
             String[] parts = each.split("=");
-            scene.add(PodDisruptionBudget.class, """
+            clusterFixture.add(PodDisruptionBudget.class, """
                     apiVersion: policy/v1
                     kind: PodDisruptionBudget
                     metadata: {name: %s, namespace: default}
@@ -78,13 +79,13 @@ class PreemptionTest {
             protect(budgets);
         }
 
-        assertThat(scene.decide(important("")))
+        assertThat(clusterFixture.decide(important("")))
                 .as(title)
                 .isInstanceOfSatisfying(
                         Decision.Preempting.class,
                         made -> assertThat(made.node() + ": "
                                         + made.victims().stream()
-                                                .map(PodDemand::name)
+                                                .map(PodInfo::name)
                                                 .collect(Collectors.joining(" ")))
                                 .isEqualTo(expected));
     }
@@ -93,7 +94,7 @@ class PreemptionTest {
     void saysNothingOfPreemptionWhenItHelps() {
         fill("a: x/3/1/1; b: y/3/100/1");
 
-        assertThat(scene.decide(important("")))
+        assertThat(clusterFixture.decide(important("")))
                 .isInstanceOfSatisfying(
                         Decision.Preempting.class,
                         made -> assertThat(made.message()).isEqualTo("0/2 nodes are available: 2 Insufficient cpu."));
@@ -103,8 +104,8 @@ class PreemptionTest {
     void repeatsWhatIsStillInTheWay() {
         fill("a: x/1/1/1 y/3/100/1");
 
-        assertThat(scene.decide(important("")))
-                .isEqualTo(new Decision.Nowhere(
+        assertThat(clusterFixture.decide(important("")))
+                .isEqualTo(new Decision.Unschedulable(
                         "0/1 nodes are available: 1 Insufficient cpu. no new claims to deallocate, preemption:"
                                 + " 0/1 nodes are available: 1 Insufficient cpu."));
     }
@@ -113,8 +114,8 @@ class PreemptionTest {
     void obeysThePolicyOfThePod() {
         fill("a: x/3/1/1");
 
-        assertThat(scene.decide(important("preemptionPolicy: Never")))
-                .isEqualTo(new Decision.Nowhere(
+        assertThat(clusterFixture.decide(important("preemptionPolicy: Never")))
+                .isEqualTo(new Decision.Unschedulable(
                         "0/1 nodes are available: 1 Insufficient cpu. no new claims to deallocate, preemption:"
                                 + " not eligible due to preemptionPolicy=Never."));
     }
@@ -122,27 +123,27 @@ class PreemptionTest {
     @Test
     void waitsForVictimsThatAreStopping() {
         fill("a: x/3/1/1");
-        PodDemand stopping = PodDemand.of(
-                new PodBuilder(scene.nodes.getFirst().pods().iterator().next().pod())
-                        .editMetadata()
-                        .withDeletionTimestamp("2026-01-02T00:00:00Z")
-                        .endMetadata()
-                        .editStatus()
-                        .addNewCondition()
-                        .withType(PodDemand.DISRUPTED)
-                        .withStatus("True")
-                        .withReason(PodDemand.PREEMPTED)
-                        .endCondition()
-                        .endStatus()
-                        .build());
-        scene.nodes.getFirst().add(stopping);
-        PodDemand nominated = PodDemand.of(new PodBuilder(important("").pod())
+        PodInfo stopping = PodInfo.of(new PodBuilder(
+                        clusterFixture.nodes.getFirst().pods().iterator().next().pod())
+                .editMetadata()
+                .withDeletionTimestamp("2026-01-02T00:00:00Z")
+                .endMetadata()
+                .editStatus()
+                .addNewCondition()
+                .withType(PodInfo.DISRUPTED)
+                .withStatus("True")
+                .withReason(PodInfo.PREEMPTED)
+                .endCondition()
+                .endStatus()
+                .build());
+        clusterFixture.nodes.getFirst().add(stopping);
+        PodInfo nominated = PodInfo.of(new PodBuilder(important("").pod())
                 .withNewStatus()
                 .withNominatedNodeName("a")
                 .endStatus()
                 .build());
 
-        assertThat(scene.decide(nominated))
+        assertThat(clusterFixture.decide(nominated))
                 .isEqualTo(new Decision.Waiting(
                         "0/1 nodes are available: 1 Insufficient cpu. no new claims to deallocate, preemption:"
                                 + " not eligible due to a terminating pod on the nominated node."));
@@ -150,11 +151,12 @@ class PreemptionTest {
 
     @Test
     void keepsRoomForThoseItWasMadeFor() {
-        NodeState node = scene.node("a");
+        NodeInfo node = clusterFixture.node("a");
         node.nominate(important(""));
 
-        assertThat(scene.decide(scene.pod("", cpu("2")))).isInstanceOf(Decision.Nowhere.class);
-        assertThat(scene.decide(scene.pod("", cpu("2") + "\npriority: 101"))).isEqualTo(new Decision.Chosen("a"));
+        assertThat(clusterFixture.decide(clusterFixture.pod("", cpu("2")))).isInstanceOf(Decision.Unschedulable.class);
+        assertThat(clusterFixture.decide(clusterFixture.pod("", cpu("2") + "\npriority: 101")))
+                .isEqualTo(new Decision.Chosen("a"));
     }
 
     @Test
@@ -165,12 +167,13 @@ class PreemptionTest {
                     requiredDuringSchedulingIgnoredDuringExecution:
                     - {topologyKey: zone, labelSelector: {matchLabels: {app: web}}}
                 """;
-        scene.node("a", "", ", zone: one").add(scene.pod("", apart));
+        clusterFixture.node("a", "", ", zone: one").add(clusterFixture.pod("", apart));
 
-        assertThat(scene.decide(scene.pod("app: web", "priority: 1"))).isInstanceOf(Decision.Preempting.class);
-        scene.node("b", "", ", zone: one").add(scene.pod("", apart));
-        assertThat(scene.decide(scene.pod("app: web", "priority: 1")))
+        assertThat(clusterFixture.decide(clusterFixture.pod("app: web", "priority: 1")))
+                .isInstanceOf(Decision.Preempting.class);
+        clusterFixture.node("b", "", ", zone: one").add(clusterFixture.pod("", apart));
+        assertThat(clusterFixture.decide(clusterFixture.pod("app: web", "priority: 1")))
                 .as("a victim on each node of the zone would be needed")
-                .isInstanceOf(Decision.Nowhere.class);
+                .isInstanceOf(Decision.Unschedulable.class);
     }
 }

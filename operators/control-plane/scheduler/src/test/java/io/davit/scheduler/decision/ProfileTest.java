@@ -1,14 +1,14 @@
 package io.davit.scheduler.decision;
 
-import static io.davit.scheduler.decision.Scene.cpu;
+import static io.davit.scheduler.decision.ClusterFixture.cpu;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.davit.scheduler.Scheduler;
-import io.davit.scheduler.cluster.PodDemand;
+import io.davit.scheduler.cluster.PodInfo;
 import io.davit.scheduler.configuration.ConfigurationException;
 import io.davit.scheduler.configuration.SchedulerConfiguration;
-import io.davit.scheduler.plugin.Filter;
+import io.davit.scheduler.plugin.FilterPlugin;
 import io.davit.scheduler.profile.Profile;
 import java.time.Duration;
 import java.util.List;
@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class ProfileTest {
 
-    private final Scene scene = new Scene();
+    private final ClusterFixture clusterFixture = new ClusterFixture();
 
     private static SchedulerConfiguration read(String text) {
         return SchedulerConfiguration.read(
@@ -30,8 +30,8 @@ class ProfileTest {
                 .getFirst();
     }
 
-    private Decision decide(PodDemand pod, String fields) {
-        return Decision.of(pod, scene.state(), profile(fields), new Variation(1));
+    private Decision decide(PodInfo pod, String fields) {
+        return Decision.of(pod, clusterFixture.state(), profile(fields), new SchedulerRandom(1));
     }
 
     @Test
@@ -39,9 +39,9 @@ class ProfileTest {
         Profile usual = Profile.usual("mine");
         Profile read = profile("plugins: {}");
 
-        assertThat(read.filters().stream().map(Filter.Named::plugin))
+        assertThat(read.filters().stream().map(FilterPlugin.Named::plugin))
                 .containsExactlyElementsOf(
-                        usual.filters().stream().map(Filter.Named::plugin).toList());
+                        usual.filters().stream().map(FilterPlugin.Named::plugin).toList());
         assertThat(read.scores().stream().map(each -> each.plugin() + each.weight()))
                 .containsExactlyElementsOf(usual.scores().stream()
                         .map(each -> each.plugin() + each.weight())
@@ -63,7 +63,7 @@ class ProfileTest {
 
         assertThat(profile.scores().stream().map(each -> each.plugin() + " " + each.weight()))
                 .isEqualTo(List.of("NodeAffinity 7", "ImageLocality 4"));
-        assertThat(profile.filters().stream().map(Filter.Named::plugin))
+        assertThat(profile.filters().stream().map(FilterPlugin.Named::plugin))
                 .doesNotContain("TaintToleration")
                 .contains("NodeName");
         assertThat(profile.preempting()).isFalse();
@@ -72,11 +72,11 @@ class ProfileTest {
 
     @Test
     void canFillNodesUp() {
-        scene.node("a").add(scene.pod("", cpu("2")));
-        scene.node("b").add(scene.pod("", cpu("1")));
+        clusterFixture.node("a").add(clusterFixture.pod("", cpu("2")));
+        clusterFixture.node("b").add(clusterFixture.pod("", cpu("1")));
 
-        assertThat(decide(scene.pod("", cpu("1")), "plugins: {}")).isEqualTo(new Decision.Chosen("b"));
-        assertThat(decide(scene.pod("", cpu("1")), """
+        assertThat(decide(clusterFixture.pod("", cpu("1")), "plugins: {}")).isEqualTo(new Decision.Chosen("b"));
+        assertThat(decide(clusterFixture.pod("", cpu("1")), """
                 plugins: {score: {disabled: [{name: NodeResourcesBalancedAllocation}]}},
                 pluginConfig: [{name: NodeResourcesFit, args: {scoringStrategy: {type: MostAllocated}}}]
                 """)).isEqualTo(new Decision.Chosen("a"));
@@ -84,12 +84,12 @@ class ProfileTest {
 
     @Test
     void takeNothingAwayIfTheyMayNot() {
-        scene.node("a").add(scene.pod("", cpu("3")));
+        clusterFixture.node("a").add(clusterFixture.pod("", cpu("3")));
 
         assertThat(decide(
-                        scene.pod("", cpu("3") + "\npriority: 1"),
+                        clusterFixture.pod("", cpu("3") + "\npriority: 1"),
                         "plugins: {postFilter: {disabled: [{name: DefaultPreemption}]}}"))
-                .isEqualTo(new Decision.Nowhere("0/1 nodes are available: 1 Insufficient cpu."));
+                .isEqualTo(new Decision.Unschedulable("0/1 nodes are available: 1 Insufficient cpu."));
     }
 
     @ParameterizedTest

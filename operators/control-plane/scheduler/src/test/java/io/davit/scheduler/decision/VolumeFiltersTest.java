@@ -2,7 +2,7 @@ package io.davit.scheduler.decision;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.davit.scheduler.cluster.PodDemand;
+import io.davit.scheduler.cluster.PodInfo;
 import io.fabric8.kubernetes.api.model.PersistentVolume;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.storage.CSIDriver;
@@ -15,14 +15,14 @@ class VolumeFiltersTest {
 
     private static final String WITH_CLAIM = "volumes: [{name: data, persistentVolumeClaim: {claimName: data}}]";
 
-    private final Scene scene = new Scene();
+    private final ClusterFixture clusterFixture = new ClusterFixture();
 
     private void claim(String metadata, String spec) {
         claim("ReadWriteOnce", metadata, spec);
     }
 
     private void claim(String mode, String metadata, String spec) {
-        scene.add(PersistentVolumeClaim.class, """
+        clusterFixture.add(PersistentVolumeClaim.class, """
                 apiVersion: v1
                 kind: PersistentVolumeClaim
                 metadata: {name: data, namespace: default%s}
@@ -35,7 +35,7 @@ class VolumeFiltersTest {
     }
 
     private void volume(String labels, String spec) {
-        scene.add(PersistentVolume.class, """
+        clusterFixture.add(PersistentVolume.class, """
                 apiVersion: v1
                 kind: PersistentVolume
                 metadata: {name: disk, labels: {%s}}
@@ -44,7 +44,7 @@ class VolumeFiltersTest {
     }
 
     private void storageClass(String provisioner) {
-        scene.add(StorageClass.class, """
+        clusterFixture.add(StorageClass.class, """
                 apiVersion: storage.k8s.io/v1
                 kind: StorageClass
                 metadata: {name: late}
@@ -59,16 +59,16 @@ class VolumeFiltersTest {
     }
 
     private void assertNowhere(String text) {
-        assertThat(scene.decide(scene.pod("", WITH_CLAIM)))
+        assertThat(clusterFixture.decide(clusterFixture.pod("", WITH_CLAIM)))
                 .isInstanceOfSatisfying(
-                        Decision.Nowhere.class,
+                        Decision.Unschedulable.class,
                         made -> assertThat(made.message())
-                                .startsWith("0/" + scene.nodes.size() + " nodes are available: " + text));
+                                .startsWith("0/" + clusterFixture.nodes.size() + " nodes are available: " + text));
     }
 
     @Test
     void waitsForClaims() {
-        scene.node("a");
+        clusterFixture.node("a");
         assertNowhere("persistentvolumeclaim \"data\" not found. not found");
 
         claim("", "");
@@ -77,7 +77,7 @@ class VolumeFiltersTest {
 
     @Test
     void saysThatAClaimIsBeingDeleted() {
-        scene.node("a");
+        clusterFixture.node("a");
         claim(", deletionTimestamp: \"2026-01-01T00:00:00Z\"", "");
 
         assertNowhere("persistentvolumeclaim \"data\" is being deleted. not found");
@@ -85,64 +85,65 @@ class VolumeFiltersTest {
 
     @Test
     void waitsForTheClaimsOfEphemeralVolumes() {
-        scene.node("a");
-        PodDemand pod = scene.pod("", "volumes: [{name: scratch, ephemeral: {volumeClaimTemplate: {spec: {}}}}]");
+        clusterFixture.node("a");
+        PodInfo pod =
+                clusterFixture.pod("", "volumes: [{name: scratch, ephemeral: {volumeClaimTemplate: {spec: {}}}}]");
 
-        assertThat(scene.decide(pod))
-                .isEqualTo(new Decision.Nowhere(
+        assertThat(clusterFixture.decide(pod))
+                .isEqualTo(new Decision.Unschedulable(
                         "0/1 nodes are available: waiting for ephemeral volume controller to create the"
                                 + " persistentvolumeclaim \"" + pod.name() + "-scratch\". not found"));
     }
 
     @Test
     void followsVolumesToTheirNode() {
-        scene.node("a");
+        clusterFixture.node("a");
         bound();
         assertNowhere("1 node(s) unavailable due to one or more pvc(s) bound to non-existent pv(s).");
 
         volume("", onNode("b"));
         assertNowhere("1 node(s) didn't match PersistentVolume's node affinity.");
-        scene.node("b");
-        assertThat(scene.decide(scene.pod("", WITH_CLAIM))).isEqualTo(new Decision.Chosen("b"));
+        clusterFixture.node("b");
+        assertThat(clusterFixture.decide(clusterFixture.pod("", WITH_CLAIM))).isEqualTo(new Decision.Chosen("b"));
     }
 
     @Test
     void staysInTheZoneOfVolumes() {
-        scene.node("a", "", ", topology.kubernetes.io/zone: one");
+        clusterFixture.node("a", "", ", topology.kubernetes.io/zone: one");
         bound();
         volume("topology.kubernetes.io/zone: two", "");
 
         assertNowhere("1 node(s) had no available volume zone.");
-        scene.node("b", "", ", topology.kubernetes.io/zone: two");
-        assertThat(scene.decide(scene.pod("", WITH_CLAIM))).isEqualTo(new Decision.Chosen("b"));
+        clusterFixture.node("b", "", ", topology.kubernetes.io/zone: two");
+        assertThat(clusterFixture.decide(clusterFixture.pod("", WITH_CLAIM))).isEqualTo(new Decision.Chosen("b"));
     }
 
     @Test
     void goesWhereVolumesCanBeHad() {
-        scene.node("a");
-        scene.node("b");
+        clusterFixture.node("a");
+        clusterFixture.node("b");
         claim("", ", storageClassName: late");
         storageClass("kubernetes.io/no-provisioner");
         assertNowhere("2 node(s) didn't find available persistent volumes to bind.");
 
         volume("", ", storageClassName: late" + onNode("b"));
-        assertThat(scene.decide(scene.pod("", WITH_CLAIM))).isEqualTo(new Decision.Chosen("b"));
+        assertThat(clusterFixture.decide(clusterFixture.pod("", WITH_CLAIM))).isEqualTo(new Decision.Chosen("b"));
     }
 
     @Test
     void countsFreeStorage() {
-        scene.node("a");
+        clusterFixture.node("a");
         claim("", ", storageClassName: late");
         storageClass("disks.example.com");
-        assertThat(scene.decide(scene.pod("", WITH_CLAIM))).isEqualTo(new Decision.Chosen("a"));
+        assertThat(clusterFixture.decide(clusterFixture.pod("", WITH_CLAIM))).isEqualTo(new Decision.Chosen("a"));
 
-        scene.add(CSIDriver.class, """
+        clusterFixture.add(CSIDriver.class, """
                 apiVersion: storage.k8s.io/v1
                 kind: CSIDriver
                 metadata: {name: disks.example.com}
                 spec: {storageCapacity: true}
                 """);
-        scene.add(CSIStorageCapacity.class, """
+        clusterFixture.add(CSIStorageCapacity.class, """
                 apiVersion: storage.k8s.io/v1
                 kind: CSIStorageCapacity
                 metadata: {name: here, namespace: default}
@@ -155,34 +156,34 @@ class VolumeFiltersTest {
 
     @Test
     void staysWithTheNodeThatAVolumeIsBeingMadeFor() {
-        scene.node("a");
-        scene.node("b");
+        clusterFixture.node("a");
+        clusterFixture.node("b");
         claim(", annotations: {volume.kubernetes.io/selected-node: b}", ", storageClassName: late");
         storageClass("disks.example.com");
 
-        assertThat(scene.decide(scene.pod("", WITH_CLAIM))).isEqualTo(new Decision.Chosen("b"));
+        assertThat(clusterFixture.decide(clusterFixture.pod("", WITH_CLAIM))).isEqualTo(new Decision.Chosen("b"));
     }
 
     @Test
     void attachesOnlySoManyVolumes() {
-        scene.node("a").add(scene.pod("", WITH_CLAIM.replace("claimName: data", "claimName: other")));
+        clusterFixture.node("a").add(clusterFixture.pod("", WITH_CLAIM.replace("claimName: data", "claimName: other")));
         bound();
         volume("", ", csi: {driver: disks.example.com, volumeHandle: one}");
-        scene.add(PersistentVolumeClaim.class, """
+        clusterFixture.add(PersistentVolumeClaim.class, """
                 apiVersion: v1
                 kind: PersistentVolumeClaim
                 metadata: {name: other, namespace: default, annotations: {pv.kubernetes.io/bind-completed: "yes"}}
                 spec: {accessModes: [ReadWriteOnce], volumeName: other}
                 """);
-        scene.add(PersistentVolume.class, """
+        clusterFixture.add(PersistentVolume.class, """
                 apiVersion: v1
                 kind: PersistentVolume
                 metadata: {name: other}
                 spec: {csi: {driver: disks.example.com, volumeHandle: two}}
                 """);
-        assertThat(scene.decide(scene.pod("", WITH_CLAIM))).isEqualTo(new Decision.Chosen("a"));
+        assertThat(clusterFixture.decide(clusterFixture.pod("", WITH_CLAIM))).isEqualTo(new Decision.Chosen("a"));
 
-        scene.add(CSINode.class, """
+        clusterFixture.add(CSINode.class, """
                 apiVersion: storage.k8s.io/v1
                 kind: CSINode
                 metadata: {name: a}
@@ -195,12 +196,12 @@ class VolumeFiltersTest {
     void sharesNoExclusiveClaims() {
         claim("ReadWriteOncePod", ", annotations: {pv.kubernetes.io/bind-completed: \"yes\"}", ", volumeName: disk");
         volume("", "");
-        scene.node("a").add(scene.pod("", WITH_CLAIM));
-        scene.node("b");
+        clusterFixture.node("a").add(clusterFixture.pod("", WITH_CLAIM));
+        clusterFixture.node("b");
 
         assertNowhere("2 node(s) unavailable due to PersistentVolumeClaim with ReadWriteOncePod access mode"
                 + " already in-use by another pod.");
-        assertThat(scene.decide(scene.pod("", WITH_CLAIM + "\npriority: 1")))
+        assertThat(clusterFixture.decide(clusterFixture.pod("", WITH_CLAIM + "\npriority: 1")))
                 .as("taking the other one away helps, on its node alone")
                 .isInstanceOfSatisfying(
                         Decision.Preempting.class,
@@ -210,12 +211,13 @@ class VolumeFiltersTest {
     @Test
     void sharesNoDisksThatAreWritten() {
         String disk = "volumes: [{name: d, gcePersistentDisk: {pdName: one, readOnly: %s}}]";
-        scene.node("a").add(scene.pod("", disk.formatted(true)));
+        clusterFixture.node("a").add(clusterFixture.pod("", disk.formatted(true)));
 
-        assertThat(scene.decide(scene.pod("", disk.formatted(true)))).isEqualTo(new Decision.Chosen("a"));
-        assertThat(scene.decide(scene.pod("", disk.formatted(false))))
+        assertThat(clusterFixture.decide(clusterFixture.pod("", disk.formatted(true))))
+                .isEqualTo(new Decision.Chosen("a"));
+        assertThat(clusterFixture.decide(clusterFixture.pod("", disk.formatted(false))))
                 .isInstanceOfSatisfying(
-                        Decision.Nowhere.class,
+                        Decision.Unschedulable.class,
                         made -> assertThat(made.message())
                                 .startsWith("0/1 nodes are available: 1 node(s) had no available disk."));
     }

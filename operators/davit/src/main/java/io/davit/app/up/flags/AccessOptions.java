@@ -4,13 +4,13 @@ import io.davit.apiserver.DavitServerOptions;
 import io.davit.apiserver.aggregation.TrustedProxies;
 import io.davit.apiserver.authorization.Authorization;
 import io.davit.apiserver.configuration.ConfigurationException;
-import io.davit.apiserver.files.SavedText;
+import io.davit.apiserver.files.TextFiles;
 import io.davit.apiserver.files.TokenFile;
-import io.davit.apiserver.jwt.ConfiguredUsers;
+import io.davit.apiserver.jwt.ReloadingJwtAuthenticator;
 import io.davit.apiserver.security.Authenticator;
 import io.davit.apiserver.security.StaticToken;
-import io.davit.app.cli.Problem;
-import io.davit.app.server.Reach;
+import io.davit.app.cli.CommandException;
+import io.davit.app.server.ServerAddresses;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.ArrayList;
@@ -89,8 +89,8 @@ public final class AccessOptions {
         return bind;
     }
 
-    public Reach reach() {
-        return Reach.of(bind, advertised).behind(others);
+    public ServerAddresses reach() {
+        return ServerAddresses.of(bind, advertised).behind(others);
     }
 
     /** Returns the server settings. Files are read here, so that errors are reported before anything is opened. */
@@ -98,7 +98,7 @@ public final class AccessOptions {
         List<StaticToken> known = tokens == null ? List.of() : TokenFile.read(tokens);
         TrustedProxies proxies = proxy.proxies();
         List<Authenticator> others = new ArrayList<>();
-        ConfiguredUsers users = configuredUsers();
+        ReloadingJwtAuthenticator users = configuredUsers();
         if (users != null) {
             others.add(users);
         }
@@ -119,30 +119,30 @@ public final class AccessOptions {
         };
     }
 
-    private @Nullable ConfiguredUsers configuredUsers() {
+    private @Nullable ReloadingJwtAuthenticator configuredUsers() {
         if (configuration == null) {
             return oidc.areGiven() ? follow("the --oidc options", oidc::configuration) : null;
         }
         if (oidc.areGiven()) {
-            throw new Problem(
+            throw new CommandException(
                     "--authentication-config and --oidc-issuer-url are mutually exclusive: configure the issuer in the file");
         }
         Path file = configuration;
-        ConfiguredUsers users = follow(
+        ReloadingJwtAuthenticator users = follow(
                 "the authentication configuration " + file,
-                () -> SavedText.read("the authentication configuration", file));
-        if (anonymous != null && users.saysWhoMayBeAnonymous()) {
+                () -> TextFiles.read("the authentication configuration", file));
+        if (anonymous != null && users.configuresAnonymous()) {
             users.close();
-            throw new Problem("--anonymous-auth and \"anonymous\" in " + file + " are mutually exclusive");
+            throw new CommandException("--anonymous-auth and \"anonymous\" in " + file + " are mutually exclusive");
         }
         return users;
     }
 
-    private static ConfiguredUsers follow(String what, Supplier<String> text) {
+    private static ReloadingJwtAuthenticator follow(String what, Supplier<String> text) {
         try {
-            return ConfiguredUsers.follow(text, Clock.systemUTC());
+            return ReloadingJwtAuthenticator.follow(text, Clock.systemUTC());
         } catch (ConfigurationException e) {
-            throw new Problem(what + " cannot be used: " + e.getMessage(), e);
+            throw new CommandException(what + " cannot be used: " + e.getMessage(), e);
         }
     }
 }

@@ -5,11 +5,11 @@ import io.davit.apiserver.admission.AdmissionConfiguration;
 import io.davit.apiserver.admission.AdmissionFiles;
 import io.davit.apiserver.admission.AdmissionSettings;
 import io.davit.apiserver.configuration.ConfigurationException;
-import io.davit.apiserver.files.SavedText;
+import io.davit.apiserver.files.TextFiles;
 import io.davit.apiserver.webhook.WebhookTarget;
 import io.davit.apiserver.webhook.WebhookUsers;
-import io.davit.app.cli.Problem;
-import io.davit.app.client.Access;
+import io.davit.app.cli.CommandException;
+import io.davit.app.client.ClientConfig;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.UnaryOperator;
@@ -48,11 +48,11 @@ public final class AdmissionFlags {
         List<String> on = named(enabled);
         AdmissionSettings set = configured();
         if (set.images() == null && on.contains(IMAGES)) {
-            throw new Problem("the admission plugin " + IMAGES
+            throw new CommandException("the admission plugin " + IMAGES
                     + " requires --admission-control-config-file to configure its webhook");
         }
         if (set.plugins().events().isEmpty() && on.contains(EVENTS)) {
-            throw new Problem("the admission plugin " + EVENTS
+            throw new CommandException("the admission plugin " + EVENTS
                     + " requires --admission-control-config-file to configure its limits");
         }
         return options -> options.withAdmissionPlugins(on, named(disabled)).withAdmissionSettings(set);
@@ -65,9 +65,9 @@ public final class AdmissionFlags {
         }
         String name = "the admission configuration";
         try {
-            return AdmissionConfiguration.parse(SavedText.read(name, file), new FilesBeside(file));
+            return AdmissionConfiguration.parse(TextFiles.read(name, file), new FilesBeside(file));
         } catch (ConfigurationException e) {
-            throw new Problem(name + " " + file + " cannot be used: " + e.getMessage(), e);
+            throw new CommandException(name + " " + file + " cannot be used: " + e.getMessage(), e);
         }
     }
 
@@ -76,7 +76,7 @@ public final class AdmissionFlags {
 
         @Override
         public String text(String path) {
-            return SavedText.read("the file", beside(Path.of(path)));
+            return TextFiles.read("the file", beside(Path.of(path)));
         }
 
         @Override
@@ -86,7 +86,7 @@ public final class AdmissionFlags {
 
         @Override
         public WebhookUsers users(Path kubeconfig) {
-            return new WebhookUsers(Access.users(beside(kubeconfig)));
+            return new WebhookUsers(ClientConfig.users(beside(kubeconfig)));
         }
 
         private Path beside(Path other) {

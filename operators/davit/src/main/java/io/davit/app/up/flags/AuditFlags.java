@@ -3,8 +3,8 @@ package io.davit.app.up.flags;
 import io.davit.apiserver.audit.AuditException;
 import io.davit.apiserver.audit.AuditOptions;
 import io.davit.apiserver.audit.AuditPolicy;
-import io.davit.apiserver.files.SavedText;
-import io.davit.app.cli.Problem;
+import io.davit.apiserver.files.TextFiles;
+import io.davit.app.cli.CommandException;
 import java.nio.file.Path;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -63,12 +63,13 @@ public final class AuditFlags {
         Path rules = policy;
         if (rules == null) {
             if (log != null || webhook != null) {
-                throw new Problem("audit logging requires --audit-policy-file");
+                throw new CommandException("audit logging requires --audit-policy-file");
             }
             return null;
         }
         if (log == null && webhook == null) {
-            throw new Problem("--audit-policy-file requires --audit-log-path, --audit-webhook-config-file or both");
+            throw new CommandException(
+                    "--audit-policy-file requires --audit-log-path, --audit-webhook-config-file or both");
         }
         return new AuditOptions(
                 policy(rules),
@@ -78,16 +79,16 @@ public final class AuditFlags {
 
     private static void requireNumber(String option, int value) {
         if (value < 0) {
-            throw new Problem(option + " must not be negative, but is " + value);
+            throw new CommandException(option + " must not be negative, but is " + value);
         }
     }
 
     private static AuditPolicy policy(Path file) {
         String name = "the audit policy";
         try {
-            return AuditPolicy.parse(SavedText.read(name, file));
+            return AuditPolicy.parse(TextFiles.read(name, file));
         } catch (AuditException e) {
-            throw new Problem(name + " " + file + ": " + e.getMessage(), e);
+            throw new CommandException(name + " " + file + ": " + e.getMessage(), e);
         }
     }
 }

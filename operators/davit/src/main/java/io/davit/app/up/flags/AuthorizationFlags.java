@@ -3,9 +3,9 @@ package io.davit.app.up.flags;
 import io.davit.apiserver.authorization.Authorization;
 import io.davit.apiserver.authorization.AuthorizerType;
 import io.davit.apiserver.configuration.ConfigurationException;
-import io.davit.apiserver.files.SavedText;
-import io.davit.app.cli.Problem;
-import io.davit.app.cli.TimeFlag;
+import io.davit.apiserver.files.TextFiles;
+import io.davit.app.cli.CommandException;
+import io.davit.app.cli.DurationFlag;
 import io.davit.model.json.Json;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -69,11 +69,11 @@ final class AuthorizationFlags {
         Path file = configuration;
         if (file != null) {
             if (!modes.isEmpty() || webhook != null || version != null || allowed != null || refused != null) {
-                throw new Problem("--authorization-config can not be specified when --authorization-mode or"
+                throw new CommandException("--authorization-config can not be specified when --authorization-mode or"
                         + " --authorization-webhook-* flags are defined: configure everything in the file");
             }
             String name = "the authorization configuration";
-            return follow(name + " " + file, () -> SavedText.read(name, file));
+            return follow(name + " " + file, () -> TextFiles.read(name, file));
         }
         check();
         if (modes.isEmpty()) {
@@ -87,7 +87,7 @@ final class AuthorizationFlags {
         try {
             return Authorization.follow(text, WebhookFile::read, Clock.systemUTC());
         } catch (ConfigurationException e) {
-            throw new Problem(what + " cannot be used: " + e.getMessage(), e);
+            throw new CommandException(what + " cannot be used: " + e.getMessage(), e);
         }
     }
 
@@ -95,28 +95,29 @@ final class AuthorizationFlags {
         Set<String> known = new HashSet<>();
         for (String mode : modes) {
             if (AuthorizerType.of(mode) == null) {
-                throw new Problem("authorization-mode " + Json.quote(mode) + " is not a valid mode: must be one of "
-                        + String.join(
-                                ", ",
-                                Arrays.stream(AuthorizerType.values())
-                                        .map(AuthorizerType::word)
-                                        .toList()));
+                throw new CommandException(
+                        "authorization-mode " + Json.quote(mode) + " is not a valid mode: must be one of "
+                                + String.join(
+                                        ", ",
+                                        Arrays.stream(AuthorizerType.values())
+                                                .map(AuthorizerType::word)
+                                                .toList()));
             }
             if (!known.add(mode)) {
-                throw new Problem("--authorization-mode lists " + mode + " twice");
+                throw new CommandException("--authorization-mode lists " + mode + " twice");
             }
         }
         if (modes.contains(WEBHOOK) && webhook == null) {
-            throw new Problem("--authorization-mode Webhook needs --authorization-webhook-config-file");
+            throw new CommandException("--authorization-mode Webhook needs --authorization-webhook-config-file");
         }
         if (!modes.contains(WEBHOOK) && webhook != null) {
-            throw new Problem("cannot specify --authorization-webhook-config-file without mode Webhook");
+            throw new CommandException("cannot specify --authorization-webhook-config-file without mode Webhook");
         }
         if (webhook != null) {
             WebhookFile.read("--authorization-webhook-config-file", webhook);
         }
         if (version != null && !List.of("v1", "v1beta1").contains(version)) {
-            throw new Problem("--authorization-webhook-version must be v1 or v1beta1, not " + version);
+            throw new CommandException("--authorization-webhook-version must be v1 or v1beta1, not " + version);
         }
     }
 
@@ -150,7 +151,7 @@ final class AuthorizationFlags {
         if (given == null) {
             return;
         }
-        Duration duration = TimeFlag.read("--authorization-webhook-cache-…", given);
+        Duration duration = DurationFlag.read("--authorization-webhook-cache-…", given);
         settings.put(time, given).put(whether, !duration.isZero());
     }
 }

@@ -1,8 +1,8 @@
 package io.davit.app.up.flags;
 
+import io.davit.app.cli.CommandException;
 import io.davit.app.cli.DefaultPaths;
-import io.davit.app.cli.Problem;
-import io.davit.copies.location.Home;
+import io.davit.copies.location.DefaultLocation;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -34,7 +34,7 @@ public final class BackupFlags {
      *
      * @param data the data directory, which also holds the key; without one, the key is stored next to the backups
      */
-    public @Nullable Home home(@Nullable Path data) {
+    public @Nullable DefaultLocation home(@Nullable Path data) {
         if (NONE.equals(directory)) {
             return null;
         }
@@ -42,8 +42,8 @@ public final class BackupFlags {
         return home(place, data == null ? place : data);
     }
 
-    private static Home home(Path backups, Path keys) {
-        return new Home(backups, keys.resolve(KEY_FILE));
+    private static DefaultLocation home(Path backups, Path keys) {
+        return new DefaultLocation(backups, keys.resolve(KEY_FILE));
     }
 
     /** Creates a temporary directory for an in-memory server. The operating system cleans it up. */
@@ -51,7 +51,8 @@ public final class BackupFlags {
         try {
             return Files.createTempDirectory("davit");
         } catch (IOException e) {
-            throw new Problem("cannot create a temporary directory for backups: specify one with --backup-dir", e);
+            throw new CommandException(
+                    "cannot create a temporary directory for backups: specify one with --backup-dir", e);
         }
     }
 }

@@ -1,12 +1,12 @@
 package io.davit.app.up.flags;
 
-import io.davit.app.cli.Problem;
-import io.davit.app.cluster.Invitation;
+import io.davit.app.cli.CommandException;
+import io.davit.app.cluster.Executables;
+import io.davit.app.cluster.JoinCredentials;
 import io.davit.app.cluster.MemberDirectory;
 import io.davit.app.cluster.MemberSettings;
-import io.davit.app.cluster.Programs;
-import io.davit.app.server.Launch;
-import io.davit.app.server.Reach;
+import io.davit.app.server.RunningServer;
+import io.davit.app.server.ServerAddresses;
 import java.io.PrintWriter;
 import java.net.InetAddress;
 import java.nio.file.Path;
@@ -47,7 +47,7 @@ public final class ClusterFlags {
             paramLabel = "KEY",
             description =
                     "With --join: the key that decrypts the shared certificates (default: the environment variable "
-                            + Invitation.KEY_VARIABLE + ", which other users of this machine can't read).")
+                            + JoinCredentials.KEY_VARIABLE + ", which other users of this machine can't read).")
     private String key = "";
 
     @Option(
@@ -73,40 +73,47 @@ public final class ClusterFlags {
 
     /** Returns the member's settings, or null if the server is not a cluster member. */
     @Nullable
-    MemberSettings read(Path data, Reach reach) {
+    MemberSettings read(Path data, ServerAddresses serverAddresses) {
         boolean known = MemberDirectory.isOne(data);
         if (join == null && Stream.of(token, authority, key, replaced).anyMatch(each -> !each.isEmpty())) {
-            throw new Problem("--token, --certificate-key and --replace require --join");
+            throw new CommandException("--token, --certificate-key and --replace require --join");
         }
         if (begin && join != null) {
-            throw new Problem("--cluster and --join are mutually exclusive");
+            throw new CommandException("--cluster and --join are mutually exclusive");
         }
         if (alone && !known) {
-            throw new Problem(
+            throw new CommandException(
                     "--force-new-cluster requires a cluster member, but " + data + " is not a member's data directory");
         }
         if (!known && !isAsked()) {
             return null;
         }
         if (known) {
-            requireReachable(new MemberDirectory(data).address(), reach);
+            requireReachable(new MemberDirectory(data).address(), serverAddresses);
         }
-        Invitation invitation = join == null || known ? null : Invitation.of(join, token, authority, key());
-        String address = reach.advertised().isEmpty() ? reach.bind() : reach.advertised();
+        JoinCredentials joinCredentials =
+                join == null || known ? null : JoinCredentials.of(join, token, authority, key());
+        String address = serverAddresses.advertised().isEmpty() ? serverAddresses.bind() : serverAddresses.advertised();
         return new MemberSettings(
-                Programs.etcd(program), reach.bind(), Launch.hosts(reach), address, invitation, replaced, alone);
+                Executables.etcd(program),
+                serverAddresses.bind(),
+                RunningServer.hosts(serverAddresses),
+                address,
+                joinCredentials,
+                replaced,
+                alone);
     }
 
     private String key() {
-        return key.isEmpty() ? System.getenv().getOrDefault(Invitation.KEY_VARIABLE, "") : key;
+        return key.isEmpty() ? System.getenv().getOrDefault(JoinCredentials.KEY_VARIABLE, "") : key;
     }
 
     /** Checks that the server still listens on the member's original address, which the other members keep using. */
-    private static void requireReachable(InetAddress address, Reach reach) {
+    private static void requireReachable(InetAddress address, ServerAddresses serverAddresses) {
         if (!address.isLoopbackAddress()
-                && reach.isLocal()
-                && reach.advertised().isEmpty()) {
-            throw new Problem("the other members reach this one at " + address.getHostAddress()
+                && serverAddresses.isLocal()
+                && serverAddresses.advertised().isEmpty()) {
+            throw new CommandException("the other members reach this one at " + address.getHostAddress()
                     + ": start it with the same options as before, such as --bind-address 0.0.0.0");
         }
     }
@@ -117,20 +124,20 @@ public final class ClusterFlags {
             try {
                 out.println(lines(new MemberDirectory(data).invite(kubeconfig)));
             } catch (RuntimeException e) { // the server keeps running, whatever the failure
-                out.println(
-                        "No other server can join yet (" + Problem.describe(e) + "): ./davit member add tries again");
+                out.println("No other server can join yet (" + CommandException.describe(e)
+                        + "): ./davit member add tries again");
             }
             out.flush();
         }
     }
 
     /** Returns the instructions for joining another server. */
-    public static String lines(Invitation invitation) {
-        return invitation.isLocal()
-                ? "To join another server on this machine, run this within two hours:\n\n  " + invitation.command()
+    public static String lines(JoinCredentials joinCredentials) {
+        return joinCredentials.isLocal()
+                ? "To join another server on this machine, run this within two hours:\n\n  " + joinCredentials.command()
                         + " --data .davit-2 --port 0\n\nTo let other machines join, start this server with --bind-address"
                         + " 0.0.0.0."
-                : "To join another machine, run this on it within two hours:\n\n  " + invitation.command()
+                : "To join another machine, run this on it within two hours:\n\n  " + joinCredentials.command()
                         + " --bind-address 0.0.0.0\n";
     }
 }

@@ -4,7 +4,7 @@ import io.davit.apiserver.DavitServer;
 import io.davit.apiserver.DavitServerOptions;
 import io.davit.apiserver.request.Query;
 import io.davit.apiserver.security.Frontend.Visitor;
-import io.davit.app.client.Access;
+import io.davit.app.client.ClientConfig;
 import io.davit.app.console.ConsoleExplanations;
 import io.davit.app.history.Timeline;
 import io.davit.console.Console;
@@ -60,8 +60,8 @@ public final class ConsoleFlag {
      * Explanations call the API over HTTP with the signed-in user's token, so they have exactly that user's
      * permissions.
      */
-    private static Access accessAs(Visitor visitor, DavitServer server) {
-        return new Access(
+    private static ClientConfig accessAs(Visitor visitor, DavitServer server) {
+        return new ClientConfig(
                 server.url(), List.of(server.options().keyring().authority()), false, null, visitor.token(), "default");
     }
 }

@@ -1,13 +1,13 @@
 package io.davit.app.up.flags;
 
-import io.davit.app.cli.Problem;
+import io.davit.app.cli.CommandException;
 import io.davit.controllers.ControlPlane;
-import io.davit.hpa.Autoscaling;
-import io.davit.hpa.decision.Settings;
+import io.davit.hpa.HpaController;
+import io.davit.hpa.decision.HpaSettings;
 import io.davit.metrics.MetricsServer;
-import io.davit.node.Nodes;
+import io.davit.node.KubeletController;
 import io.davit.node.simulation.SimulatedRuntime;
-import io.davit.node.volumes.LocalVolumes;
+import io.davit.node.volumes.LocalVolumeProvisioner;
 import io.davit.operator.runtime.controller.Controller;
 import io.davit.scheduler.Scheduler;
 import io.davit.scheduler.autoscaler.CloudProvider;
@@ -35,7 +35,7 @@ public final class ControllerNames {
     public static List<Controller> known() {
         List<Controller> known = new ArrayList<>(ControlPlane.controllers());
         known.addAll(ControlPlane.workloads());
-        known.add(new Autoscaling(Settings.USUAL));
+        known.add(new HpaController(HpaSettings.USUAL));
         known.add(new Scheduler(Scheduler.DEFAULT));
         return known;
     }
@@ -51,33 +51,33 @@ public final class ControllerNames {
     public static List<Controller> withNodes(List<Controller> chosen, List<Node> nodes, ScaleDownTimes times) {
         List<Controller> all = new ArrayList<>(chosen);
         if (!nodes.isEmpty()) {
-            Nodes simulated = Nodes.withTokens(nodes, new SimulatedRuntime());
+            KubeletController simulated = KubeletController.withTokens(nodes, new SimulatedRuntime());
             all.add(simulated);
             if (!simulated.pools().isEmpty()) {
                 all.add(new ClusterAutoscaler(groups(simulated), provider(simulated), times));
             }
-            all.add(new LocalVolumes());
+            all.add(new LocalVolumeProvisioner());
             all.add(new MetricsServer());
         }
         return all;
     }
 
-    private static List<NodeGroup> groups(Nodes nodes) {
-        return nodes.pools().stream()
+    private static List<NodeGroup> groups(KubeletController controller) {
+        return controller.pools().stream()
                 .map(pool -> new NodeGroup(pool.name(), pool.least(), pool.nodes()))
                 .toList();
     }
 
-    private static CloudProvider provider(Nodes nodes) {
+    private static CloudProvider provider(KubeletController controller) {
         return new CloudProvider() {
             @Override
             public void start(String node) {
-                nodes.join(node);
+                controller.join(node);
             }
 
             @Override
             public void stop(String node) {
-                nodes.leave(node);
+                controller.leave(node);
             }
         };
     }
@@ -89,7 +89,7 @@ public final class ControllerNames {
         for (String name : names) {
             String plain = name.startsWith("-") ? name.substring(1) : name;
             if (!name.isEmpty() && !name.equals(ALL) && !valid.contains(plain)) {
-                throw new Problem("--controllers: \"%s\" is not in the list of known controllers: %s"
+                throw new CommandException("--controllers: \"%s\" is not in the list of known controllers: %s"
                         .formatted(
                                 plain,
                                 known.stream().map(Controller::name).sorted().collect(Collectors.joining(", "))));

@@ -1,6 +1,6 @@
 package io.davit.app.up.flags;
 
-import io.davit.app.cli.Problem;
+import io.davit.app.cli.CommandException;
 import io.davit.dns.ClusterDns;
 import java.io.IOException;
 import java.util.Optional;
@@ -23,12 +23,12 @@ public final class DnsFlag {
             return Optional.empty();
         }
         if (port < 0 || port > 65535) {
-            throw new Problem("--dns-port must be between 0 and 65535, not " + port);
+            throw new CommandException("--dns-port must be between 0 and 65535, not " + port);
         }
         try {
             return Optional.of(ClusterDns.open(port));
         } catch (IOException e) {
-            throw new Problem(
+            throw new CommandException(
                     "cannot listen on port " + port + ": " + e.getMessage() + "; choose another with --dns-port", e);
         }
     }

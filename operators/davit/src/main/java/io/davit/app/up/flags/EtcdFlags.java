@@ -18,7 +18,7 @@ final class EtcdFlags {
     private List<String> servers = List.of();
 
     @Mixin
-    private EtcdAccess access = new EtcdAccess();
+    private EtcdClientFlags access = new EtcdClientFlags();
 
     /** Returns the etcd options, or null if etcd is not used. */
     @Nullable

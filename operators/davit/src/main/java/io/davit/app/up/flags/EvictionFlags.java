@@ -1,8 +1,8 @@
 package io.davit.app.up.flags;
 
 import io.davit.controllers.nodes.EvictionRates;
-import io.davit.controllers.nodes.NodeLife;
-import io.davit.controllers.nodes.PodGarbage;
+import io.davit.controllers.nodes.NodeLifecycleController;
+import io.davit.controllers.nodes.PodGcController;
 import io.davit.operator.runtime.controller.Controller;
 import java.util.List;
 import picocli.CommandLine.Model.CommandSpec;
@@ -46,7 +46,7 @@ public final class EvictionFlags {
             paramLabel = "NUMBER",
             description =
                     "The number of terminated pods to keep before garbage collection; 0 keeps all (default: 12500).")
-    private int ended = PodGarbage.USUAL_THRESHOLD;
+    private int ended = PodGcController.USUAL_THRESHOLD;
 
     public List<Controller> in(List<Controller> controllers) {
         check("--node-eviction-rate", usual >= 0 && Double.isFinite(usual), "a non-negative number", usual);
@@ -60,8 +60,8 @@ public final class EvictionFlags {
         EvictionRates rates = new EvictionRates(usual, secondary, unhealthy, large);
         return controllers.stream()
                 .map(each -> switch (each) {
-                    case NodeLife _ -> new NodeLife(rates);
-                    case PodGarbage _ -> new PodGarbage(ended);
+                    case NodeLifecycleController _ -> new NodeLifecycleController(rates);
+                    case PodGcController _ -> new PodGcController(ended);
                     default -> each;
                 })
                 .toList();

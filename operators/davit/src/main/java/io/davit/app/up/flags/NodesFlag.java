@@ -1,8 +1,8 @@
 package io.davit.app.up.flags;
 
-import io.davit.apiserver.files.SavedText;
-import io.davit.app.cli.Problem;
-import io.davit.node.Nodes;
+import io.davit.apiserver.files.TextFiles;
+import io.davit.app.cli.CommandException;
+import io.davit.node.KubeletController;
 import io.fabric8.kubernetes.api.model.Node;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,11 +28,12 @@ public final class NodesFlag {
     public List<Node> read() {
         if (nodes.matches("-?[0-9]{1,9}")) {
             int count = Integer.parseInt(nodes);
-            if (count < 0 || count > Nodes.MOST) {
+            if (count < 0 || count > KubeletController.MOST) {
                 throw new ParameterException(
-                        spec.commandLine(), "--nodes must be between 0 and " + Nodes.MOST + ", not " + nodes);
+                        spec.commandLine(),
+                        "--nodes must be between 0 and " + KubeletController.MOST + ", not " + nodes);
             }
-            return Nodes.alike(count);
+            return KubeletController.alike(count);
         }
         Path file = Path.of(nodes);
         if (!Files.exists(file)) {
@@ -40,9 +41,9 @@ public final class NodesFlag {
                     spec.commandLine(), "--nodes must be a number or a file, and there is no file " + nodes);
         }
         try {
-            return Nodes.read(SavedText.read("the nodes' file", file));
+            return KubeletController.read(TextFiles.read("the nodes' file", file));
         } catch (IllegalArgumentException e) {
-            throw new Problem("--nodes " + file + ": " + e.getMessage(), e);
+            throw new CommandException("--nodes " + file + ": " + e.getMessage(), e);
         }
     }
 }

@@ -1,7 +1,7 @@
 package io.davit.app.up.flags;
 
-import io.davit.apiserver.files.SavedText;
-import io.davit.app.cli.Problem;
+import io.davit.apiserver.files.TextFiles;
+import io.davit.app.cli.CommandException;
 import io.davit.model.json.Json;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
@@ -67,7 +67,7 @@ final class OidcOptions {
     /** Returns the equivalent AuthenticationConfiguration. */
     String configuration() {
         if (issuer.isEmpty() || client.isEmpty()) {
-            throw new Problem("--oidc-issuer-url and --oidc-client-id must be specified together");
+            throw new CommandException("--oidc-issuer-url and --oidc-client-id must be specified together");
         }
         ObjectNode root = Json.object()
                 .put("apiVersion", "apiserver.config.k8s.io/v1")
@@ -76,7 +76,7 @@ final class OidcOptions {
         ObjectNode described = entry.putObject("issuer").put("url", issuer);
         described.putArray("audiences").add(client);
         if (authority != null) {
-            described.put("certificateAuthority", SavedText.read("--oidc-ca-file", authority));
+            described.put("certificateAuthority", TextFiles.read("--oidc-ca-file", authority));
         }
         ObjectNode mappings = entry.putObject("claimMappings");
         mappings.putObject("username").put("claim", userClaim).put("prefix", userPrefix());

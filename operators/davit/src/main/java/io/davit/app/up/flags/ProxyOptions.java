@@ -1,8 +1,8 @@
 package io.davit.app.up.flags;
 
 import io.davit.apiserver.aggregation.TrustedProxies;
-import io.davit.apiserver.files.SavedText;
-import io.davit.app.cli.Problem;
+import io.davit.apiserver.files.TextFiles;
+import io.davit.app.cli.CommandException;
 import io.davit.pki.Pem;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -61,7 +61,7 @@ final class ProxyOptions {
         if (authority == null) {
             return null;
         }
-        String text = SavedText.read("--requestheader-client-ca-file", authority);
+        String text = TextFiles.read("--requestheader-client-ca-file", authority);
         try {
             return new TrustedProxies(
                     Pem.certificates(text.getBytes(StandardCharsets.US_ASCII)),
@@ -71,7 +71,8 @@ final class ProxyOptions {
                     groupHeaders,
                     extraPrefixes);
         } catch (GeneralSecurityException e) {
-            throw new Problem("--requestheader-client-ca-file " + authority + " contains no PEM certificate", e);
+            throw new CommandException(
+                    "--requestheader-client-ca-file " + authority + " contains no PEM certificate", e);
         }
     }
 }

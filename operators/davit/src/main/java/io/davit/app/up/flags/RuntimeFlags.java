@@ -1,21 +1,21 @@
 package io.davit.app.up.flags;
 
-import io.davit.app.cli.Problem;
-import io.davit.app.client.Access;
-import io.davit.app.client.Api;
+import io.davit.app.cli.CommandException;
+import io.davit.app.client.ClientConfig;
+import io.davit.app.client.RawApiClient;
 import io.davit.app.node.AgentFlags;
 import io.davit.app.node.NodeAgent;
 import io.davit.app.node.NodeCommand;
 import io.davit.app.node.NodeIdentity;
-import io.davit.app.node.NodeRights;
-import io.davit.app.server.Reach;
+import io.davit.app.node.NodeRbac;
+import io.davit.app.server.ServerAddresses;
 import io.davit.balancer.IngressController;
-import io.davit.containers.NodeMachine;
-import io.davit.containers.network.NodeBalancer;
-import io.davit.containers.network.PodRanges;
+import io.davit.containers.NodeSetup;
+import io.davit.containers.network.NodeIpamController;
+import io.davit.containers.network.NodeLoadBalancerController;
 import io.davit.containers.settings.NodeSettings;
 import io.davit.metrics.MetricsServer;
-import io.davit.node.volumes.LocalVolumes;
+import io.davit.node.volumes.LocalVolumeProvisioner;
 import io.davit.operator.runtime.controller.Controller;
 import java.io.Closeable;
 import java.io.IOException;
@@ -57,8 +57,9 @@ public final class RuntimeFlags {
     @Option(
             names = "--cluster-cidr",
             paramLabel = "CIDR",
-            description = "The CIDR range for real pods; each node gets a /24 (default: " + PodRanges.USUAL + ").")
-    private String range = PodRanges.USUAL;
+            description =
+                    "The CIDR range for real pods; each node gets a /24 (default: " + NodeIpamController.USUAL + ").")
+    private String range = NodeIpamController.USUAL;
 
     @Mixin
     private AgentFlags agent = new AgentFlags();
@@ -74,7 +75,7 @@ public final class RuntimeFlags {
      *
      * @param balancing whether LoadBalancer Services and Ingresses are served
      */
-    public List<Controller> controllers(Path data, Reach reach, int port, boolean balancing) {
+    public List<Controller> controllers(Path data, ServerAddresses serverAddresses, int port, boolean balancing) {
         refuse(isReal(), "--nodes", "is for --runtime simulated");
         refuse(!isReal(), "--cluster-cidr", "needs --runtime containerd or none");
         CommandSpec.forAnnotatedObject(new AgentFlags())
@@ -84,12 +85,13 @@ public final class RuntimeFlags {
         if (!isReal()) {
             return List.of();
         }
-        List<Controller> all = new ArrayList<>(List.of(ranges(), LocalVolumes.onNodes(), new MetricsServer()));
+        List<Controller> all =
+                new ArrayList<>(List.of(ranges(), LocalVolumeProvisioner.onNodes(), new MetricsServer()));
         if (choice == Choice.CONTAINERD) {
-            node = agent.read(data, reach.advertised(), reach.isLocal());
+            node = agent.read(data, serverAddresses.advertised(), serverAddresses.isLocal());
         }
         if (balancing) {
-            all.add(new NodeBalancer(Set.copyOf(List.of(SSH, port, AgentFlags.KUBELET_PORT))));
+            all.add(new NodeLoadBalancerController(Set.copyOf(List.of(SSH, port, AgentFlags.KUBELET_PORT))));
         }
         if (balancing && node != null) {
             all.add(IngressController.onNode(node.address()));
@@ -107,14 +109,14 @@ public final class RuntimeFlags {
         NodeSettings settings = node;
         return settings == null
                 ? () -> {}
-                : NodeCommand.inBackground(() -> run(settings, Access.read(administrator), out), failed);
+                : NodeCommand.inBackground(() -> run(settings, ClientConfig.read(administrator), out), failed);
     }
 
-    private static void run(NodeSettings settings, Access administrator, PrintWriter out)
+    private static void run(NodeSettings settings, ClientConfig administrator, PrintWriter out)
             throws InterruptedException, IOException {
-        try (Closeable _ = NodeMachine.lock(settings.directory())) {
-            try (Api api = new Api(administrator)) {
-                NodeRights.grantToNodes(api);
+        try (Closeable _ = NodeSetup.lock(settings.directory())) {
+            try (RawApiClient api = new RawApiClient(administrator)) {
+                NodeRbac.grantToNodes(api);
             }
             NodeIdentity identity = new NodeIdentity(settings.directory(), settings.name());
             new NodeAgent(settings, identity, () -> NodeCommand.sayReady(out, settings))
@@ -124,9 +126,9 @@ public final class RuntimeFlags {
 
     private Controller ranges() {
         try {
-            return new PodRanges(range);
+            return new NodeIpamController(range);
         } catch (IllegalArgumentException e) {
-            throw new Problem("--cluster-cidr " + e.getMessage(), e);
+            throw new CommandException("--cluster-cidr " + e.getMessage(), e);
         }
     }
 

@@ -1,6 +1,6 @@
 package io.davit.app.up.flags;
 
-import io.davit.app.cli.TimeFlag;
+import io.davit.app.cli.DurationFlag;
 import io.davit.scheduler.autoscaler.ScaleDownTimes;
 import picocli.CommandLine.Option;
 
@@ -21,7 +21,7 @@ public final class ScalingFlags {
 
     public ScaleDownTimes read() {
         return new ScaleDownTimes(
-                TimeFlag.read("--scale-down-unneeded-time", unneeded),
-                TimeFlag.read("--scale-down-delay-after-add", delay));
+                DurationFlag.read("--scale-down-unneeded-time", unneeded),
+                DurationFlag.read("--scale-down-delay-after-add", delay));
     }
 }

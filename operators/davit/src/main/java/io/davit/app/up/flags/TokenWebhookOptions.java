@@ -2,10 +2,10 @@ package io.davit.app.up.flags;
 
 import io.davit.apiserver.security.Authenticator;
 import io.davit.apiserver.security.CachingTokenAuthenticator;
-import io.davit.apiserver.security.WebhookTokens;
+import io.davit.apiserver.security.WebhookTokenAuthenticator;
 import io.davit.apiserver.webhook.WebhookTarget;
-import io.davit.app.cli.Problem;
-import io.davit.app.cli.TimeFlag;
+import io.davit.app.cli.CommandException;
+import io.davit.app.cli.DurationFlag;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
@@ -39,14 +39,15 @@ final class TokenWebhookOptions {
             return List.of();
         }
         if (!List.of("v1", "v1beta1").contains(version)) {
-            throw new Problem("--authentication-token-webhook-version must be v1 or v1beta1, not " + version);
+            throw new CommandException("--authentication-token-webhook-version must be v1 or v1beta1, not " + version);
         }
         WebhookTarget target = WebhookFile.read("--authentication-token-webhook-config-file", file);
         if (!target.server().getScheme().equals("https")) {
-            throw new Problem("the server in " + file + " would receive tokens in plain text: its URL must use https");
+            throw new CommandException(
+                    "the server in " + file + " would receive tokens in plain text: its URL must use https");
         }
-        WebhookTokens webhook = new WebhookTokens(target, version);
-        Duration time = TimeFlag.read("--authentication-token-webhook-cache-ttl", remembered);
+        WebhookTokenAuthenticator webhook = new WebhookTokenAuthenticator(target, version);
+        Duration time = DurationFlag.read("--authentication-token-webhook-cache-ttl", remembered);
         return List.of(new CachingTokenAuthenticator(webhook, time, time, Clock.systemUTC()));
     }
 }

@@ -1,10 +1,10 @@
 package io.davit.app.up.flags;
 
 import io.davit.apiserver.configuration.ConfigurationException;
-import io.davit.apiserver.files.SavedText;
+import io.davit.apiserver.files.TextFiles;
 import io.davit.apiserver.tracing.TracingConfiguration;
 import io.davit.apiserver.tracing.TracingSettings;
-import io.davit.app.cli.Problem;
+import io.davit.app.cli.CommandException;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
@@ -26,9 +26,9 @@ public final class TracingFlags {
         }
         String name = "the tracing configuration";
         try {
-            return TracingConfiguration.parse(SavedText.read(name, configuration));
+            return TracingConfiguration.parse(TextFiles.read(name, configuration));
         } catch (ConfigurationException e) {
-            throw new Problem(name + " " + configuration + " cannot be used: " + e.getMessage(), e);
+            throw new CommandException(name + " " + configuration + " cannot be used: " + e.getMessage(), e);
         }
     }
 }

@@ -1,8 +1,8 @@
 package io.davit.app.up.flags;
 
 import io.davit.apiserver.webhook.WebhookTarget;
-import io.davit.app.cli.Problem;
-import io.davit.app.client.Access;
+import io.davit.app.cli.CommandException;
+import io.davit.app.client.ClientConfig;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
@@ -16,14 +16,14 @@ final class WebhookFile {
      */
     static WebhookTarget read(String option, Path file) {
         if (Files.notExists(file)) {
-            throw new Problem(option + " " + file + " does not exist");
+            throw new CommandException(option + " " + file + " does not exist");
         }
         return read(file);
     }
 
     /** Reads a file that another configuration file references. */
     static WebhookTarget read(Path file) {
-        Access access = Access.read(file);
-        return new WebhookTarget(access.server(), access.tls(), access.token());
+        ClientConfig clientConfig = ClientConfig.read(file);
+        return new WebhookTarget(clientConfig.server(), clientConfig.tls(), clientConfig.token());
     }
 }

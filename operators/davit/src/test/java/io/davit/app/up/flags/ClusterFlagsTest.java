@@ -3,8 +3,8 @@ package io.davit.app.up.flags;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.davit.app.cli.Problem;
-import io.davit.app.server.Reach;
+import io.davit.app.cli.CommandException;
+import io.davit.app.server.ServerAddresses;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
@@ -24,11 +24,12 @@ class ClusterFlagsTest {
         Path program = Path.of(System.getProperty("java.home"), "bin", "java");
         ClusterFlags flags = CommandLine.populateCommand(new ClusterFlags(), "--etcd-program", program.toString());
 
-        assertThatThrownBy(() -> flags.read(data, Reach.THIS_MACHINE))
-                .isInstanceOf(Problem.class)
+        assertThatThrownBy(() -> flags.read(data, ServerAddresses.THIS_MACHINE))
+                .isInstanceOf(CommandException.class)
                 .hasMessage("the other members reach this one at 10.0.0.1: start it with the same options as before,"
                         + " such as --bind-address 0.0.0.0");
-        assertThat(flags.read(data, new Reach("0.0.0.0", "10.0.0.1"))).isNotNull();
-        assertThat(flags.read(data, new Reach("127.0.0.1", "10.0.0.1"))).isNotNull();
+        assertThat(flags.read(data, new ServerAddresses("0.0.0.0", "10.0.0.1"))).isNotNull();
+        assertThat(flags.read(data, new ServerAddresses("127.0.0.1", "10.0.0.1")))
+                .isNotNull();
     }
 }

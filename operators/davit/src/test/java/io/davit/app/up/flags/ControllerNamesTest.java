@@ -3,7 +3,7 @@ package io.davit.app.up.flags;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.davit.app.cli.Problem;
+import io.davit.app.cli.CommandException;
 import io.davit.operator.runtime.controller.Controller;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -35,7 +35,7 @@ class ControllerNamesTest {
     @Test
     void anUnknownNameIsRefusedWithTheKnownOnes() {
         assertThatThrownBy(() -> chosen("*", "-garbage"))
-                .isInstanceOf(Problem.class)
+                .isInstanceOf(CommandException.class)
                 .hasMessageStartingWith("--controllers: \"garbage\" is not in the list of known controllers: ")
                 .hasMessageContaining("garbage-collector-controller");
     }

@@ -2,8 +2,8 @@ package io.davit.app.up.flags;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.davit.app.server.Launch;
-import io.davit.app.server.Reach;
+import io.davit.app.server.RunningServer;
+import io.davit.app.server.ServerAddresses;
 import io.davit.await.Await;
 import io.davit.dns.ClusterDns;
 import io.davit.storage.compaction.CompactionSchedule;
@@ -38,7 +38,7 @@ class DnsFlagTest {
                     "spec":{"clusterIP":"10.0.0.7","clusterIPs":["10.0.0.7"],"ports":[{"port":5432}]}}""".getBytes(StandardCharsets.UTF_8));
         }
         try (ClusterDns dns = ClusterDns.open(0);
-                Launch launch = Launch.of(new Launch.Plan(
+                RunningServer runningServer = RunningServer.of(new RunningServer.Plan(
                         temp,
                         false,
                         0,
@@ -47,10 +47,10 @@ class DnsFlagTest {
                         List.of(dns),
                         null,
                         false,
-                        Reach.THIS_MACHINE,
+                        ServerAddresses.THIS_MACHINE,
                         UnaryOperator.identity(),
                         null))) {
-            assertThat(launch.address()).isNotNull();
+            assertThat(runningServer.address()).isNotNull();
             assertThat(answer(dns).getSection(Section.ANSWER))
                     .extracting(Record::rdataToString)
                     .containsExactly("10.0.0.7");

@@ -3,7 +3,7 @@ package io.davit.app.up.flags;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.davit.app.client.Access;
+import io.davit.app.client.ClientConfig;
 import io.davit.app.explain.SchedulerFile;
 import io.davit.pki.HostNames;
 import io.davit.pki.Keyring;
@@ -47,9 +47,9 @@ class SavedFilesTest {
 
         save("ca.crt", certificate(), encoding);
         save("token", "secret\n", encoding);
-        Access access = Access.read(save("kubeconfig", KUBECONFIG, encoding));
-        assertThat(access.token()).isEqualTo("secret");
-        assertThat(access.authorities()).hasSize(1);
+        ClientConfig clientConfig = ClientConfig.read(save("kubeconfig", KUBECONFIG, encoding));
+        assertThat(clientConfig.token()).isEqualTo("secret");
+        assertThat(clientConfig.authorities()).hasSize(1);
     }
 
     /** Windows' own encodings don't say which they are. */
@@ -60,7 +60,7 @@ class SavedFilesTest {
         String remedy = file + " is not in UTF-8: save it again with this encoding";
 
         assertThatThrownBy(() -> SchedulerFile.read(file)).hasMessageContaining(remedy);
-        assertThatThrownBy(() -> Access.read(file)).hasMessage("the kubeconfig " + remedy);
+        assertThatThrownBy(() -> ClientConfig.read(file)).hasMessage("the kubeconfig " + remedy);
     }
 
     @ParameterizedTest

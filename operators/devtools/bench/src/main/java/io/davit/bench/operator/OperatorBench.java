@@ -32,14 +32,15 @@ public final class OperatorBench {
     public static String run(Path kubeconfig, int resources, PrintStream progress) throws Exception {
         Config config = Config.fromKubeconfig(kubeconfig.toFile());
         define(config);
-        for (Contestant each : Contestant.values()) {
+        for (BenchmarkedOperator each : BenchmarkedOperator.values()) {
             progress.println("  warming up " + name(each));
             new Round(config, "warm-" + name(each), WARM_UP).run(each);
         }
-        progress.println("  " + name(Contestant.PLAIN));
-        Result plain = new Round(config, name(Contestant.PLAIN), resources).run(Contestant.PLAIN);
-        progress.println("  " + name(Contestant.ANNOTATED));
-        Result annotated = new Round(config, name(Contestant.ANNOTATED), resources).run(Contestant.ANNOTATED);
+        progress.println("  " + name(BenchmarkedOperator.PLAIN));
+        Result plain = new Round(config, name(BenchmarkedOperator.PLAIN), resources).run(BenchmarkedOperator.PLAIN);
+        progress.println("  " + name(BenchmarkedOperator.ANNOTATED));
+        Result annotated =
+                new Round(config, name(BenchmarkedOperator.ANNOTATED), resources).run(BenchmarkedOperator.ANNOTATED);
         return String.format(Locale.ROOT, "%-38s %10s %18s %7s%n", "", "annotated", "java-operator-sdk", "ratio")
                 + line(resources + " resources reconciled, per s", annotated.perSecond(), plain.perSecond())
                 + line("change propagation to the dependent, ms", annotated.reaction(), plain.reaction())
@@ -55,8 +56,8 @@ public final class OperatorBench {
         return String.format(Locale.ROOT, "%-38s %,10.1f %,18.1f %6.2f×%n", title, ours, theirs, ours / theirs);
     }
 
-    private static String name(Contestant contestant) {
-        return contestant.name().toLowerCase(Locale.ROOT);
+    private static String name(BenchmarkedOperator operator) {
+        return operator.name().toLowerCase(Locale.ROOT);
     }
 
     private static void define(Config config) {

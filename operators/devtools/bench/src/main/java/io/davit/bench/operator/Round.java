@@ -30,7 +30,7 @@ final class Round {
         this.resources = resources;
     }
 
-    Result run(Contestant contestant) throws Exception {
+    Result run(BenchmarkedOperator operator) throws Exception {
         try (KubernetesClient client =
                 new KubernetesClientBuilder().withConfig(config).build()) {
             client.resource(new NamespaceBuilder()
@@ -51,10 +51,10 @@ final class Round {
                 }
             }))) {
                 long began = System.nanoTime();
-                try (AutoCloseable _ = contestant.start(config, namespace)) {
+                try (AutoCloseable _ = operator.start(config, namespace)) {
                     if (!all.await(PATIENCE, TimeUnit.MINUTES)) {
                         throw new IllegalStateException("%s: only %d of %d are ready after %d minutes"
-                                .formatted(contestant, ready.size(), resources, PATIENCE));
+                                .formatted(operator, ready.size(), resources, PATIENCE));
                     }
                     double seconds = (System.nanoTime() - began) / 1e9;
                     double reaction = reaction(client);

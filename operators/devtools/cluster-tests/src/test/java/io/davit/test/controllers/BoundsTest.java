@@ -81,7 +81,7 @@ class BoundsTest {
                     .map(each -> cluster.<Deployment>apply(each.deployment("web:1")))
                     .toList();
             all.forEach(cluster::awaitReady);
-            try (Past past = Past.from(client, cluster.namespace())) {
+            try (WorkloadHistory workloadHistory = WorkloadHistory.from(client, cluster.namespace())) {
                 some.forEach(each -> cluster.apply(each.deployment("web:2")));
                 some.forEach(each -> cluster.await(
                         Deployment.class,
@@ -89,15 +89,15 @@ class BoundsTest {
                         it -> it.getStatus().getUpdatedReplicas() == REPLICAS
                                 && it.getStatus().getReplicas() == REPLICAS
                                 && it.getStatus().getAvailableReplicas() == REPLICAS));
-                past.end();
-                some.forEach(each -> judge(past, each));
+                workloadHistory.end();
+                some.forEach(each -> judge(workloadHistory, each));
             }
             all.forEach(cluster::delete);
         }
     }
 
-    private static void judge(Past past, Bounds bounds) {
-        past.replay(now -> {
+    private static void judge(WorkloadHistory workloadHistory, Bounds bounds) {
+        workloadHistory.replay(now -> {
             String state = "%s with seed %d at revision %d".formatted(bounds, SEED, now.revision());
             int wanted = now.all(ReplicaSet.class, bounds.name()).stream()
                     .mapToInt(set -> set.getSpec().getReplicas())
@@ -144,7 +144,7 @@ class BoundsTest {
                     PodDisruptionBudget.class,
                     drain.name(),
                     it -> it.getStatus().getDisruptionsAllowed() == drain.pods() - drain.fewest());
-            try (Past past = Past.from(client, cluster.namespace())) {
+            try (WorkloadHistory workloadHistory = WorkloadHistory.from(client, cluster.namespace())) {
                 List<Pod> old = client.pods()
                         .inNamespace(cluster.namespace())
                         .withLabel("app", drain.name())
@@ -152,8 +152,8 @@ class BoundsTest {
                         .getItems();
                 old.parallelStream().forEach(pod -> evict(client, pod));
                 old.forEach(cluster::awaitGone);
-                past.end();
-                past.replay(now -> assertThat(now.available(drain.name()))
+                workloadHistory.end();
+                workloadHistory.replay(now -> assertThat(now.available(drain.name()))
                         .as("%s with seed %d at revision %d", drain, SEED, now.revision())
                         .isGreaterThanOrEqualTo(drain.fewest()));
             }

@@ -4,17 +4,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.davit.await.Await;
+import io.davit.balancer.LoadBalancerController;
 import io.davit.balancer.LoopbackRange;
-import io.davit.balancer.ServiceBalancer;
 import io.davit.controllers.ControlPlane;
 import io.davit.node.ContainerRuntime;
-import io.davit.node.Nodes;
-import io.davit.node.access.ContainerRun;
-import io.davit.node.access.LogLines;
+import io.davit.node.KubeletController;
+import io.davit.node.access.ClusterView;
+import io.davit.node.access.ContainerInstance;
+import io.davit.node.access.ExecStreams;
+import io.davit.node.access.LogConsumer;
 import io.davit.node.access.PodAccess;
-import io.davit.node.access.Streams;
-import io.davit.node.access.Surroundings;
-import io.davit.node.access.Usage;
+import io.davit.node.access.ResourceUsage;
 import io.davit.node.simulation.SimulatedRuntime;
 import io.davit.operator.runtime.controller.Controller;
 import io.davit.scheduler.Scheduler;
@@ -133,11 +133,11 @@ class DiagnosisTest {
         }
 
         @Override
-        public PodAccess access(Surroundings around) {
+        public PodAccess access(ClusterView around) {
             PodAccess access = simulated.access(around);
             return new PodAccess() {
                 @Override
-                public void logs(ContainerRun run, LogLines lines) throws IOException, InterruptedException {
+                public void logs(ContainerInstance run, LogConsumer lines) throws IOException, InterruptedException {
                     count(() -> {
                         access.logs(run, lines);
                         return 0;
@@ -145,18 +145,18 @@ class DiagnosisTest {
                 }
 
                 @Override
-                public Usage usage() {
+                public ResourceUsage usage() {
                     return access.usage();
                 }
 
                 @Override
-                public int exec(ContainerRun run, List<String> command, Streams streams)
+                public int exec(ContainerInstance run, List<String> command, ExecStreams streams)
                         throws IOException, InterruptedException {
                     return count(() -> access.exec(run, command, streams));
                 }
 
                 @Override
-                public void attach(ContainerRun run, Streams streams, LogLines printed)
+                public void attach(ContainerInstance run, ExecStreams streams, LogConsumer printed)
                         throws IOException, InterruptedException {
                     access.attach(run, streams, printed);
                 }
@@ -183,8 +183,8 @@ class DiagnosisTest {
         }
 
         @Override
-        public State look(Pod pod, Container container, ContainerStatus reported, Instant now) {
-            return simulated.look(pod, container, reported, now);
+        public State inspect(Pod pod, Container container, ContainerStatus reported, Instant now) {
+            return simulated.inspect(pod, container, reported, now);
         }
 
         @Override
@@ -199,8 +199,8 @@ class DiagnosisTest {
         List<Controller> all = new ArrayList<>(ControlPlane.controllers());
         all.addAll(ControlPlane.workloads());
         all.add(new Scheduler(Scheduler.DEFAULT));
-        all.add(Nodes.impersonated(Nodes.alike(1), RUNTIME));
-        all.add(new ServiceBalancer(LoopbackRange.parse("127.8.0.0/24")));
+        all.add(KubeletController.impersonated(KubeletController.alike(1), RUNTIME));
+        all.add(new LoadBalancerController(LoopbackRange.parse("127.8.0.0/24")));
         controllers = ControlPlane.start(davit.running().config("admin"), all);
         kubectl.withStdin(PODS, "apply", "-f", "-").ok();
         ok("wait --for=condition=Ready pod/web --timeout=60s");

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.davit.await.Await;
 import io.davit.controllers.ControlPlane;
-import io.davit.node.Nodes;
+import io.davit.node.KubeletController;
 import io.davit.node.simulation.SimulatedRuntime;
 import io.davit.operator.runtime.controller.Controller;
 import io.davit.scheduler.Scheduler;
@@ -78,20 +78,20 @@ class KilledControllersTest {
                 spec: {restartPolicy: Never, containers: [{name: main, image: job}]}
             """;
 
-    private static List<Controller> controllers(Life life) {
+    private static List<Controller> controllers(WriteBudget writeBudget) {
         List<Controller> all = new ArrayList<>();
         ControlPlane.workloads().stream()
                 .filter(each -> KILLED.contains(each.name()))
-                .map(life::of)
+                .map(writeBudget::of)
                 .forEach(all::add);
-        all.add(life.of(new Scheduler(Scheduler.DEFAULT)));
+        all.add(writeBudget.of(new Scheduler(Scheduler.DEFAULT)));
         return all;
     }
 
     /** These live on. */
     private static List<Controller> nodes() {
         return Stream.concat(
-                        Stream.of(Nodes.impersonated(Nodes.alike(1), new SimulatedRuntime())),
+                        Stream.of(KubeletController.impersonated(KubeletController.alike(1), new SimulatedRuntime())),
                         ControlPlane.workloads().stream()
                                 .filter(each -> each.name().equals("node-lifecycle-controller")))
                 .toList();
@@ -137,14 +137,14 @@ class KilledControllersTest {
     void nothingIsMadeOrCountedTwice(RunningDavit davit, KubernetesClient client) throws Exception {
         Random random = new Random(SEED);
         try (ControlPlane nodes = ControlPlane.start(davit.config("admin"), nodes());
-                Past past = Past.from(client, NAMESPACE)) {
+                WorkloadHistory workloadHistory = WorkloadHistory.from(client, NAMESPACE)) {
             assertThat(nodes.running()).hasSize(2);
             List<HasMetadata> objects = client.load(new ByteArrayInputStream(OBJECTS.getBytes(StandardCharsets.UTF_8)))
                     .items();
             objects.forEach(
                     object -> client.resource(object).inNamespace(NAMESPACE).create());
             for (int kill = 0; kill < KILLS; kill++) {
-                live(davit, client, new Life(1 + random.nextInt(25)));
+                live(davit, client, new WriteBudget(1 + random.nextInt(25)));
                 if (kill == KILLS / 2) {
                     client.apps()
                             .deployments()
@@ -161,27 +161,30 @@ class KilledControllersTest {
                             });
                 }
             }
-            live(davit, client, new Life(Integer.MAX_VALUE));
+            live(davit, client, new WriteBudget(Integer.MAX_VALUE));
 
-            past.end();
-            assertThat(past.made("job")).as("pods of the Job, seed " + SEED).isEqualTo(PODS);
+            workloadHistory.end();
+            assertThat(workloadHistory.made("job"))
+                    .as("pods of the Job, seed " + SEED)
+                    .isEqualTo(PODS);
             assertThat(job(client).getSucceeded()).as("seed " + SEED).isEqualTo(PODS);
-            assertThat(past.made("db"))
+            assertThat(workloadHistory.made("db"))
                     .as("pods of the StatefulSet, seed " + SEED)
                     .isEqualTo(PODS);
-            past.replay(now -> assertThat(now.surplus("web"))
+            workloadHistory.replay(now -> assertThat(now.surplus("web"))
                     .as("pods that no ReplicaSet asked for, seed %d, revision %d", SEED, now.revision())
                     .isEmpty());
         }
     }
 
     /** Until the end of this life, or until there is nothing more to do. */
-    private static void live(RunningDavit davit, KubernetesClient client, Life life) throws InterruptedException {
-        try (ControlPlane mortal = ControlPlane.start(davit.config("admin"), controllers(life))) {
+    private static void live(RunningDavit davit, KubernetesClient client, WriteBudget writeBudget)
+            throws InterruptedException {
+        try (ControlPlane mortal = ControlPlane.start(davit.config("admin"), controllers(writeBudget))) {
             assertThat(mortal.running()).isNotEmpty();
             Await.atMost(Duration.ofMinutes(1))
                     .alias("the controllers finish or are killed, seed " + SEED)
-                    .until(() -> life.isOver() || isDone(client));
+                    .until(() -> writeBudget.isOver() || isDone(client));
         }
     }
 }

@@ -3,9 +3,9 @@ package io.davit.test.controllers;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.davit.controllers.ControlPlane;
-import io.davit.node.Nodes;
+import io.davit.node.KubeletController;
 import io.davit.node.simulation.SimulatedRuntime;
-import io.davit.node.volumes.LocalVolumes;
+import io.davit.node.volumes.LocalVolumeProvisioner;
 import io.davit.operator.runtime.controller.Controller;
 import io.davit.scheduler.Scheduler;
 import io.davit.test.DavitExtension;
@@ -55,8 +55,8 @@ class KubectlWorkloadsTest {
         List<Controller> all = new ArrayList<>(ControlPlane.controllers());
         all.addAll(ControlPlane.workloads());
         all.add(new Scheduler(Scheduler.DEFAULT));
-        all.add(Nodes.impersonated(Nodes.alike(3), new SimulatedRuntime()));
-        all.add(new LocalVolumes());
+        all.add(KubeletController.impersonated(KubeletController.alike(3), new SimulatedRuntime()));
+        all.add(new LocalVolumeProvisioner());
         controllers = ControlPlane.start(davit.running().config("admin"), all);
         for (String manifest : MANIFESTS) {
             kubectl.withStdin(read(manifest), "apply", "-f", "-").ok();

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.davit.await.Await;
 import io.davit.controllers.ControlPlane;
-import io.davit.node.Nodes;
+import io.davit.node.KubeletController;
 import io.davit.node.simulation.SimulatedRuntime;
 import io.davit.operator.runtime.controller.Controller;
 import io.davit.operator.runtime.schedule.OperatorClock;
@@ -56,24 +56,25 @@ class NodePoolsTest {
     @Test
     void growAndShrinkWithTheirPods() throws InterruptedException {
         KubernetesClient client = davit.client();
-        Nodes nodes = Nodes.impersonated(Nodes.read(POOL), new SimulatedRuntime());
+        KubeletController controller =
+                KubeletController.impersonated(KubeletController.read(POOL), new SimulatedRuntime());
         List<Controller> controllers = new ArrayList<>(ControlPlane.controllers());
         controllers.addAll(ControlPlane.workloads());
         controllers.add(new Scheduler(Scheduler.DEFAULT));
-        controllers.add(nodes);
+        controllers.add(controller);
         controllers.add(new ClusterAutoscaler(
-                nodes.pools().stream()
+                controller.pools().stream()
                         .map(pool -> new NodeGroup(pool.name(), pool.least(), pool.nodes()))
                         .toList(),
                 new CloudProvider() {
                     @Override
                     public void start(String node) {
-                        nodes.join(node);
+                        controller.join(node);
                     }
 
                     @Override
                     public void stop(String node) {
-                        nodes.leave(node);
+                        controller.leave(node);
                     }
                 },
                 ScaleDownTimes.USUAL));

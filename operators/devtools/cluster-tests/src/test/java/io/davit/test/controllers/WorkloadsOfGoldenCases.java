@@ -1,8 +1,8 @@
 package io.davit.test.controllers;
 
 import io.davit.controllers.ControlPlane;
-import io.davit.hpa.Autoscaling;
-import io.davit.hpa.decision.Settings;
+import io.davit.hpa.HpaController;
+import io.davit.hpa.decision.HpaSettings;
 import io.davit.operator.runtime.controller.Controller;
 import io.davit.operator.runtime.schedule.OperatorClock;
 import io.davit.test.TestControllers;
@@ -19,7 +19,7 @@ public final class WorkloadsOfGoldenCases implements TestControllers {
         List<Controller> workloads = new ArrayList<>();
         if (nodes.isEmpty()) {
             workloads.addAll(ControlPlane.workloads());
-            workloads.add(new Autoscaling(Settings.USUAL));
+            workloads.add(new HpaController(HpaSettings.USUAL));
         }
         ControlPlane controllers = ControlPlane.start(administrator, workloads, clock);
         return new Running() {

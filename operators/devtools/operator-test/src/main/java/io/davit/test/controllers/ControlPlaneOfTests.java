@@ -1,12 +1,12 @@
 package io.davit.test.controllers;
 
 import io.davit.controllers.ControlPlane;
-import io.davit.controllers.certificates.CertificateSigning;
-import io.davit.hpa.Autoscaling;
-import io.davit.hpa.decision.Settings;
-import io.davit.node.Nodes;
+import io.davit.controllers.certificates.CsrSigningController;
+import io.davit.hpa.HpaController;
+import io.davit.hpa.decision.HpaSettings;
+import io.davit.node.KubeletController;
 import io.davit.node.simulation.SimulatedRuntime;
-import io.davit.node.volumes.LocalVolumes;
+import io.davit.node.volumes.LocalVolumeProvisioner;
 import io.davit.operator.runtime.controller.Controller;
 import io.davit.operator.runtime.schedule.OperatorClock;
 import io.davit.pki.Signer;
@@ -31,17 +31,17 @@ public final class ControlPlaneOfTests implements TestControllers {
 
     @Override
     public Running start(Config administrator, TestNodes nodes, OperatorClock clock, Signer signer) {
-        return start(administrator, nodes, clock, CertificateSigning.by(signer, ControlPlane.controllers()));
+        return start(administrator, nodes, clock, CsrSigningController.by(signer, ControlPlane.controllers()));
     }
 
     private static Running start(Config administrator, TestNodes nodes, OperatorClock clock, List<Controller> always) {
         List<Controller> controllers = new ArrayList<>(always);
         if (!nodes.isEmpty()) {
             controllers.addAll(ControlPlane.workloads());
-            controllers.add(new Autoscaling(Settings.USUAL));
+            controllers.add(new HpaController(HpaSettings.USUAL));
             controllers.add(new Scheduler(Scheduler.DEFAULT));
-            controllers.add(Nodes.impersonated(manifests(nodes), new SimulatedRuntime()));
-            controllers.add(new LocalVolumes());
+            controllers.add(KubeletController.impersonated(manifests(nodes), new SimulatedRuntime()));
+            controllers.add(new LocalVolumeProvisioner());
         }
         ControlPlane started = ControlPlane.start(administrator, controllers, clock);
         List<String> missing = started.awaitReady();
@@ -55,7 +55,9 @@ public final class ControlPlaneOfTests implements TestControllers {
 
     private static List<Node> manifests(TestNodes nodes) {
         try {
-            return nodes.manifests().isEmpty() ? Nodes.alike(nodes.count()) : Nodes.read(nodes.manifests());
+            return nodes.manifests().isEmpty()
+                    ? KubeletController.alike(nodes.count())
+                    : KubeletController.read(nodes.manifests());
         } catch (IllegalArgumentException e) {
             throw new IllegalArgumentException("davit.test.nodes: " + e.getMessage(), e);
         }

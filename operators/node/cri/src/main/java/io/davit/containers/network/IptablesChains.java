@@ -1,7 +1,7 @@
 package io.davit.containers.network;
 
 import io.davit.model.name.Cidr;
-import io.davit.network.policy.Allowance;
+import io.davit.network.policy.AllowedTraffic;
 import io.davit.network.policy.Direction;
 import io.davit.network.service.PortRules;
 import io.davit.network.service.RuleFormat;
@@ -16,7 +16,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** The iptables equivalent of a {@link Ruleset}. The Service chains are kube-proxy's, renamed to avoid collisions. */
+/** The iptables equivalent of a {@link NftablesRuleset}. The Service chains are kube-proxy's, renamed to avoid collisions. */
 final class IptablesChains {
 
     static final String PREFIX = "DAVIT-";
@@ -27,23 +27,23 @@ final class IptablesChains {
             "nat", Set.of("PREROUTING", "OUTPUT", "POSTROUTING"),
             "filter", Set.of("INPUT", "OUTPUT", "FORWARD")));
 
-    private static final String MARK = Ruleset.MARK + "/" + Ruleset.MARK;
+    private static final String MARK = NftablesRuleset.MARK + "/" + NftablesRuleset.MARK;
 
     private final Map<String, Map<String, List<String>>> tables = new TreeMap<>();
     private final String pods;
 
-    private IptablesChains(Traffic traffic) {
-        this.pods = String.join(",", traffic.podRanges());
+    private IptablesChains(PacketFilterState state) {
+        this.pods = String.join(",", state.podRanges());
     }
 
     /** Returns the rules by table and chain. */
-    static Map<String, Map<String, List<String>>> of(Traffic traffic) {
-        IptablesChains chains = new IptablesChains(traffic);
-        traffic.ports().stream().filter(port -> !port.frontend().six()).forEach(chains::service);
+    static Map<String, Map<String, List<String>>> of(PacketFilterState state) {
+        IptablesChains chains = new IptablesChains(state);
+        state.ports().stream().filter(port -> !port.frontend().six()).forEach(chains::service);
         chains.add("raw", "PREROUTING", "-i veth+ -s " + chains.pods + " -m rpfilter --invert -j DROP");
         chains.nat();
-        chains.filter(traffic);
-        traffic.isolated()
+        chains.filter(state);
+        state.isolated()
                 .forEach((direction, pods) ->
                         pods.forEach((address, allowed) -> chains.isolate(direction, address, allowed)));
         return chains.tables;
@@ -81,7 +81,7 @@ final class IptablesChains {
         add("nat", "NODEPORTS");
         add("nat", "MARK-MASQ", "-j MARK --set-xmark " + MARK);
         add("nat", "MARK-MASQ-OTHERS", "-s " + pods + " -j RETURN", "-j DAVIT-MARK-MASQ");
-        add("nat", "MASQUERADE", "-j MARK --set-xmark 0x0/" + Ruleset.MARK, "-j MASQUERADE --random-fully");
+        add("nat", "MASQUERADE", "-j MARK --set-xmark 0x0/" + NftablesRuleset.MARK, "-j MASQUERADE --random-fully");
         add(
                 "nat",
                 "POSTROUTING",
@@ -90,10 +90,10 @@ final class IptablesChains {
                 "-s " + pods + " -m addrtype ! --src-type LOCAL -j DAVIT-MASQUERADE");
     }
 
-    private void filter(Traffic traffic) {
+    private void filter(PacketFilterState state) {
         String known = "-m conntrack --ctstate ESTABLISHED,RELATED -j RETURN";
         String external = "! -d 127.0.0.0/8 -j DAVIT-EXTERNAL-SERVICES";
-        add("filter", "INPUT", known, "-d " + traffic.gateway() + " ! -i lo -j DAVIT-PODS-ONLY", external);
+        add("filter", "INPUT", known, "-d " + state.gateway() + " ! -i lo -j DAVIT-PODS-ONLY", external);
         add("filter", "OUTPUT", known, external);
         add("filter", "FORWARD", known, external);
         for (String hook : List.of("INPUT", "OUTPUT", "FORWARD")) {
@@ -102,14 +102,14 @@ final class IptablesChains {
         add("filter", "PODS-ONLY", "-s " + pods + " -j RETURN", "-j DROP");
         add("filter", "REJECT", "-p tcp -j REJECT --reject-with tcp-reset", "-j REJECT");
         List.of("SERVICES", "EXTERNAL-SERVICES", "PROXY-FIREWALL").forEach(chain -> add("filter", chain));
-        traffic.clusterIps().forEach(address -> add("filter", "SERVICES", "-d " + address + " -j DAVIT-REJECT"));
+        state.clusterIps().forEach(address -> add("filter", "SERVICES", "-d " + address + " -j DAVIT-REJECT"));
     }
 
     /**
      * Adds the policy chains of an isolated pod. An allowed packet returns. A packet in an {@code except} block
      * continues in the next chain, which holds the remaining allowances.
      */
-    private void isolate(Direction direction, String address, List<Allowance> allowed) {
+    private void isolate(Direction direction, String address, List<AllowedTraffic> allowed) {
         boolean ingress = direction == Direction.INGRESS;
         String peer = ingress ? "-s " : "-d ";
         String name = (ingress ? "IN-" : "OUT-")
@@ -120,7 +120,7 @@ final class IptablesChains {
         int part = 0;
         add("filter", "FORWARD", (ingress ? "-d " : "-s ") + address + " -j " + PREFIX + name + part);
         add("filter", name + part, peer + address + " -j RETURN");
-        for (Allowance each : allowed) {
+        for (AllowedTraffic each : allowed) {
             String peers = ipv4(each.peers());
             String except = ipv4(each.except());
             if (peers.isEmpty()) {
@@ -137,12 +137,12 @@ final class IptablesChains {
         add("filter", name + part, "-j DROP");
     }
 
-    private static String ports(Allowance allowance) {
-        String protocol = allowance.protocol().toLowerCase(Locale.ROOT);
+    private static String ports(AllowedTraffic allowedTraffic) {
+        String protocol = allowedTraffic.protocol().toLowerCase(Locale.ROOT);
         return protocol.isEmpty()
                 ? ""
                 : " -p %s -m %s --dport %d:%d"
-                        .formatted(protocol, protocol, allowance.firstPort(), allowance.lastPort());
+                        .formatted(protocol, protocol, allowedTraffic.firstPort(), allowedTraffic.lastPort());
     }
 
     private static String ipv4(Collection<String> addresses) {

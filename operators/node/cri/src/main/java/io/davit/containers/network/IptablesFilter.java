@@ -1,6 +1,6 @@
 package io.davit.containers.network;
 
-import io.davit.containers.linux.Programs;
+import io.davit.containers.linux.ProcessRunner;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -24,8 +24,8 @@ final class IptablesFilter implements PacketFilter {
     }
 
     @Override
-    public void apply(Traffic traffic) {
-        Map<String, Map<String, List<String>>> wanted = IptablesChains.of(traffic);
+    public void apply(PacketFilterState state) {
+        Map<String, Map<String, List<String>>> wanted = IptablesChains.of(state);
         if (!wanted.equals(applied)) {
             applied = null;
             restore(wanted);
@@ -35,7 +35,7 @@ final class IptablesFilter implements PacketFilter {
 
     @Override
     public void forgetIfLost() {
-        Map<String, List<String>> present = byTable(Programs.run(SAVE));
+        Map<String, List<String>> present = byTable(ProcessRunner.run(SAVE));
         IptablesChains.HOOKS.forEach((table, hooks) -> {
             if (!hooks.stream()
                     .allMatch(hook -> present.getOrDefault(table, List.of()).contains("-A " + jump(hook)))) {
@@ -45,9 +45,9 @@ final class IptablesFilter implements PacketFilter {
     }
 
     private static void restore(Map<String, Map<String, List<String>>> wanted) {
-        String script = script(wanted, Programs.run(SAVE));
+        String script = script(wanted, ProcessRunner.run(SAVE));
         if (!script.isEmpty()) {
-            Programs.feed(script, RESTORE, "--noflush", "--wait");
+            ProcessRunner.feed(script, RESTORE, "--noflush", "--wait");
         }
     }
 

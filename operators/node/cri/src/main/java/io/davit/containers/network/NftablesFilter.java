@@ -1,35 +1,42 @@
 package io.davit.containers.network;
 
-import io.davit.containers.linux.Programs;
+import io.davit.containers.linux.ProcessRunner;
 import io.davit.network.service.ServiceRules;
 import org.jspecify.annotations.Nullable;
 
-/** Programs a {@link Ruleset} into the kernel. Each update is one transaction. */
+/** Programs a {@link NftablesRuleset} into the kernel. Each update is one transaction. */
 final class NftablesFilter implements PacketFilter {
 
-    private @Nullable Ruleset applied;
+    private @Nullable NftablesRuleset applied;
 
     static void remove() {
-        Programs.feed("add table %s\ndelete table %s\n".formatted(Ruleset.TABLE, Ruleset.TABLE), "nft", "-f", "-");
+        ProcessRunner.feed(
+                "add table %s\ndelete table %s\n".formatted(NftablesRuleset.TABLE, NftablesRuleset.TABLE),
+                "nft",
+                "-f",
+                "-");
     }
 
     @Override
-    public void apply(Traffic traffic) {
+    public void apply(PacketFilterState state) {
         ServiceRules services = new ServiceRules();
-        traffic.ports().forEach(services::add);
-        Ruleset wanted = new Ruleset(traffic.gateway(), traffic.podRanges(), traffic.clusterIps(), services);
-        traffic.isolated().forEach(wanted::isolate);
+        state.ports().forEach(services::add);
+        NftablesRuleset wanted = new NftablesRuleset(state.gateway(), state.podRanges(), state.clusterIps(), services);
+        state.isolated().forEach(wanted::isolate);
         if (!wanted.isSameAs(applied)) {
-            Ruleset before = applied;
+            NftablesRuleset before = applied;
             applied = null; // after a failure the entire table is replaced
-            Programs.feed(wanted.script(before), "nft", "-f", "-");
+            ProcessRunner.feed(wanted.script(before), "nft", "-f", "-");
             applied = wanted;
         }
     }
 
     @Override
     public void forgetIfLost() {
-        if (!Programs.run("nft", "list", "tables", "ip").lines().toList().contains("table " + Ruleset.TABLE)) {
+        if (!ProcessRunner.run("nft", "list", "tables", "ip")
+                .lines()
+                .toList()
+                .contains("table " + NftablesRuleset.TABLE)) {
             applied = null;
         }
     }

@@ -1,26 +1,26 @@
 package io.davit.containers.network;
 
-import io.davit.containers.cri.Cri;
-import io.davit.containers.linux.Host;
+import io.davit.containers.cri.CriClient;
+import io.davit.containers.linux.HostInfo;
 import io.davit.containers.linux.NodeException;
 import io.davit.containers.linux.ResolvConf;
 import io.davit.containers.settings.NodeSettings;
 import io.davit.dns.PodDns;
 import io.davit.model.name.Cidr;
-import io.davit.network.policy.Allowance;
+import io.davit.network.policy.AllowedTraffic;
 import io.davit.network.policy.Direction;
-import io.davit.network.service.Backend;
 import io.davit.network.service.NodeRules;
 import io.davit.network.service.PortRules;
-import io.davit.network.service.Usable;
+import io.davit.network.service.ServiceEndpoint;
+import io.davit.network.service.UsableEndpoints;
 import io.davit.network.service.Viewpoint;
-import io.davit.network.state.Addresses;
-import io.davit.network.state.LiveNetwork;
+import io.davit.network.state.IpAddresses;
+import io.davit.network.state.NetworkInformers;
 import io.davit.network.state.NetworkState;
 import io.davit.operator.runtime.controller.Cluster;
 import io.davit.operator.runtime.controller.Controller.Next;
+import io.davit.operator.runtime.informer.InformerCache;
 import io.davit.operator.runtime.watch.Key;
-import io.davit.operator.runtime.watch.Watched;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Namespace;
 import io.fabric8.kubernetes.api.model.Node;
@@ -66,10 +66,10 @@ public final class NodeNetwork implements AutoCloseable {
 
     private final Cluster cluster;
     private final NodeSettings settings;
-    private final Cri cri;
+    private final CriClient cri;
     private final PacketFilter filter = PacketFilter.ofMachine();
-    private final LiveNetwork live;
-    private final Watched<NetworkPolicy> policies;
+    private final NetworkInformers live;
+    private final InformerCache<NetworkPolicy> policies;
 
     /** The addresses of this node's sandboxes by pod UID, which are known before they appear in the pods' status. */
     private final Map<String, String> assigned = new ConcurrentHashMap<>();
@@ -82,11 +82,11 @@ public final class NodeNetwork implements AutoCloseable {
     private Instant checked = Instant.EPOCH;
 
     /** Must be called during controller startup. */
-    public NodeNetwork(Cluster cluster, NodeSettings settings, Cri cri) {
+    public NodeNetwork(Cluster cluster, NodeSettings settings, CriClient cri) {
         this.cluster = cluster;
         this.settings = settings;
         this.cri = cri;
-        this.live = LiveNetwork.of(cluster, KINDS, new NetworkState());
+        this.live = NetworkInformers.of(cluster, KINDS, new NetworkState());
         this.policies = cluster.watch(NetworkPolicy.class, any -> KEY);
         cluster.watch(Service.class, any -> KEY);
         cluster.watch(EndpointSlice.class, any -> KEY);
@@ -96,11 +96,11 @@ public final class NodeNetwork implements AutoCloseable {
     }
 
     /** Removes the node's rules, routes and network files after its pods have been removed. */
-    public static void remove(Cri cri) throws IOException {
+    public static void remove(CriClient cri) throws IOException {
         PacketFilter.removeAll();
-        Routes.set(Map.of());
-        Routes.removeGateway();
-        new CniFile(cri).remove();
+        NodeRoutes.set(Map.of());
+        NodeRoutes.removeGateway();
+        new CniConfigWriter(cri).remove();
     }
 
     public NetworkState state() {
@@ -160,15 +160,16 @@ public final class NodeNetwork implements AutoCloseable {
     }
 
     private void connect(Cidr range) {
-        gateway = PodRanges.address(range, 1);
-        Routes.setGateway(gateway);
+        gateway = NodeIpamController.address(range, 1);
+        NodeRoutes.setGateway(gateway);
         try {
             int mtu = USUAL_MTU;
-            Optional<NetworkInterface> own = Host.interfaceOf(settings.address());
+            Optional<NetworkInterface> own = HostInfo.interfaceOf(settings.address());
             if (own.isPresent()) {
                 mtu = Math.min(own.get().getMTU(), USUAL_MTU);
             }
-            new CniFile(cri).write(range.toString(), mtu, settings.directory().resolve("cni"));
+            new CniConfigWriter(cri)
+                    .write(range.toString(), mtu, settings.directory().resolve("cni"));
             List<InetSocketAddress> upstream = ResolvConf.read(settings.resolvConf()).servers().stream()
                     .filter(server -> !server.equals(gateway))
                     .map(server -> new InetSocketAddress(server, DNS_PORT))
@@ -194,14 +195,14 @@ public final class NodeNetwork implements AutoCloseable {
         for (Node other : network.nodes()) {
             Cidr range = podRange(other);
             if (range != null && !other.getMetadata().getName().equals(settings.name())) {
-                Addresses.of(other).stream()
+                IpAddresses.of(other).stream()
                         .filter(NodeNetwork::isV4)
                         .findFirst()
                         .ifPresent(address -> wanted.put(range.toString(), address));
             }
         }
         if (!wanted.equals(routes)) {
-            Routes.set(wanted);
+            NodeRoutes.set(wanted);
             routes = wanted;
         }
     }
@@ -212,7 +213,7 @@ public final class NodeNetwork implements AutoCloseable {
         Set<String> clusterIps = new TreeSet<>();
         for (Service service : network.services()) {
             rules.of(Key.of(service)).forEach(port -> ports.add(withRelay(port)));
-            Addresses.ofCluster(service).stream().filter(NodeNetwork::isV4).forEach(clusterIps::add);
+            IpAddresses.ofCluster(service).stream().filter(NodeNetwork::isV4).forEach(clusterIps::add);
         }
         List<String> ranges = network.nodes().stream()
                 .map(NodeNetwork::podRange)
@@ -220,22 +221,22 @@ public final class NodeNetwork implements AutoCloseable {
                 .map(Cidr::toString)
                 .sorted()
                 .toList();
-        filter.apply(
-                new Traffic(gateway, ranges, clusterIps, ports, policies.size() > 0 ? isolated(network) : Map.of()));
+        filter.apply(new PacketFilterState(
+                gateway, ranges, clusterIps, ports, policies.size() > 0 ? isolated(network) : Map.of()));
     }
 
-    private Map<Direction, Map<String, List<Allowance>>> isolated(NetworkState network) {
-        Map<Direction, Map<String, List<Allowance>>> all = new EnumMap<>(Direction.class);
+    private Map<Direction, Map<String, List<AllowedTraffic>>> isolated(NetworkState network) {
+        Map<Direction, Map<String, List<AllowedTraffic>>> all = new EnumMap<>(Direction.class);
         List<Pod> pods = network.pods().stream()
-                .filter(pod -> !Addresses.hasEnded(pod) && !Addresses.sharesNodesNetwork(pod))
+                .filter(pod -> !IpAddresses.hasEnded(pod) && !IpAddresses.sharesNodesNetwork(pod))
                 .map(this::addressed)
                 .toList();
         for (Direction direction : Direction.values()) {
-            Map<String, List<Allowance>> isolated = new TreeMap<>();
+            Map<String, List<AllowedTraffic>> isolated = new TreeMap<>();
             for (Pod pod : pods) {
                 if (settings.name().equals(pod.getSpec().getNodeName())) {
-                    Allowance.of(pod, direction, pods, network)
-                            .ifPresent(allowed -> Addresses.of(pod).stream()
+                    AllowedTraffic.of(pod, direction, pods, network)
+                            .ifPresent(allowed -> IpAddresses.of(pod).stream()
                                     .filter(NodeNetwork::isV4)
                                     .forEach(address -> isolated.put(address, allowed)));
                 }
@@ -247,7 +248,7 @@ public final class NodeNetwork implements AutoCloseable {
 
     private Pod addressed(Pod pod) {
         String address = assigned.get(pod.getMetadata().getUid());
-        return address == null || Addresses.of(pod).contains(address)
+        return address == null || IpAddresses.of(pod).contains(address)
                 ? pod
                 : new PodBuilder(pod)
                         .editOrNewStatus()
@@ -270,9 +271,9 @@ public final class NodeNetwork implements AutoCloseable {
         } catch (IOException e) {
             throw NodeException.of("cannot listen at " + gateway, e);
         }
-        List<Backend> own =
-                List.of(new Backend(gateway, relay.port(), settings.name(), true, false, Set.of(), Set.of(), null));
-        return new PortRules(port.frontend(), new Usable(own, own, true, ""));
+        List<ServiceEndpoint> own = List.of(
+                new ServiceEndpoint(gateway, relay.port(), settings.name(), true, false, Set.of(), Set.of(), null));
+        return new PortRules(port.frontend(), new UsableEndpoints(own, own, true, ""));
     }
 
     private static @Nullable Cidr podRange(Node node) {

@@ -1,7 +1,7 @@
 package io.davit.containers.network;
 
 import io.davit.containers.linux.NodeException;
-import io.davit.containers.linux.Programs;
+import io.davit.containers.linux.ProcessRunner;
 
 /** Programs the kernel's rules for Services and NetworkPolicies. Rules of other programs are never modified. */
 sealed interface PacketFilter permits NftablesFilter, IptablesFilter {
@@ -9,7 +9,7 @@ sealed interface PacketFilter permits NftablesFilter, IptablesFilter {
     /** Returns the nftables backend, or the iptables backend if {@code nft} or kernel support is missing. */
     static PacketFilter ofMachine() {
         return works("nft", "list", "tables")
-                        || Programs.find(IptablesFilter.RESTORE).isEmpty()
+                        || ProcessRunner.find(IptablesFilter.RESTORE).isEmpty()
                 ? new NftablesFilter()
                 : new IptablesFilter();
     }
@@ -26,7 +26,7 @@ sealed interface PacketFilter permits NftablesFilter, IptablesFilter {
 
     private static boolean works(String... command) {
         try {
-            Programs.run(command);
+            ProcessRunner.run(command);
             return true;
         } catch (NodeException e) {
             return false;
@@ -34,7 +34,7 @@ sealed interface PacketFilter permits NftablesFilter, IptablesFilter {
     }
 
     /** Writes the rules, unless they are unchanged since the last write. */
-    void apply(Traffic traffic);
+    void apply(PacketFilterState state);
 
     /** Makes the next {@link #apply} rewrite the rules if they were removed externally. */
     void forgetIfLost();

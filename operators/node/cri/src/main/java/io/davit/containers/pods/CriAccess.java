@@ -1,15 +1,15 @@
 package io.davit.containers.pods;
 
-import io.davit.containers.cri.Cri;
+import io.davit.containers.cri.CriClient;
 import io.davit.containers.cri.CriException;
-import io.davit.containers.cri.Streaming;
-import io.davit.containers.linux.Host;
-import io.davit.node.access.ContainerRun;
-import io.davit.node.access.LogLines;
+import io.davit.containers.cri.StreamingClient;
+import io.davit.containers.linux.HostInfo;
+import io.davit.node.access.ContainerInstance;
+import io.davit.node.access.ExecStreams;
+import io.davit.node.access.LogConsumer;
 import io.davit.node.access.PodAccess;
 import io.davit.node.access.PodContainers;
-import io.davit.node.access.Streams;
-import io.davit.node.access.Usage;
+import io.davit.node.access.ResourceUsage;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.io.IOException;
@@ -33,34 +33,34 @@ final class CriAccess implements PodAccess {
 
     private static final String MACHINE = "";
 
-    private final Cri cri;
-    private final Streaming streaming;
+    private final CriClient cri;
+    private final StreamingClient streaming;
     private final InstantSource clock;
-    private Map<String, Cri.ContainerStats> samples = Map.of();
-    private @Nullable Usage usage;
+    private Map<String, CriClient.ContainerStats> samples = Map.of();
+    private @Nullable ResourceUsage usage;
     private Instant sampled = Instant.EPOCH;
 
-    CriAccess(Cri cri, InstantSource clock) {
+    CriAccess(CriClient cri, InstantSource clock) {
         this.cri = cri;
-        this.streaming = new Streaming(cri);
+        this.streaming = new StreamingClient(cri);
         this.clock = clock;
     }
 
     @Override
-    public void logs(ContainerRun run, LogLines lines) throws IOException, InterruptedException {
-        Optional<Cri.ContainerDetails> details = cri.container(CriRuntime.bare(run.id()));
+    public void logs(ContainerInstance run, LogConsumer lines) throws IOException, InterruptedException {
+        Optional<CriClient.ContainerDetails> details = cri.container(CriRuntime.bare(run.id()));
         if (details.isPresent()) {
-            new LogFile(details.get().log()).read(lines);
+            new CriLogFile(details.get().log()).read(lines);
         }
     }
 
     @Override
-    public int exec(ContainerRun run, List<String> command, Streams streams) throws IOException {
+    public int exec(ContainerInstance run, List<String> command, ExecStreams streams) throws IOException {
         return streaming.exec(CriRuntime.bare(run.id()), command, streams);
     }
 
     @Override
-    public void attach(ContainerRun run, Streams streams, LogLines printed) throws IOException {
+    public void attach(ContainerInstance run, ExecStreams streams, LogConsumer printed) throws IOException {
         streaming.attach(
                 CriRuntime.bare(run.id()),
                 streams,
@@ -70,8 +70,8 @@ final class CriAccess implements PodAccess {
     @Override
     public void forward(Pod pod, int port, InputStream in, OutputStream out) throws IOException {
         try {
-            Cri.SandboxItem sandbox = cri.sandboxes(pod.getMetadata().getUid()).stream()
-                    .filter(Cri.SandboxItem::ready)
+            CriClient.SandboxItem sandbox = cri.sandboxes(pod.getMetadata().getUid()).stream()
+                    .filter(CriClient.SandboxItem::ready)
                     .findFirst()
                     .orElseThrow(() -> new ConnectException("the pod has no sandbox"));
             streaming.forward(sandbox.id(), port, in, out);
@@ -82,14 +82,15 @@ final class CriAccess implements PodAccess {
 
     /** Returns the current usage. CPU is averaged since the last call, or since the container started. */
     @Override
-    public synchronized Usage usage() {
+    public synchronized ResourceUsage usage() {
         Instant now = clock.instant();
         if (usage == null || now.isAfter(sampled.plus(SHORTEST_WINDOW))) {
-            Map<String, Cri.ContainerStats> current = new HashMap<>();
+            Map<String, CriClient.ContainerStats> current = new HashMap<>();
             cri.stats().forEach(each -> current.put(each.id(), each));
             current.put(
                     MACHINE,
-                    new Cri.ContainerStats(MACHINE, now, Host.busyNanos(), Host.memory() - Host.availableMemory()));
+                    new CriClient.ContainerStats(
+                            MACHINE, now, HostInfo.busyNanos(), HostInfo.memory() - HostInfo.availableMemory()));
             usage = new Window(samples, current);
             samples = current;
             sampled = now;
@@ -97,8 +98,8 @@ final class CriAccess implements PodAccess {
         return usage;
     }
 
-    private record Window(Map<String, Cri.ContainerStats> before, Map<String, Cri.ContainerStats> after)
-            implements Usage {
+    private record Window(Map<String, CriClient.ContainerStats> before, Map<String, CriClient.ContainerStats> after)
+            implements ResourceUsage {
 
         @Override
         public Amount of(Pod pod, Container container) {
@@ -112,12 +113,13 @@ final class CriAccess implements PodAccess {
 
         @Override
         public Optional<Amount> ofNode() {
-            return of(MACHINE, Host.booted());
+            return of(MACHINE, HostInfo.booted());
         }
 
         private Optional<Amount> of(String id, Instant started) {
             return Optional.ofNullable(after.get(id)).map(last -> {
-                Cri.ContainerStats first = before.getOrDefault(id, new Cri.ContainerStats(id, started, 0, 0));
+                CriClient.ContainerStats first =
+                        before.getOrDefault(id, new CriClient.ContainerStats(id, started, 0, 0));
                 long millis =
                         Math.max(1, Duration.between(first.at(), last.at()).toMillis());
                 return new Amount(

@@ -1,15 +1,15 @@
 package io.davit.containers.pods;
 
-import io.davit.containers.cri.Cri;
-import io.davit.containers.cri.Cri.Owner;
+import io.davit.containers.cri.CriClient;
+import io.davit.containers.cri.CriClient.Owner;
 import io.davit.containers.cri.CriException;
 import io.davit.containers.linux.Mounts;
 import io.davit.containers.volumes.NodeDirectory;
-import io.davit.containers.volumes.Sources;
+import io.davit.containers.volumes.VolumeSourceCache;
 import io.davit.node.ContainerRuntime;
+import io.davit.node.access.ClusterView;
 import io.davit.node.access.PodAccess;
 import io.davit.node.access.PodContainers;
-import io.davit.node.access.Surroundings;
 import io.davit.operator.runtime.watch.Key;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerStatus;
@@ -36,11 +36,11 @@ public final class CriRuntime implements ContainerRuntime, AutoCloseable {
     private static final long ORPHAN_GRACE = 2;
 
     private final NodeContext node;
-    private final Cri cri;
+    private final CriClient cri;
     private final String version;
     private final PulledImages pulled;
     private final CriAccess access;
-    private final Relist relist;
+    private final PodLifecycleEventGenerator generator;
     private final Map<Owner, RunningPod> pods = new ConcurrentHashMap<>();
 
     /** The pods that may have containers or files on the node. */
@@ -55,7 +55,7 @@ public final class CriRuntime implements ContainerRuntime, AutoCloseable {
         this.version = cri.version();
         this.pulled = new PulledImages(node.settings().directory().resolve("pulled"), cri);
         this.access = new CriAccess(cri, node.cluster()::now);
-        this.relist = new Relist(cri, this::notice, () -> known.forEach(this::notice));
+        this.generator = new PodLifecycleEventGenerator(cri, this::notice, () -> known.forEach(this::notice));
         known.addAll(node.directory().owners());
     }
 
@@ -63,11 +63,11 @@ public final class CriRuntime implements ContainerRuntime, AutoCloseable {
     public void begin() {
         known.forEach(this::notice);
         var _ = background.submit(() -> {
-            relist.run();
+            generator.run();
             return null;
         });
         repeat("update volumes", () -> {
-            Sources sources = new Sources(node.cluster().api());
+            VolumeSourceCache sources = new VolumeSourceCache(node.cluster().api());
             pods.values().forEach(pod -> pod.refreshVolumes(sources));
         });
         repeat("rotate logs", this::rotateLogs);
@@ -80,7 +80,7 @@ public final class CriRuntime implements ContainerRuntime, AutoCloseable {
     }
 
     @Override
-    public PodAccess access(Surroundings around) {
+    public PodAccess access(ClusterView around) {
         return access;
     }
 
@@ -110,13 +110,13 @@ public final class CriRuntime implements ContainerRuntime, AutoCloseable {
         if (start instanceof Started
                 && (!"Always".equals(pod.getSpec().getRestartPolicy())
                         || pod.getSpec().getInitContainers().contains(container))) {
-            relist.hurry();
+            generator.hurry();
         }
         return start;
     }
 
     @Override
-    public State look(Pod pod, Container container, ContainerStatus reported, Instant now) {
+    public State inspect(Pod pod, Container container, ContainerStatus reported, Instant now) {
         return of(pod).look(pod, container, reported, now);
     }
 
@@ -133,7 +133,7 @@ public final class CriRuntime implements ContainerRuntime, AutoCloseable {
     private String latest(Pod pod, Container container) {
         return cri.containers(pod.getMetadata().getUid()).stream()
                 .filter(each -> each.name().equals(container.getName()))
-                .map(Cri.ContainerItem::id)
+                .map(CriClient.ContainerItem::id)
                 .reduce("missing", (earlier, later) -> later);
     }
 
@@ -175,11 +175,11 @@ public final class CriRuntime implements ContainerRuntime, AutoCloseable {
     }
 
     /** Removes a pod's containers, sandboxes, mounts and files. */
-    public static void remove(Cri cri, NodeDirectory directory, Owner owner) throws IOException {
+    public static void remove(CriClient cri, NodeDirectory directory, Owner owner) throws IOException {
         cri.containers(owner.uid()).stream()
-                .filter(each -> each.phase() == Cri.Phase.RUNNING)
+                .filter(each -> each.phase() == CriClient.Phase.RUNNING)
                 .forEach(each -> cri.stopContainer(each.id(), ORPHAN_GRACE));
-        for (Cri.SandboxItem sandbox : cri.sandboxes(owner.uid())) {
+        for (CriClient.SandboxItem sandbox : cri.sandboxes(owner.uid())) {
             cri.stopSandbox(sandbox.id());
             cri.removeSandbox(sandbox.id());
         }
@@ -205,10 +205,10 @@ public final class CriRuntime implements ContainerRuntime, AutoCloseable {
     }
 
     private void rotateLogs() throws IOException {
-        for (Cri.ContainerItem container : cri.containers("")) {
-            if (container.phase() == Cri.Phase.RUNNING) {
+        for (CriClient.ContainerItem container : cri.containers("")) {
+            if (container.phase() == CriClient.Phase.RUNNING) {
                 Path logs = node.directory().of(container.owner()).resolve("logs");
-                new LogFile(logs.resolve(container.name()).resolve(container.attempt() + ".log"))
+                new CriLogFile(logs.resolve(container.name()).resolve(container.attempt() + ".log"))
                         .rotate(() -> cri.reopenLog(container.id()));
             }
         }

@@ -1,6 +1,6 @@
 package io.davit.containers.pods;
 
-import io.davit.containers.cri.Cri;
+import io.davit.containers.cri.CriClient;
 import io.davit.containers.network.NodeNetwork;
 import io.davit.containers.settings.NodeSettings;
 import io.davit.containers.volumes.NodeDirectory;
@@ -17,7 +17,7 @@ import java.util.Map;
 public record NodeContext(
         Cluster cluster,
         NodeSettings settings,
-        Cri cri,
+        CriClient cri,
         NodeNetwork network,
         Map<String, Quantity> allocatable,
         String cgroupParent) {

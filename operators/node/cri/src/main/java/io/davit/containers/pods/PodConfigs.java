@@ -1,21 +1,21 @@
 package io.davit.containers.pods;
 
-import io.davit.containers.cri.Cri;
-import io.davit.containers.cri.Cri.Owner;
+import io.davit.containers.cri.CriClient;
+import io.davit.containers.cri.CriClient.Owner;
 import io.davit.containers.cri.CriProto.ContainerConfig;
 import io.davit.containers.cri.CriProto.LinuxContainerConfig;
 import io.davit.containers.cri.CriProto.LinuxContainerResources;
 import io.davit.containers.cri.CriProto.Mount;
 import io.davit.containers.cri.CriProto.PodSandboxConfig;
 import io.davit.containers.cri.CriProto.PortMapping;
-import io.davit.containers.linux.Host;
+import io.davit.containers.linux.HostInfo;
 import io.davit.containers.linux.NodeException;
 import io.davit.containers.linux.ResolvConf;
 import io.davit.containers.volumes.PodVolumes;
-import io.davit.network.policy.Port;
+import io.davit.network.policy.DestinationPort;
 import io.davit.node.access.PodContainers;
-import io.davit.node.configuration.Environment;
-import io.davit.operator.runtime.match.Requests;
+import io.davit.node.configuration.ContainerEnvironment;
+import io.davit.operator.runtime.match.PodRequests;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerPort;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
@@ -44,19 +44,20 @@ final class PodConfigs {
     private final Pod pod;
     private final NodeContext node;
     private final Path directory;
-    private final Security security;
+    private final SecurityContextMapper security;
 
     PodConfigs(Pod pod, NodeContext node) {
         this.pod = pod;
         this.node = node;
         this.directory = node.directory().of(pod);
-        this.security = new Security(pod, node.settings().directory().resolve("seccomp"));
+        this.security =
+                new SecurityContextMapper(pod, node.settings().directory().resolve("seccomp"));
     }
 
     /** Returns the {@code PodSandboxConfig}. */
     PodSandboxConfig sandbox(int attempt) {
         ObjectMeta meta = pod.getMetadata();
-        PodNames names = new PodNames(pod);
+        PodDnsSettings names = new PodDnsSettings(pod);
         ResolvConf resolver = names.resolver(
                 node.network().dnsAddress(), ResolvConf.read(node.settings().resolvConf()));
         Map<String, String> labels = new TreeMap<>(meta.getLabels());
@@ -79,15 +80,15 @@ final class PodConfigs {
                 .setCgroupParent(node.cgroupParent())
                 .setSecurityContext(security.ofSandbox())
                 .putAllSysctls(security.sysctls());
-        Port.declared(pod)
+        DestinationPort.declared(pod)
                 .filter(port -> port.getHostPort() != null)
                 .forEach(port -> config.addPortMappings(mapping(port)));
         return config.build();
     }
 
     /** Returns the {@code ContainerConfig}. */
-    ContainerConfig container(Container container, int attempt, Cri.Image image, PodVolumes volumes) {
-        Environment environment = Environment.of(
+    ContainerConfig container(Container container, int attempt, CriClient.Image image, PodVolumes volumes) {
+        ContainerEnvironment environment = ContainerEnvironment.of(
                 node.cluster().api(), pod, container, node.network().state().services(), node.allocatable());
         Map<String, String> labels = new TreeMap<>(Owner.of(pod).labels());
         labels.put("io.kubernetes.container.name", container.getName());
@@ -121,7 +122,8 @@ final class PodConfigs {
         return podDirectory.resolve("containers").resolve(container).resolve(attempt + ".message");
     }
 
-    private List<Mount.Builder> mounts(Container container, int attempt, Environment environment, PodVolumes volumes) {
+    private List<Mount.Builder> mounts(
+            Container container, int attempt, ContainerEnvironment environment, PodVolumes volumes) {
         Map<String, Mount.Builder> mounts = new LinkedHashMap<>();
         for (VolumeMount mount : container.getVolumeMounts()) {
             String subPath = mount.getSubPathExpr() != null
@@ -154,7 +156,7 @@ final class PodConfigs {
             Path hosts = message.resolveSibling("hosts");
             Files.setAttribute(
                     Files.writeString(
-                            hosts, new PodNames(pod).hosts(pod.getStatus().getPodIP())),
+                            hosts, new PodDnsSettings(pod).hosts(pod.getStatus().getPodIP())),
                     "unix:mode",
                     0644);
             mounts.putIfAbsent("/etc/hosts", mount("/etc/hosts", hosts, false));
@@ -173,7 +175,7 @@ final class PodConfigs {
 
     private static PortMapping.Builder mapping(ContainerPort port) {
         return PortMapping.newBuilder()
-                .setProtocol(List.of("TCP", "UDP", "SCTP").indexOf(Port.protocol(port)))
+                .setProtocol(List.of("TCP", "UDP", "SCTP").indexOf(DestinationPort.protocol(port)))
                 .setContainerPort(port.getContainerPort())
                 .setHostPort(port.getHostPort())
                 .setHostIp(Objects.requireNonNullElse(port.getHostIP(), ""));
@@ -193,20 +195,20 @@ final class PodConfigs {
     /** Returns the {@code LinuxContainerResources}. Pod-level limits apply to each container that has none. */
     private LinuxContainerResources.Builder resources(Container container) {
         ResourceRequirements own = Objects.requireNonNullElseGet(container.getResources(), ResourceRequirements::new);
-        Map<String, Long> requests = Requests.amounts(own.getRequests());
-        Map<String, Long> limits = new HashMap<>(Requests.amounts(
+        Map<String, Long> requests = PodRequests.amounts(own.getRequests());
+        Map<String, Long> limits = new HashMap<>(PodRequests.amounts(
                 pod.getSpec().getResources() == null
                         ? null
                         : pod.getSpec().getResources().getLimits()));
-        limits.putAll(Requests.amounts(own.getLimits()));
-        long milliCores = limits.getOrDefault(Requests.CPU, 0L);
-        long memory = limits.getOrDefault(Requests.MEMORY, 0L);
+        limits.putAll(PodRequests.amounts(own.getLimits()));
+        long milliCores = limits.getOrDefault(PodRequests.CPU, 0L);
+        long memory = limits.getOrDefault(PodRequests.MEMORY, 0L);
         return LinuxContainerResources.newBuilder()
                 .setCpuPeriod(CPU_PERIOD)
                 .setCpuQuota(milliCores == 0 ? 0 : Math.max(1_000, milliCores * CPU_PERIOD / 1_000))
-                .setCpuShares(Math.clamp(requests.getOrDefault(Requests.CPU, 0L) * 1024 / 1_000, 2, 262_144))
+                .setCpuShares(Math.clamp(requests.getOrDefault(PodRequests.CPU, 0L) * 1024 / 1_000, 2, 262_144))
                 .setMemoryLimitInBytes(memory)
-                .setOomScoreAdj(oomScore(requests.getOrDefault(Requests.MEMORY, 0L)))
+                .setOomScoreAdj(oomScore(requests.getOrDefault(PodRequests.MEMORY, 0L)))
                 .setMemorySwapLimitInBytes(memory); // no swap
     }
 
@@ -215,7 +217,7 @@ final class PodConfigs {
         return switch (String.valueOf(pod.getStatus().getQosClass())) {
             case "Guaranteed" -> -997;
             case "BestEffort" -> 1_000;
-            default -> Math.clamp(1_000 - 1_000 * requested / Host.memory(), 3, 999);
+            default -> Math.clamp(1_000 - 1_000 * requested / HostInfo.memory(), 3, 999);
         };
     }
 }

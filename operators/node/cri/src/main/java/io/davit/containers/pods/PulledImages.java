@@ -1,6 +1,6 @@
 package io.davit.containers.pods;
 
-import io.davit.containers.cri.Cri;
+import io.davit.containers.cri.CriClient;
 import java.io.IOException;
 import java.nio.file.FileStore;
 import java.nio.file.Files;
@@ -28,9 +28,9 @@ final class PulledImages {
     private static final Duration MINIMUM_AGE = Duration.ofMinutes(2);
 
     private final Path directory;
-    private final Cri cri;
+    private final CriClient cri;
 
-    PulledImages(Path directory, Cri cri) {
+    PulledImages(Path directory, CriClient cri) {
         this.directory = directory;
         this.cri = cri;
     }
@@ -55,9 +55,10 @@ final class PulledImages {
     }
 
     private void free(long bytes, Instant now) throws IOException {
-        Set<String> inUse =
-                cri.containers("").stream().map(Cri.ContainerItem::imageId).collect(Collectors.toSet());
-        for (Cri.Image image : unused(cri.images(), inUse, bytes, now)) {
+        Set<String> inUse = cri.containers("").stream()
+                .map(CriClient.ContainerItem::imageId)
+                .collect(Collectors.toSet());
+        for (CriClient.Image image : unused(cri.images(), inUse, bytes, now)) {
             LOG.info("Removing image {} to free {} bytes", image.names(), image.size());
             cri.removeImage(image.id());
             Files.delete(directory.resolve(image.id()));
@@ -65,12 +66,12 @@ final class PulledImages {
     }
 
     /** Returns the images to remove to free the given number of bytes. */
-    List<Cri.Image> unused(List<Cri.Image> all, Set<String> inUse, long bytes, Instant now) {
-        ToLongFunction<Cri.Image> pulledAt =
+    List<CriClient.Image> unused(List<CriClient.Image> all, Set<String> inUse, long bytes, Instant now) {
+        ToLongFunction<CriClient.Image> pulledAt =
                 image -> directory.resolve(image.id()).toFile().lastModified();
-        List<Cri.Image> chosen = new ArrayList<>();
+        List<CriClient.Image> chosen = new ArrayList<>();
         long missing = bytes;
-        for (Cri.Image image :
+        for (CriClient.Image image :
                 all.stream().sorted(Comparator.comparingLong(pulledAt)).toList()) {
             long at = pulledAt.applyAsLong(image);
             boolean used = inUse.contains(image.id()) || image.names().stream().anyMatch(inUse::contains);

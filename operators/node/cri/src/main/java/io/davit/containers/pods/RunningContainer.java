@@ -19,7 +19,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** The background tasks of one container instance: probing it and stopping it. */
-final class RunningContainer implements Probes.Listener, AutoCloseable {
+final class RunningContainer implements Prober.Listener, AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(RunningContainer.class);
     private static final long SHORTEST_GRACE = 2;
@@ -29,9 +29,9 @@ final class RunningContainer implements Probes.Listener, AutoCloseable {
     private final Pod pod;
     private final Container container;
     private final String id;
-    private final Actions actions;
+    private final HandlerRunner handlerRunner;
     private final List<Thread> stopping = new ArrayList<>();
-    private @Nullable Probes probes;
+    private @Nullable Prober probes;
     private Instant deadline = Instant.MAX;
 
     RunningContainer(NodeContext node, Pod pod, Container container, String id) {
@@ -39,7 +39,7 @@ final class RunningContainer implements Probes.Listener, AutoCloseable {
         this.pod = pod;
         this.container = container;
         this.id = id;
-        this.actions = new Actions(
+        this.handlerRunner = new HandlerRunner(
                 node.cri(),
                 container,
                 id,
@@ -49,7 +49,7 @@ final class RunningContainer implements Probes.Listener, AutoCloseable {
     /** Returns the container's state. The first call starts the probes. */
     synchronized ContainerRuntime.Running state(ContainerStatus reported) {
         if (probes == null && stopping.isEmpty()) {
-            probes = new Probes(container, reported, actions::probe, this, node.cluster()::now);
+            probes = new Prober(container, reported, handlerRunner::probe, this, node.cluster()::now);
         }
         boolean finishes =
                 pod.getSpec().getInitContainers().contains(container) && !"Always".equals(container.getRestartPolicy());
@@ -65,7 +65,7 @@ final class RunningContainer implements Probes.Listener, AutoCloseable {
         LifecycleHandler hook = container.getLifecycle() == null
                 ? null
                 : container.getLifecycle().getPostStart();
-        if (hook != null && actions.hook(hook, Duration.ofMinutes(10)).isPresent()) {
+        if (hook != null && handlerRunner.hook(hook, Duration.ofMinutes(10)).isPresent()) {
             node.events(pod).warning("FailedPostStartHook", "PostStartHook failed");
             restart("FailedPostStartHook", null);
         }
@@ -107,7 +107,7 @@ final class RunningContainer implements Probes.Listener, AutoCloseable {
             if (withHook
                     && hook != null
                     && left(by) > 0
-                    && actions.hook(hook, Duration.ofSeconds(left(by))).isPresent()) {
+                    && handlerRunner.hook(hook, Duration.ofSeconds(left(by))).isPresent()) {
                 node.events(pod).warning("FailedPreStopHook", "PreStopHook failed");
             }
             while (!signal(by)) {

@@ -2,21 +2,21 @@ package io.davit.containers.pods;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.davit.containers.cri.Cri;
-import io.davit.containers.cri.Cri.ContainerDetails;
-import io.davit.containers.cri.Cri.ContainerItem;
-import io.davit.containers.cri.Cri.Phase;
-import io.davit.containers.cri.Cri.SandboxItem;
+import io.davit.containers.cri.CriClient;
+import io.davit.containers.cri.CriClient.ContainerDetails;
+import io.davit.containers.cri.CriClient.ContainerItem;
+import io.davit.containers.cri.CriClient.Phase;
+import io.davit.containers.cri.CriClient.SandboxItem;
 import io.davit.containers.cri.CriException;
 import io.davit.containers.linux.NodeException;
 import io.davit.containers.volumes.PodVolumes;
-import io.davit.containers.volumes.Sources;
-import io.davit.network.state.Addresses;
+import io.davit.containers.volumes.VolumeSourceCache;
+import io.davit.network.state.IpAddresses;
 import io.davit.node.ContainerRuntime.Ended;
 import io.davit.node.ContainerRuntime.Prepared;
-import io.davit.node.ContainerRuntime.Refused;
 import io.davit.node.ContainerRuntime.Sandbox;
 import io.davit.node.ContainerRuntime.Start;
+import io.davit.node.ContainerRuntime.StartFailed;
 import io.davit.node.ContainerRuntime.Started;
 import io.davit.node.ContainerRuntime.State;
 import io.davit.node.ContainerRuntime.Unprepared;
@@ -53,10 +53,10 @@ final class RunningPod implements AutoCloseable {
     private static final int KILLED = 137;
 
     private final NodeContext node;
-    private final Cri cri;
+    private final CriClient cri;
     private final String scheme;
     private final PodVolumes volumes;
-    private final Pulls pulls;
+    private final ImagePuller pulls;
     private final Map<String, RunningContainer> running = new ConcurrentHashMap<>();
 
     /** The last seen state of the pod, once its volumes are set up. */
@@ -84,7 +84,7 @@ final class RunningPod implements AutoCloseable {
         this.cri = node.cri();
         this.scheme = scheme;
         this.volumes = new PodVolumes(node.cluster().api(), node.directory(), node.allocatable());
-        this.pulls = new Pulls(node, pulled);
+        this.pulls = new ImagePuller(node, pulled);
     }
 
     /**
@@ -154,7 +154,7 @@ final class RunningPod implements AutoCloseable {
     }
 
     private Optional<String> address(Pod pod, SandboxItem of) {
-        return Optional.of(Addresses.sharesNodesNetwork(pod) ? node.settings().address() : cri.address(of.id()))
+        return Optional.of(IpAddresses.sharesNodesNetwork(pod) ? node.settings().address() : cri.address(of.id()))
                 .filter(text -> !text.isEmpty());
     }
 
@@ -165,7 +165,7 @@ final class RunningPod implements AutoCloseable {
         }
         int attempt = sandboxes.isEmpty() ? 0 : sandboxes.getLast().attempt() + 1;
         String id = cri.runSandbox(new PodConfigs(pod, node).sandbox(attempt), handler(pod));
-        return new SandboxItem(id, Cri.Owner.of(pod), attempt, true);
+        return new SandboxItem(id, CriClient.Owner.of(pod), attempt, true);
     }
 
     private String handler(Pod pod) {
@@ -222,7 +222,7 @@ final class RunningPod implements AutoCloseable {
                 && (!details.reason().equals("StartError") || details.message().contains("context canceled"));
     }
 
-    private Start create(Pod pod, Container container, int attempt, Cri.Image image) {
+    private Start create(Pod pod, Container container, int attempt, CriClient.Image image) {
         SandboxItem current = Objects.requireNonNull(sandbox, "the agent asks for the sandbox first");
         PodConfigs configs = new PodConfigs(pod, node);
         String id;
@@ -232,12 +232,12 @@ final class RunningPod implements AutoCloseable {
                     configs.container(container, attempt, image, volumes),
                     configs.sandbox(current.attempt()));
         } catch (NodeException e) {
-            return new Refused("CreateContainerConfigError", String.valueOf(e.getMessage()));
+            return new StartFailed("CreateContainerConfigError", String.valueOf(e.getMessage()));
         } catch (CriException e) {
             if (e.isUnavailable()) {
                 throw e;
             }
-            return new Refused("CreateContainerError", String.valueOf(e.getMessage()));
+            return new StartFailed("CreateContainerError", String.valueOf(e.getMessage()));
         }
         starts.add(Map.entry("Created", "Container created"));
         Start start = run(pod, container, id);
@@ -260,7 +260,7 @@ final class RunningPod implements AutoCloseable {
             if (cri.container(id)
                     .filter(details -> details.phase() == Phase.CREATED)
                     .isPresent()) {
-                return new Refused("RunContainerError", String.valueOf(e.getMessage()));
+                return new StartFailed("RunContainerError", String.valueOf(e.getMessage()));
             }
             recordStarts(pod);
             node.events(pod).warning("Failed", "Error: " + e.getMessage()); // it has terminated with StartError
@@ -284,7 +284,7 @@ final class RunningPod implements AutoCloseable {
         for (ContainerItem old : before.subList(0, Math.max(0, before.size() - (KEPT_RUNS - 1)))) {
             Optional<ContainerDetails> details = cri.container(old.id());
             cri.removeContainer(old.id());
-            details.ifPresent(found -> new LogFile(found.log()).delete());
+            details.ifPresent(found -> new CriLogFile(found.log()).delete());
             var _ = PodConfigs.terminationLog(node.directory().of(pod), old.name(), old.attempt())
                     .toFile()
                     .delete();
@@ -356,7 +356,7 @@ final class RunningPod implements AutoCloseable {
             boolean fromLog = written.isEmpty()
                     && details.exitCode() != 0
                     && "FallbackToLogsOnError".equals(container.getTerminationMessagePolicy());
-            return fromLog ? new LogFile(details.log()).end() : written;
+            return fromLog ? new CriLogFile(details.log()).end() : written;
         } catch (IOException e) {
             return "";
         }
@@ -367,7 +367,7 @@ final class RunningPod implements AutoCloseable {
     }
 
     /** Refreshes the pod's volumes. Thread-safe. */
-    void refreshVolumes(Sources sources) {
+    void refreshVolumes(VolumeSourceCache sources) {
         Pod pod = mounted;
         if (pod != null) {
             volumes.refresh(pod, sources, node.cluster().now())

@@ -24,5 +24,5 @@ public record NodeSettings(
         Path resolvConf,
         String cgroupRoot,
         int maxPods,
-        Thresholds eviction,
+        EvictionThresholds eviction,
         Optional<Path> staticPods) {}

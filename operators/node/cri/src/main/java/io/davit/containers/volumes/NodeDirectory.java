@@ -1,6 +1,6 @@
 package io.davit.containers.volumes;
 
-import io.davit.containers.cri.Cri.Owner;
+import io.davit.containers.cri.CriClient.Owner;
 import io.davit.containers.linux.NodeException;
 import io.davit.operator.runtime.watch.Key;
 import io.fabric8.kubernetes.api.model.Pod;

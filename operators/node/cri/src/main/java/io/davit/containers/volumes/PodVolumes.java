@@ -2,7 +2,7 @@ package io.davit.containers.volumes;
 
 import io.davit.containers.linux.Mounts;
 import io.davit.containers.linux.NodeException;
-import io.davit.containers.volumes.AtomicFiles.Content;
+import io.davit.containers.volumes.AtomicWriter.Content;
 import io.davit.operator.runtime.api.ApiClient;
 import io.davit.operator.runtime.api.Kind;
 import io.fabric8.kubernetes.api.model.HostPathVolumeSource;
@@ -41,7 +41,7 @@ public final class PodVolumes {
     private final ApiClient api;
     private final NodeDirectory node;
     private final Map<String, Quantity> allocatable;
-    private final Tokens tokens;
+    private final TokenCache tokens;
     private final Map<String, Source> ready = new ConcurrentHashMap<>();
     private final Map<String, Map<String, Content>> written = new HashMap<>();
     private boolean closed;
@@ -53,7 +53,7 @@ public final class PodVolumes {
         this.api = api;
         this.node = node;
         this.allocatable = allocatable;
-        this.tokens = new Tokens(api);
+        this.tokens = new TokenCache(api);
     }
 
     /**
@@ -71,7 +71,7 @@ public final class PodVolumes {
     }
 
     private synchronized void setUp(Pod pod, Predicate<Volume> which, Instant now) {
-        Sources sources = new Sources(api);
+        VolumeSourceCache sources = new VolumeSourceCache(api);
         for (Volume volume : pod.getSpec().getVolumes()) {
             try {
                 if (which.test(volume) && !ready.containsKey(volume.getName())) {
@@ -90,11 +90,11 @@ public final class PodVolumes {
      *
      * @return the failures
      */
-    public synchronized List<String> refresh(Pod pod, Sources sources, Instant now) {
+    public synchronized List<String> refresh(Pod pod, VolumeSourceCache sources, Instant now) {
         List<String> failures = new ArrayList<>();
         for (Volume volume : pod.getSpec().getVolumes()) {
             try {
-                if (!closed && Projection.of(volume).isPresent()) {
+                if (!closed && ProjectedFiles.of(volume).isPresent()) {
                     setUp(pod, volume, sources, now);
                 }
             } catch (IOException | NodeException | KubernetesClientException e) {
@@ -133,16 +133,16 @@ public final class PodVolumes {
         return "MountVolume.SetUp failed for volume \"%s\" ".formatted(volume.getName());
     }
 
-    private Source setUp(Pod pod, Volume volume, Sources sources, Instant now) throws IOException {
+    private Source setUp(Pod pod, Volume volume, VolumeSourceCache sources, Instant now) throws IOException {
         Path own = node.of(pod).resolve("volumes").resolve(volume.getName());
-        Optional<ProjectedVolumeSource> projected = Projection.of(volume);
+        Optional<ProjectedVolumeSource> projected = ProjectedFiles.of(volume);
         if (projected.isPresent()) {
-            Map<String, Content> files = new Projection(
+            Map<String, Content> files = new ProjectedFiles(
                             pod, sources, wanted -> tokens.of(pod, wanted, now), allocatable)
                     .files(projected.get());
             if (!files.equals(written.get(volume.getName()))) {
                 Mounts.tmpfs(Files.createDirectories(own), 0); // secrets never reach the disk
-                AtomicFiles.write(own, files, fsGroup(pod), now);
+                AtomicWriter.write(own, files, fsGroup(pod), now);
                 written.put(volume.getName(), files);
             }
             return new Source(own, true);

@@ -2,7 +2,7 @@ package io.davit.containers.network;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.davit.network.policy.Allowance;
+import io.davit.network.policy.AllowedTraffic;
 import io.davit.network.policy.Direction;
 import java.util.List;
 import java.util.Map;
@@ -22,8 +22,8 @@ class IptablesFilterTest {
             COMMIT
             """;
 
-    private static Map<String, Map<String, List<String>>> chains(Allowance... allowed) {
-        return IptablesChains.of(new Traffic(
+    private static Map<String, Map<String, List<String>>> chains(AllowedTraffic... allowed) {
+        return IptablesChains.of(new PacketFilterState(
                 "10.244.0.1",
                 List.of("10.244.0.0/24"),
                 List.of(),
@@ -55,8 +55,8 @@ class IptablesFilterTest {
     @Test
     void anExceptedAddressMayStillBeAllowedByALaterRule() {
         Map<String, List<String>> filter = chains(
-                        new Allowance(Set.of("10.0.0.0/8"), Set.of("10.1.0.0/16"), "", 0, 65_535),
-                        new Allowance(Set.of("10.1.0.7"), Set.of(), "TCP", 80, 80))
+                        new AllowedTraffic(Set.of("10.0.0.0/8"), Set.of("10.1.0.0/16"), "", 0, 65_535),
+                        new AllowedTraffic(Set.of("10.1.0.7"), Set.of(), "TCP", 80, 80))
                 .get("filter");
 
         assertThat(filter)

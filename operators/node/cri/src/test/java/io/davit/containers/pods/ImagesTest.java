@@ -3,7 +3,7 @@ package io.davit.containers.pods;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.davit.containers.cri.Cri;
+import io.davit.containers.cri.CriClient;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.SecretBuilder;
 import java.io.IOException;
@@ -61,7 +61,7 @@ class ImagesTest {
     @Test
     void onlyOldPulledUnusedImagesAreCollectedAndNoMoreThanNeeded(@TempDir Path folder) throws IOException {
         Instant now = Instant.parse("2026-01-01T12:00:00Z");
-        try (Cri unconnected = new Cri(folder.resolve("socket"))) {
+        try (CriClient unconnected = new CriClient(folder.resolve("socket"))) {
             PulledImages pulled = new PulledImages(folder, unconnected);
             for (Map.Entry<String, Integer> age : Map.of("used", 50, "oldest", 40, "older", 30, "old", 20, "new", 1)
                     .entrySet()) {
@@ -69,15 +69,15 @@ class ImagesTest {
                 Files.setLastModifiedTime(
                         folder.resolve(age.getKey()), FileTime.from(now.minus(Duration.ofMinutes(age.getValue()))));
             }
-            List<Cri.Image> all = Stream.of("loaded", "new", "old", "older", "oldest", "used")
-                    .map(id -> new Cri.Image(id, List.of(), 10, Optional.empty(), ""))
+            List<CriClient.Image> all = Stream.of("loaded", "new", "old", "older", "oldest", "used")
+                    .map(id -> new CriClient.Image(id, List.of(), 10, Optional.empty(), ""))
                     .toList();
 
             assertThat(pulled.unused(all, Set.of("used"), 15, now))
-                    .extracting(Cri.Image::id)
+                    .extracting(CriClient.Image::id)
                     .containsExactly("oldest", "older");
             assertThat(pulled.unused(all, Set.of("used"), 1_000, now))
-                    .extracting(Cri.Image::id)
+                    .extracting(CriClient.Image::id)
                     .containsExactly("oldest", "older", "old");
         }
     }

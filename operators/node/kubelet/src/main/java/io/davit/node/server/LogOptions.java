@@ -14,7 +14,7 @@ record LogOptions(
         OptionalLong sinceSeconds,
         String sinceTime) {
 
-    static LogOptions of(Exchange request) {
+    static LogOptions of(KubeletExchange request) {
         return new LogOptions(
                 request.flag("follow"),
                 request.flag("previous"),
@@ -32,7 +32,8 @@ record LogOptions(
         try {
             return sinceTime.isEmpty() ? Instant.EPOCH : Instant.parse(sinceTime);
         } catch (DateTimeParseException e) {
-            throw Refusal.badRequest("sinceTime must be a timestamp such as 2026-01-31T10:00:00Z, not " + sinceTime);
+            throw HttpStatusException.badRequest(
+                    "sinceTime must be a timestamp such as 2026-01-31T10:00:00Z, not " + sinceTime);
         }
     }
 }

@@ -1,7 +1,7 @@
 package io.davit.node.server;
 
-import io.davit.node.access.ContainerRun;
-import io.davit.node.access.LogLines;
+import io.davit.node.access.ContainerInstance;
+import io.davit.node.access.LogConsumer;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -18,7 +18,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Writes the log lines that match a request's options. */
-final class LogWriter implements LogLines {
+final class LogWriter implements LogConsumer {
 
     /** The polling interval when following a log. */
     private static final Duration PAUSE = Duration.ofSeconds(1);
@@ -32,7 +32,7 @@ final class LogWriter implements LogLines {
             new DateTimeFormatterBuilder().appendInstant(9).toFormatter();
 
     private final LogOptions options;
-    private final Supplier<ContainerRun> run;
+    private final Supplier<ContainerInstance> run;
     private final InstantSource clock;
     private final OutputStream to;
     private final Deque<byte[]> tail = new ArrayDeque<>();
@@ -45,7 +45,7 @@ final class LogWriter implements LogLines {
     private boolean last;
 
     /** Thrown when the requested byte limit is reached. */
-    static final class Enough extends IOException {
+    static final class LimitReached extends IOException {
 
         private static final long serialVersionUID = 1;
     }
@@ -53,7 +53,7 @@ final class LogWriter implements LogLines {
     /**
      * @param run supplies the current state of the container instance
      */
-    LogWriter(LogOptions options, Supplier<ContainerRun> run, InstantSource clock, OutputStream to) {
+    LogWriter(LogOptions options, Supplier<ContainerInstance> run, InstantSource clock, OutputStream to) {
         this.options = options;
         this.run = run;
         this.clock = clock;
@@ -95,7 +95,7 @@ final class LogWriter implements LogLines {
         left -= length;
         if (left == 0) {
             flush();
-            throw new Enough();
+            throw new LimitReached();
         }
         if (waiting.size() >= FULL) {
             flush();

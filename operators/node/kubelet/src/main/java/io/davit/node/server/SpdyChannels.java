@@ -9,20 +9,20 @@ import java.util.Map;
 import java.util.Set;
 
 /** The streams of an exec or attach session over SPDY, each identified by a header. */
-final class SpdyChannels implements Channels {
+final class SpdyChannels implements ExecChannels {
 
     private static final List<String> PROTOCOLS = List.of("v4.channel.k8s.io");
     private static final long PATIENCE_SECONDS = 30;
 
-    private final Exchange request;
+    private final KubeletExchange request;
     private final Map<String, SpdyStreams.Stream> streams = new HashMap<>();
 
-    private SpdyChannels(Exchange request) {
+    private SpdyChannels(KubeletExchange request) {
         this.request = request;
     }
 
     /** Waits until the client has opened these streams. */
-    static SpdyChannels open(Exchange request, Upgrade upgrade, Set<String> names)
+    static SpdyChannels open(KubeletExchange request, ProtocolUpgrade upgrade, Set<String> names)
             throws IOException, InterruptedException {
         SpdyStreams opened = new SpdyStreams(request.outlet());
         upgrade.toSpdy(PROTOCOLS, opened);
@@ -54,6 +54,6 @@ final class SpdyChannels implements Channels {
         for (SpdyStreams.Stream stream : streams.values()) {
             stream.close();
         }
-        Upgrade.awaitEnd(request.outlet().channel());
+        ProtocolUpgrade.awaitEnd(request.outlet().channel());
     }
 }

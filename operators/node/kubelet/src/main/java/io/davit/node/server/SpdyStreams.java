@@ -35,14 +35,14 @@ final class SpdyStreams extends SimpleChannelInboundHandler<SpdyFrame> {
 
     private static final int MOST = 2_000;
 
-    private final Outlet outlet;
-    private final Backlog backlog;
+    private final BlockingChannelWriter writer;
+    private final Backpressure backpressure;
     private final Map<Integer, Stream> streams = new ConcurrentHashMap<>();
     private final BlockingQueue<Stream> opened = new LinkedBlockingQueue<>();
 
-    SpdyStreams(Outlet outlet) {
-        this.outlet = outlet;
-        this.backlog = new Backlog(outlet.channel());
+    SpdyStreams(BlockingChannelWriter writer) {
+        this.writer = writer;
+        this.backpressure = new Backpressure(writer.channel());
     }
 
     /** One stream. Closing it ends the output and discards further input. */
@@ -50,7 +50,7 @@ final class SpdyStreams extends SimpleChannelInboundHandler<SpdyFrame> {
 
         private final int id;
         private final SpdyHeaders headers;
-        private final Inbox inbox = new Inbox(backlog);
+        private final InboundStream inboundStream = new InboundStream(backpressure);
 
         private Stream(int id, SpdyHeaders headers) {
             this.id = id;
@@ -63,18 +63,19 @@ final class SpdyStreams extends SimpleChannelInboundHandler<SpdyFrame> {
         }
 
         InputStream in() {
-            return inbox;
+            return inboundStream;
         }
 
         OutputStream out() {
-            return new Pieces(piece -> outlet.send(new DefaultSpdyDataFrame(id, Unpooled.wrappedBuffer(piece))));
+            return new ChunkedOutputStream(
+                    piece -> writer.send(new DefaultSpdyDataFrame(id, Unpooled.wrappedBuffer(piece))));
         }
 
         @Override
         public void close() throws IOException {
             if (streams.remove(id, this)) {
-                inbox.close();
-                outlet.send(new DefaultSpdyDataFrame(id).setLast(true));
+                inboundStream.close();
+                writer.send(new DefaultSpdyDataFrame(id).setLast(true));
             }
         }
     }
@@ -98,16 +99,16 @@ final class SpdyStreams extends SimpleChannelInboundHandler<SpdyFrame> {
             case SpdyDataFrame data -> {
                 Stream stream = streams.get(data.streamId());
                 if (stream != null) {
-                    stream.inbox.add(ByteBufUtil.getBytes(data.content()));
+                    stream.inboundStream.add(ByteBufUtil.getBytes(data.content()));
                     if (data.isLast()) {
-                        stream.inbox.end();
+                        stream.inboundStream.end();
                     }
                 }
             }
             case SpdyRstStreamFrame reset -> {
                 Stream stream = streams.remove(reset.streamId());
                 if (stream != null) {
-                    stream.inbox.end();
+                    stream.inboundStream.end();
                 }
             }
             case SpdyPingFrame ping -> context.writeAndFlush(new DefaultSpdyPingFrame(ping.id()));
@@ -126,7 +127,7 @@ final class SpdyStreams extends SimpleChannelInboundHandler<SpdyFrame> {
         Stream stream = new Stream(syn.streamId(), syn.headers());
         streams.put(syn.streamId(), stream);
         if (syn.isLast()) {
-            stream.inbox.end();
+            stream.inboundStream.end();
         }
         SpdySynReplyFrame reply = new DefaultSpdySynReplyFrame(syn.streamId());
         // Clients cannot parse a frame without headers.
@@ -137,7 +138,7 @@ final class SpdyStreams extends SimpleChannelInboundHandler<SpdyFrame> {
 
     @Override
     public void channelInactive(ChannelHandlerContext context) {
-        streams.values().forEach(stream -> stream.inbox.end());
+        streams.values().forEach(stream -> stream.inboundStream.end());
         context.fireChannelInactive();
     }
 }

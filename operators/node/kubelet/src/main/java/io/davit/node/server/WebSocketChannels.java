@@ -25,7 +25,7 @@ import java.util.concurrent.ConcurrentHashMap;
  * Multiplexes streams over a WebSocket: the first byte of each message is its channel. Since v5, channel 255 closes the
  * channel given in the next byte.
  */
-final class WebSocketChannels implements Channels {
+final class WebSocketChannels implements ExecChannels {
 
     static final List<String> PROTOCOLS = List.of("v5.channel.k8s.io", "v4.channel.k8s.io");
 
@@ -33,17 +33,17 @@ final class WebSocketChannels implements Channels {
     private static final int END = 255;
     private static final int LARGEST_MESSAGE = 4 << 20;
 
-    private final Outlet outlet;
-    private final Backlog backlog;
-    private final Map<Integer, Inbox> inboxes = new ConcurrentHashMap<>();
+    private final BlockingChannelWriter writer;
+    private final Backpressure backpressure;
+    private final Map<Integer, InboundStream> inboxes = new ConcurrentHashMap<>();
     private volatile boolean over;
 
-    private WebSocketChannels(Outlet outlet) {
-        this.outlet = outlet;
-        this.backlog = new Backlog(outlet.channel());
+    private WebSocketChannels(BlockingChannelWriter writer) {
+        this.writer = writer;
+        this.backpressure = new Backpressure(writer.channel());
     }
 
-    static WebSocketChannels open(Exchange request, Upgrade upgrade) throws InterruptedException {
+    static WebSocketChannels open(KubeletExchange request, ProtocolUpgrade upgrade) throws InterruptedException {
         WebSocketChannels channels = new WebSocketChannels(request.outlet());
         upgrade.toWebSocket(PROTOCOLS, new WebSocketFrameAggregator(LARGEST_MESSAGE), channels.new Frames());
         return channels;
@@ -58,12 +58,12 @@ final class WebSocketChannels implements Channels {
         return inbox(number);
     }
 
-    private Inbox inbox(int number) {
-        Inbox inbox = inboxes.computeIfAbsent(number, any -> new Inbox(backlog));
+    private InboundStream inbox(int number) {
+        InboundStream inboundStream = inboxes.computeIfAbsent(number, any -> new InboundStream(backpressure));
         if (over) {
-            inbox.end();
+            inboundStream.end();
         }
-        return inbox;
+        return inboundStream;
     }
 
     @Override
@@ -73,14 +73,15 @@ final class WebSocketChannels implements Channels {
 
     OutputStream out(int number) {
         byte[] prefix = {(byte) number};
-        return new Pieces(piece -> outlet.send(new BinaryWebSocketFrame(Unpooled.wrappedBuffer(prefix, piece))));
+        return new ChunkedOutputStream(
+                piece -> writer.send(new BinaryWebSocketFrame(Unpooled.wrappedBuffer(prefix, piece))));
     }
 
     @Override
     public void close() throws IOException {
-        outlet.send(new CloseWebSocketFrame(WebSocketCloseStatus.NORMAL_CLOSURE));
-        inboxes.values().forEach(Inbox::close);
-        Upgrade.awaitEnd(outlet.channel());
+        writer.send(new CloseWebSocketFrame(WebSocketCloseStatus.NORMAL_CLOSURE));
+        inboxes.values().forEach(InboundStream::close);
+        ProtocolUpgrade.awaitEnd(writer.channel());
     }
 
     /** Handles incoming frames on the event loop. */
@@ -117,7 +118,7 @@ final class WebSocketChannels implements Channels {
         @Override
         public void channelInactive(ChannelHandlerContext context) {
             over = true;
-            inboxes.values().forEach(Inbox::end);
+            inboxes.values().forEach(InboundStream::end);
             context.fireChannelInactive();
         }
     }

@@ -1,12 +1,12 @@
 package io.davit.node.simulation;
 
-import io.davit.node.access.ContainerRun;
-import io.davit.node.access.Surroundings;
-import io.davit.node.configuration.Environment;
-import io.davit.node.configuration.PodFields;
+import io.davit.node.access.ClusterView;
+import io.davit.node.access.ContainerInstance;
+import io.davit.node.configuration.ContainerEnvironment;
+import io.davit.node.configuration.DownwardApi;
 import io.davit.node.configuration.PodTokens;
+import io.davit.node.simulation.shell.ContainerFileSystem;
 import io.davit.node.simulation.shell.Disk;
-import io.davit.node.simulation.shell.Files;
 import io.davit.node.simulation.shell.Shell;
 import io.davit.operator.runtime.api.ApiClient;
 import io.fabric8.kubernetes.api.model.DownwardAPIVolumeFile;
@@ -36,14 +36,14 @@ final class PodFiles {
 
     private static final int USUAL_MODE = 0644;
 
-    private final Surroundings around;
+    private final ClusterView around;
 
     /** The writable disks, by pod UID and then by volume or container. */
     private final Map<String, Map<String, Disk>> written = new ConcurrentHashMap<>();
 
-    private final ClaimDisks claims = new ClaimDisks();
+    private final PvcDisks claims = new PvcDisks();
 
-    PodFiles(Surroundings around) {
+    PodFiles(ClusterView around) {
         this.around = around;
     }
 
@@ -52,7 +52,7 @@ final class PodFiles {
                 pod.getSpec().getHostname(), pod.getMetadata().getName());
     }
 
-    Files of(ContainerRun run) {
+    ContainerFileSystem of(ContainerInstance run) {
         forgetGonePods();
         return files(
                 run, written.computeIfAbsent(run.pod().getMetadata().getUid(), any -> new ConcurrentHashMap<>()), true);
@@ -60,11 +60,11 @@ final class PodFiles {
 
     /** An action on a container's files. */
     interface Use {
-        void with(Files files) throws IOException, InterruptedException;
+        void with(ContainerFileSystem files) throws IOException, InterruptedException;
     }
 
     /** Runs an action on the files as they were when the container started, and discards its writes. */
-    void forOnce(ContainerRun run, Use use) throws IOException, InterruptedException {
+    void forOnce(ContainerInstance run, Use use) throws IOException, InterruptedException {
         Map<String, Disk> disks = new HashMap<>();
         try {
             use.with(files(run, disks, false));
@@ -76,7 +76,7 @@ final class PodFiles {
     /**
      * @param lasting whether PVCs contain the files that were written to them
      */
-    private Files files(ContainerRun run, Map<String, Disk> disks, boolean lasting) {
+    private ContainerFileSystem files(ContainerInstance run, Map<String, Disk> disks, boolean lasting) {
         Pod pod = run.pod();
         ApiClient api = around.api(pod.getSpec().getNodeName());
         Disk own = disks.computeIfAbsent("container " + run.id(), any -> root(pod, run.started()));
@@ -96,7 +96,7 @@ final class PodFiles {
                         }
                     });
         }
-        return new Files(own, mounted);
+        return new ContainerFileSystem(own, mounted);
     }
 
     private void forgetGonePods() {
@@ -217,13 +217,13 @@ final class PodFiles {
 
         private Map<String, Supplier<byte[]>> texts(String name, List<KeyToPath> items) {
             Map<String, Supplier<byte[]>> all = new LinkedHashMap<>();
-            Environment.texts(api, pod, name).forEach((key, value) -> all.put(key, text(value)));
+            ContainerEnvironment.texts(api, pod, name).forEach((key, value) -> all.put(key, text(value)));
             return chosen(all, items);
         }
 
         private Map<String, Supplier<byte[]>> secrets(String name, List<KeyToPath> items) {
             Map<String, Supplier<byte[]>> all = new LinkedHashMap<>();
-            Environment.secrets(api, pod, name).forEach((key, value) -> all.put(key, () -> value));
+            ContainerEnvironment.secrets(api, pod, name).forEach((key, value) -> all.put(key, () -> value));
             return chosen(all, items);
         }
 
@@ -245,8 +245,8 @@ final class PodFiles {
             Map<String, Supplier<byte[]>> all = new LinkedHashMap<>();
             for (DownwardAPIVolumeFile item : items) {
                 String value = item.getFieldRef() != null
-                        ? PodFields.value(pod, item.getFieldRef().getFieldPath())
-                        : PodFields.resource(
+                        ? DownwardApi.value(pod, item.getFieldRef().getFieldPath())
+                        : DownwardApi.resource(
                                 pod, pod.getSpec().getContainers().getFirst(), item.getResourceFieldRef(), Map.of());
                 all.put(item.getPath(), text(Objects.requireNonNullElse(value, "")));
             }

@@ -1,18 +1,18 @@
 package io.davit.node.simulation;
 
-import io.davit.network.Sessions;
-import io.davit.node.access.ContainerRun;
-import io.davit.node.access.LogLines;
+import io.davit.network.EndpointSelector;
+import io.davit.node.access.ClusterView;
+import io.davit.node.access.ContainerInstance;
+import io.davit.node.access.ExecStreams;
+import io.davit.node.access.ExecStreams.Size;
+import io.davit.node.access.LogConsumer;
 import io.davit.node.access.PodAccess;
-import io.davit.node.access.Streams;
-import io.davit.node.access.Streams.Size;
-import io.davit.node.access.Surroundings;
-import io.davit.node.access.Usage;
-import io.davit.node.configuration.Environment;
-import io.davit.node.simulation.http.HttpPort;
-import io.davit.node.simulation.shell.Files;
-import io.davit.node.simulation.shell.Host;
+import io.davit.node.access.ResourceUsage;
+import io.davit.node.configuration.ContainerEnvironment;
+import io.davit.node.simulation.http.HttpConnectionHandler;
+import io.davit.node.simulation.shell.ContainerFileSystem;
 import io.davit.node.simulation.shell.Shell;
+import io.davit.node.simulation.shell.ShellEnvironment;
 import io.davit.operator.runtime.api.ApiClient;
 import io.davit.operator.runtime.api.Kind;
 import io.fabric8.kubernetes.api.model.Container;
@@ -43,45 +43,45 @@ final class SimulatedAccess implements PodAccess {
     /** The time span of a long log that is held in memory at once. */
     private static final Duration AT_ONCE = Duration.ofHours(1);
 
-    private final Surroundings around;
-    private final ObjIntConsumer<ContainerRun> ended;
+    private final ClusterView around;
+    private final ObjIntConsumer<ContainerInstance> ended;
     private final PodFiles files;
-    private final Servers servers;
-    private final Sessions sessions = new Sessions();
+    private final SimulatedServers servers;
+    private final EndpointSelector endpointSelector = new EndpointSelector();
 
     /**
      * @param ended receives the exit code of a container's main process
      */
-    SimulatedAccess(Surroundings around, ObjIntConsumer<ContainerRun> ended) {
+    SimulatedAccess(ClusterView around, ObjIntConsumer<ContainerInstance> ended) {
         this.around = around;
         this.ended = ended;
         this.files = new PodFiles(around);
-        this.servers = new Servers(around);
+        this.servers = new SimulatedServers(around);
     }
 
     @Override
-    public void logs(ContainerRun run, LogLines lines) throws IOException, InterruptedException {
+    public void logs(ContainerInstance run, LogConsumer lines) throws IOException, InterruptedException {
         List<String> command = MainProcess.of(run.container());
-        if (Journal.isWritten(run) || MainProcess.isInteractive(run.container()) || !Shell.knows(command)) {
+        if (SimulatedLog.isWritten(run) || MainProcess.isInteractive(run.container()) || !Shell.knows(command)) {
             tell(run, lines);
         } else {
             replay(run, command, lines);
         }
     }
 
-    private void tell(ContainerRun run, LogLines lines) throws IOException, InterruptedException {
-        Journal journal = Journal.of(run);
+    private void tell(ContainerInstance run, LogConsumer lines) throws IOException, InterruptedException {
+        SimulatedLog simulatedLog = SimulatedLog.of(run);
         Instant before = run.started().minusNanos(1);
         Instant told = lines.since().isAfter(before) ? lines.since().minusNanos(1) : before;
         for (Optional<Instant> until = lines.next(); until.isPresent(); until = lines.next()) {
             while (told.isBefore(until.get())) {
                 Instant from = told;
                 Instant to = from.plus(AT_ONCE).isBefore(until.get()) ? from.plus(AT_ONCE) : until.get();
-                List<Journal.Line> next = Stream.concat(
-                                journal.between(from, to).stream(), servers.visits(run.id(), from, to).stream())
-                        .sorted(Journal.BY_TIME)
+                List<SimulatedLog.Line> next = Stream.concat(
+                                simulatedLog.between(from, to).stream(), servers.visits(run.id(), from, to).stream())
+                        .sorted(SimulatedLog.BY_TIME)
                         .toList();
-                for (Journal.Line line : next) {
+                for (SimulatedLog.Line line : next) {
                     lines.line(line.time(), line.text());
                 }
                 told = to;
@@ -89,16 +89,17 @@ final class SimulatedAccess implements PodAccess {
         }
     }
 
-    private void replay(ContainerRun run, List<String> command, LogLines lines)
+    private void replay(ContainerInstance run, List<String> command, LogConsumer lines)
             throws IOException, InterruptedException {
-        Replay replay = new Replay(network(run), lines, run.started());
+        CommandReplay replay = new CommandReplay(network(run), lines, run.started());
         try {
             replay.reach(run.started());
-            Streams streams = new Streams(InputStream.nullInputStream(), replay, replay, false, () -> Size.USUAL);
+            ExecStreams streams =
+                    new ExecStreams(InputStream.nullInputStream(), replay, replay, false, () -> Size.USUAL);
             files.forOnce(run, found -> shell(run, found, replay, streams).exec(command));
             replay.close();
             replay.reach(Instant.MAX);
-        } catch (Replay.Enough e) {
+        } catch (CommandReplay.Stopped e) {
             // The rest is in the future, or after the container has terminated.
         } catch (UncheckedIOException e) {
             throw Objects.requireNonNull(e.getCause());
@@ -106,27 +107,30 @@ final class SimulatedAccess implements PodAccess {
     }
 
     @Override
-    public Usage usage() {
-        return new Load(around.pods());
+    public ResourceUsage usage() {
+        return new SimulatedUsage(around.pods());
     }
 
-    private Shell shell(ContainerRun run, Files found, Host host, Streams streams) {
+    private Shell shell(
+            ContainerInstance run, ContainerFileSystem found, ShellEnvironment shellEnvironment, ExecStreams streams) {
         Map<String, String> environment = variables(run.pod(), run.container());
         String directory = Objects.requireNonNullElse(run.container().getWorkingDir(), "/");
-        return new Shell(environment, directory, found, host, streams);
+        return new Shell(environment, directory, found, shellEnvironment, streams);
     }
 
     @Override
-    public int exec(ContainerRun run, List<String> command, Streams streams) throws IOException, InterruptedException {
+    public int exec(ContainerInstance run, List<String> command, ExecStreams streams)
+            throws IOException, InterruptedException {
         return shell(run, files.of(run), network(run), streams).exec(command);
     }
 
-    private Neighbourhood network(ContainerRun run) {
-        return new Neighbourhood(around, servers, sessions, run.pod());
+    private SimulatedNetwork network(ContainerInstance run) {
+        return new SimulatedNetwork(around, servers, endpointSelector, run.pod());
     }
 
     @Override
-    public void attach(ContainerRun run, Streams streams, LogLines printed) throws IOException, InterruptedException {
+    public void attach(ContainerInstance run, ExecStreams streams, LogConsumer printed)
+            throws IOException, InterruptedException {
         List<String> command = MainProcess.of(run.container());
         if (!MainProcess.isInteractive(run.container()) || !Shell.knows(command)) {
             logs(run, printed);
@@ -154,7 +158,7 @@ final class SimulatedAccess implements PodAccess {
                     "failed to connect to localhost:%d inside pod: dial tcp4 127.0.0.1:%d: connect: connection refused"
                             .formatted(port, port));
         }
-        HttpPort.serve(in, out, path -> servers.get(pod, port, path));
+        HttpConnectionHandler.serve(in, out, path -> servers.get(pod, port, path));
     }
 
     /** Returns the environment: the image's variables, then the container's. */
@@ -170,7 +174,8 @@ final class SimulatedAccess implements PodAccess {
         if (Boolean.TRUE.equals(container.getTty())) {
             all.put("TERM", "xterm");
         }
-        all.putAll(Environment.of(api, pod, container, services, Map.of()).variables());
+        all.putAll(
+                ContainerEnvironment.of(api, pod, container, services, Map.of()).variables());
         all.putIfAbsent("HOME", "/root");
         return all;
     }

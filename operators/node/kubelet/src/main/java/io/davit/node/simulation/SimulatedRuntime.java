@@ -2,8 +2,8 @@ package io.davit.node.simulation;
 
 import io.davit.model.name.Simulation;
 import io.davit.node.ContainerRuntime;
+import io.davit.node.access.ClusterView;
 import io.davit.node.access.PodAccess;
-import io.davit.node.access.Surroundings;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerStatus;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 
 /**
  * A container runtime that runs no processes: it computes each container's state from the time and the pod's {@link
- * Behaviour}. It keeps state only for interactive containers, so all others survive a restart of this process.
+ * ContainerBehavior}. It keeps state only for interactive containers, so all others survive a restart of this process.
  */
 public final class SimulatedRuntime implements ContainerRuntime {
 
@@ -43,7 +43,7 @@ public final class SimulatedRuntime implements ContainerRuntime {
     };
 
     @Override
-    public PodAccess access(Surroundings around) {
+    public PodAccess access(ClusterView around) {
         return new SimulatedAccess(around, (run, code) -> {
             synchronized (left) {
                 left.put(run.id(), Ended.with(code, around.now()));
@@ -59,26 +59,27 @@ public final class SimulatedRuntime implements ContainerRuntime {
     @Override
     public Start start(Pod pod, Container container, int attempt, Instant now) {
         if (!IMAGE.matcher(container.getImage()).matches()) {
-            return new Refused(
+            return new StartFailed(
                     "InvalidImageName",
                     "Failed to apply default image tag \"%s\": couldn't parse image name \"%s\": invalid reference format"
                             .formatted(container.getImage(), container.getImage()));
         }
         String registry = container.getImage().split("/", 2)[0].split(":", 2)[0];
         if (registry.endsWith(NOWHERE)) {
-            return new Refused(
+            return new StartFailed(
                     "ErrImagePull",
                     "failed to pull and unpack image \"%s\": failed to resolve reference: lookup %s: no such host"
                             .formatted(container.getImage(), registry));
         }
         try {
-            Instant start =
-                    begin(pod).orElse(now).plus(Behaviour.of(pod, container).startAfter());
+            Instant start = begin(pod)
+                    .orElse(now)
+                    .plus(ContainerBehavior.of(pod, container).startAfter());
             return start.isAfter(now)
                     ? new Preparing(start)
                     : new Started(Simulation.SCHEME + UUID.randomUUID(), container.getImage(), now);
-        } catch (Behaviour.Unreadable e) {
-            return new Refused("CreateContainerConfigError", String.valueOf(e.getMessage()));
+        } catch (ContainerBehavior.InvalidAnnotationException e) {
+            return new StartFailed("CreateContainerConfigError", String.valueOf(e.getMessage()));
         }
     }
 
@@ -86,11 +87,11 @@ public final class SimulatedRuntime implements ContainerRuntime {
      * Returns the container's behavior. An annotation that becomes invalid while the container is running does not
      * affect it.
      */
-    static Behaviour behaviour(Pod pod, Container container) {
+    static ContainerBehavior behaviour(Pod pod, Container container) {
         try {
-            return Behaviour.of(pod, container);
-        } catch (Behaviour.Unreadable e) {
-            return Behaviour.STAYS;
+            return ContainerBehavior.of(pod, container);
+        } catch (ContainerBehavior.InvalidAnnotationException e) {
+            return ContainerBehavior.STAYS;
         }
     }
 
@@ -101,51 +102,53 @@ public final class SimulatedRuntime implements ContainerRuntime {
     }
 
     @Override
-    public State look(Pod pod, Container container, ContainerStatus reported, Instant now) {
+    public State inspect(Pod pod, Container container, ContainerStatus reported, Instant now) {
         synchronized (left) {
             Ended ended = left.get(reported.getContainerID());
             if (ended != null) {
                 return ended;
             }
         }
-        Behaviour behaviour = behaviour(pod, container);
+        ContainerBehavior behavior = behaviour(pod, container);
         Instant start = Instant.parse(reported.getState().getRunning().getStartedAt());
-        Optional<Instant> end = behaviour.runFor().map(start::plus);
-        Health health = Health.of(container, behaviour, start);
-        Optional<Health.Failure> failure =
-                health.failure().filter(failed -> end.isEmpty() || failed.at().isBefore(end.get()));
+        Optional<Instant> end = behavior.runFor().map(start::plus);
+        ProbeTimeline probeTimeline = ProbeTimeline.of(container, behavior, start);
+        Optional<ProbeTimeline.Failure> failure = probeTimeline
+                .failure()
+                .filter(failed -> end.isEmpty() || failed.at().isBefore(end.get()));
         if (failure.isEmpty() && end.isPresent() && !end.get().isAfter(now)) {
-            return behaviour.ended(end.get());
+            return behavior.ended(end.get());
         }
         if (failure.isPresent() && !failure.get().at().isAfter(now)) {
-            Health.Failure failed = failure.get();
-            boolean listens = !failed.at().isBefore(health.answers());
+            ProbeTimeline.Failure failed = failure.get();
+            boolean listens = !failed.at().isBefore(probeTimeline.answers());
             return new Unhealthy(
                     failed.name(),
                     failed.probe(),
-                    Health.threshold(failed.probe()),
-                    ProbeAnswers.of(pod, container, failed.probe(), listens),
+                    ProbeTimeline.threshold(failed.probe()),
+                    ProbeMessages.of(pod, container, failed.probe(), listens),
                     failed.at());
         }
-        boolean ready = !health.ready().isAfter(now) && health.unready().isAfter(now);
+        boolean ready =
+                !probeTimeline.ready().isAfter(now) && probeTimeline.unready().isAfter(now);
         Optional<Instant> change = Stream.of(
-                        Stream.of(health.started(), health.ready(), health.unready()),
+                        Stream.of(probeTimeline.started(), probeTimeline.ready(), probeTimeline.unready()),
                         end.stream(),
-                        failure.map(Health.Failure::at).stream())
+                        failure.map(ProbeTimeline.Failure::at).stream())
                 .flatMap(times -> times)
                 .filter(time -> time.isAfter(now) && time.isBefore(Instant.MAX))
                 .min(Comparator.naturalOrder());
         return new Running(
-                !health.started().isAfter(now),
+                !probeTimeline.started().isAfter(now),
                 ready,
-                ready ? Optional.empty() : complaint(pod, container, health, now),
+                ready ? Optional.empty() : complaint(pod, container, probeTimeline, now),
                 change);
     }
 
-    private static Optional<String> complaint(Pod pod, Container container, Health health, Instant now) {
-        boolean listens = !health.answers().isAfter(now);
-        return container.getReadinessProbe() != null && (listens || health.isSlow())
-                ? Optional.of(ProbeAnswers.of(pod, container, container.getReadinessProbe(), listens))
+    private static Optional<String> complaint(Pod pod, Container container, ProbeTimeline probeTimeline, Instant now) {
+        boolean listens = !probeTimeline.answers().isAfter(now);
+        return container.getReadinessProbe() != null && (listens || probeTimeline.isSlow())
+                ? Optional.of(ProbeMessages.of(pod, container, container.getReadinessProbe(), listens))
                 : Optional.empty();
     }
 

@@ -2,8 +2,8 @@ package io.davit.node.eviction;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.davit.node.access.Usage;
-import io.davit.node.access.Usage.Amount;
+import io.davit.node.access.ResourceUsage;
+import io.davit.node.access.ResourceUsage.Amount;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import java.util.ArrayList;
@@ -16,7 +16,7 @@ class EvictionTest {
 
     private static final KubernetesSerialization YAML = new KubernetesSerialization();
     private static final long MEGABYTE = 1 << 20;
-    private static final Usage USAGE =
+    private static final ResourceUsage USAGE =
             (pod, container) -> new Amount(0, Long.parseLong(pod.getMetadata().getName()) * MEGABYTE);
 
     private static Pod pod(int uses, String quality, int priority, String requests) {
@@ -39,11 +39,11 @@ class EvictionTest {
                 pod(300, "Burstable", 10, "memory: 200Mi"),
                 pod(100, "BestEffort", 0, ""),
                 pod(200, "BestEffort", 0, "")));
-        Shortage shortage = Shortage.ofMemory();
+        ResourcePressure resourcePressure = ResourcePressure.ofMemory();
 
         List<String> order = new ArrayList<>();
-        while (shortage.victim(running, USAGE).isPresent()) {
-            Pod victim = shortage.victim(running, USAGE).get();
+        while (resourcePressure.victim(running, USAGE).isPresent()) {
+            Pod victim = resourcePressure.victim(running, USAGE).get();
             running.remove(victim);
             order.add(victim.getMetadata().getName());
         }
@@ -53,7 +53,7 @@ class EvictionTest {
 
     @Test
     void itSaysWhatThePodHasUsed() {
-        assertThat(Shortage.ofMemory()
+        assertThat(ResourcePressure.ofMemory()
                         .end(pod(300, "Burstable", 0, "memory: 200Mi"), USAGE)
                         .message())
                 .isEqualTo("The node was low on resource: memory. Threshold quantity: 100Mi, available: 0. "
@@ -71,13 +71,13 @@ class EvictionTest {
                 pod(5, "BestEffort", 0, ""),
                 pod(6, "Burstable", 2_000_001_000, "cpu: 2"));
 
-        assertThat(names(Preemption.victims(critical, Map.of("cpu", 500L), running)))
+        assertThat(names(CriticalPodPreemption.victims(critical, Map.of("cpu", 500L), running)))
                 .containsExactly("4");
-        assertThat(names(Preemption.victims(critical, Map.of("cpu", 1_500L), running)))
+        assertThat(names(CriticalPodPreemption.victims(critical, Map.of("cpu", 1_500L), running)))
                 .containsExactly("1", "4");
-        assertThat(names(Preemption.victims(critical, Map.of("pods", 1L), running)))
+        assertThat(names(CriticalPodPreemption.victims(critical, Map.of("pods", 1L), running)))
                 .containsExactly("5");
-        assertThat(Preemption.victims(critical, Map.of("cpu", 2_300L), running))
+        assertThat(CriticalPodPreemption.victims(critical, Map.of("cpu", 2_300L), running))
                 .as("it would not help")
                 .isEmpty();
     }

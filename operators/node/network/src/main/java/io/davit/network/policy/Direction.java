@@ -35,13 +35,13 @@ public enum Direction {
     }
 
     /** Returns the policy's rules for this direction, in order. */
-    List<Rule> rules(NetworkPolicy policy) {
+    List<NetworkPolicyRule> rules(NetworkPolicy policy) {
         return this == INGRESS
                 ? policy.getSpec().getIngress().stream()
-                        .map(rule -> new Rule(rule.getFrom(), rule.getPorts()))
+                        .map(rule -> new NetworkPolicyRule(rule.getFrom(), rule.getPorts()))
                         .toList()
                 : policy.getSpec().getEgress().stream()
-                        .map(rule -> new Rule(rule.getTo(), rule.getPorts()))
+                        .map(rule -> new NetworkPolicyRule(rule.getTo(), rule.getPorts()))
                         .toList();
     }
 

@@ -1,7 +1,7 @@
 package io.davit.network.policy;
 
 import io.davit.model.name.Ip;
-import io.davit.network.state.Addresses;
+import io.davit.network.state.IpAddresses;
 import io.davit.operator.runtime.watch.Key;
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -18,7 +18,7 @@ public sealed interface Peer {
 
         @Override
         public Set<String> addresses() {
-            return Addresses.of(pod);
+            return IpAddresses.of(pod);
         }
 
         @Override
@@ -79,12 +79,12 @@ public sealed interface Peer {
 
     static Peer of(Node node) {
         String name = node.getMetadata().getName();
-        return new OfNode(name, Addresses.of(node), "node " + name);
+        return new OfNode(name, IpAddresses.of(node), "node " + name);
     }
 
     /** Returns the peer for a pod. A {@code hostNetwork} pod is indistinguishable from its node. */
     static Peer of(Pod pod) {
         OfPod own = new OfPod(pod);
-        return Addresses.sharesNodesNetwork(pod) ? new OfNode(own.node(), own.addresses(), own.toString()) : own;
+        return IpAddresses.sharesNodesNetwork(pod) ? new OfNode(own.node(), own.addresses(), own.toString()) : own;
     }
 }

@@ -50,7 +50,7 @@ public sealed interface Verdict {
         }
     }
 
-    default boolean passes() {
+    default boolean isAllowed() {
         return !(this instanceof Denied);
     }
 }

@@ -1,6 +1,6 @@
 package io.davit.network.service;
 
-import io.davit.network.state.Addresses;
+import io.davit.network.state.IpAddresses;
 import io.davit.operator.runtime.watch.Key;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.ServicePort;
@@ -47,7 +47,7 @@ public record Frontend(Service service, ServicePort port, boolean six) {
         if (families != null && !families.isEmpty()) {
             return families;
         }
-        return List.of(Addresses.ofCluster(service).stream().allMatch(Frontend::isSix) ? "IPv6" : "IPv4");
+        return List.of(IpAddresses.ofCluster(service).stream().allMatch(Frontend::isSix) ? "IPv6" : "IPv4");
     }
 
     static boolean isSix(String address) {
@@ -78,15 +78,15 @@ public record Frontend(Service service, ServicePort port, boolean six) {
     }
 
     public List<String> clusterIps() {
-        return ofFamily(Addresses.ofCluster(service));
+        return ofFamily(IpAddresses.ofCluster(service));
     }
 
     List<String> externalIps() {
-        return ofFamily(Addresses.external(service));
+        return ofFamily(IpAddresses.external(service));
     }
 
     List<String> balancerIps() {
-        return ofFamily(Addresses.ofBalancerOnNodes(service));
+        return ofFamily(IpAddresses.ofBalancerOnNodes(service));
     }
 
     private List<String> ofFamily(Collection<String> addresses) {

@@ -59,7 +59,7 @@ public final class NodeRules {
     private Made make(Service service, List<EndpointSlice> slices) {
         List<PortRules> rules = new ArrayList<>();
         for (Frontend frontend : Frontend.of(service)) {
-            rules.add(new PortRules(frontend, Usable.of(Backend.of(frontend, slices), node)));
+            rules.add(new PortRules(frontend, UsableEndpoints.of(ServiceEndpoint.of(frontend, slices), node)));
         }
         return new Made(service, slices, rules);
     }

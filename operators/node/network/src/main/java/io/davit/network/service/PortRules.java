@@ -1,7 +1,7 @@
 package io.davit.network.service;
 
 /** The inputs of a node's rules for one Service port. */
-public record PortRules(Frontend frontend, Usable usable) {
+public record PortRules(Frontend frontend, UsableEndpoints usable) {
 
     /** Returns whether external traffic has its own rules. */
     boolean hasOuterRules() {

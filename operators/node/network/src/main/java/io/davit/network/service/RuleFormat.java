@@ -27,9 +27,9 @@ public enum RuleFormat {
 
     public List<String> lines(PortRules port) {
         return switch (this) {
-            case NFTABLES -> Nftables.lines(port);
-            case IPTABLES -> Iptables.lines(port);
-            case IPVS -> Ipvs.lines(port);
+            case NFTABLES -> NftablesRenderer.lines(port);
+            case IPTABLES -> IptablesRenderer.lines(port);
+            case IPVS -> IpvsRenderer.lines(port);
         };
     }
 

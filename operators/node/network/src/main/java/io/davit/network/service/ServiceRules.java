@@ -20,7 +20,7 @@ public final class ServiceRules {
         if (port.frontend().six()) {
             return;
         }
-        Nftables rules = Nftables.of(port);
+        NftablesRenderer rules = NftablesRenderer.of(port);
         rules.maps().forEach((name, elements) -> elements.forEach(element -> add(name, element)));
         rules.chains()
                 .forEach((name, lines) -> chains.put(

@@ -36,18 +36,19 @@ public final class NetworkState {
 
     private static final String SERVICE = "kubernetes.io/service-name";
 
-    private final Indexed<Namespace> namespaces = new Indexed<>(Namespace.class, any -> Set.of());
-    private final Indexed<Node> nodes = new Indexed<>(Node.class, Addresses::of);
-    private final Indexed<Pod> pods = new Indexed<>(Pod.class, Addresses::withNamespace);
-    private final Indexed<Service> services = new Indexed<>(Service.class, Addresses::withNodePorts);
-    private final Indexed<EndpointSlice> slices = new Indexed<>(EndpointSlice.class, Addresses::withService);
-    private final Indexed<NetworkPolicy> policies = new Indexed<>(
+    private final IndexedStore<Namespace> namespaces = new IndexedStore<>(Namespace.class, any -> Set.of());
+    private final IndexedStore<Node> nodes = new IndexedStore<>(Node.class, IpAddresses::of);
+    private final IndexedStore<Pod> pods = new IndexedStore<>(Pod.class, IpAddresses::withNamespace);
+    private final IndexedStore<Service> services = new IndexedStore<>(Service.class, IpAddresses::withNodePorts);
+    private final IndexedStore<EndpointSlice> slices =
+            new IndexedStore<>(EndpointSlice.class, IpAddresses::withService);
+    private final IndexedStore<NetworkPolicy> policies = new IndexedStore<>(
             NetworkPolicy.class, policy -> Set.of(policy.getMetadata().getNamespace()));
-    private final Indexed<Ingress> ingresses = new Indexed<>(Ingress.class, any -> Set.of());
-    private final Indexed<IngressClass> ingressClasses = new Indexed<>(IngressClass.class, any -> Set.of());
-    private final Indexed<Secret> secrets = new Indexed<>(Secret.class, any -> Set.of());
+    private final IndexedStore<Ingress> ingresses = new IndexedStore<>(Ingress.class, any -> Set.of());
+    private final IndexedStore<IngressClass> ingressClasses = new IndexedStore<>(IngressClass.class, any -> Set.of());
+    private final IndexedStore<Secret> secrets = new IndexedStore<>(Secret.class, any -> Set.of());
 
-    private final Map<Class<?>, Indexed<?>> kinds = Map.of(
+    private final Map<Class<?>, IndexedStore<?>> kinds = Map.of(
             Namespace.class, namespaces,
             Node.class, nodes,
             Pod.class, pods,
@@ -67,8 +68,8 @@ public final class NetworkState {
         of(kind).remove(key);
     }
 
-    private Indexed<?> of(Class<?> kind) {
-        Indexed<?> found = kinds.get(kind);
+    private IndexedStore<?> of(Class<?> kind) {
+        IndexedStore<?> found = kinds.get(kind);
         if (found == null) {
             throw new IllegalArgumentException(kind.getSimpleName() + " is not a kind that affects connectivity");
         }
@@ -117,7 +118,7 @@ public final class NetworkState {
 
     /** Returns a node's {@code hostNetwork} pods. */
     public List<Pod> podsOnNetworkOf(String node) {
-        return pods.find(Addresses.onNetworkOf(node));
+        return pods.find(IpAddresses.onNetworkOf(node));
     }
 
     public List<Service> services() {
@@ -130,7 +131,7 @@ public final class NetworkState {
 
     /** Returns the namespaces that have a Service with this name. */
     public List<String> namespacesWithService(String name) {
-        return services.find(Addresses.named(name)).stream()
+        return services.find(IpAddresses.named(name)).stream()
                 .map(service -> service.getMetadata().getNamespace())
                 .toList();
     }
@@ -141,7 +142,7 @@ public final class NetworkState {
     }
 
     public List<Service> servicesOnNodePort(int port) {
-        return services.find(Addresses.nodePort(port));
+        return services.find(IpAddresses.nodePort(port));
     }
 
     public List<EndpointSlice> slicesOf(Key service) {

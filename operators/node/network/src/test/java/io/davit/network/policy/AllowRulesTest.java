@@ -2,7 +2,7 @@ package io.davit.network.policy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.davit.network.Scene;
+import io.davit.network.NetworkFixture;
 import io.davit.network.state.NetworkState;
 import io.davit.operator.runtime.watch.Key;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -55,15 +55,15 @@ class AllowRulesTest {
     }
 
     private NetworkState cluster() {
-        Scene scene = new Scene();
+        NetworkFixture networkFixture = new NetworkFixture();
         for (String namespace : NAMESPACES) {
-            scene.lines("namespace %s n=%s".formatted(namespace, any(VALUES)));
+            networkFixture.lines("namespace %s n=%s".formatted(namespace, any(VALUES)));
             for (int i = 0; i < 3; i++) {
-                scene.lines("pod %s/p%d l=%s 10.%d.0.%d node%d http:%d"
+                networkFixture.lines("pod %s/p%d l=%s 10.%d.0.%d node%d http:%d"
                         .formatted(namespace, i, any(VALUES), NAMESPACES.indexOf(namespace), i, i % 2, 80 + i % 2));
             }
         }
-        return scene.network();
+        return networkFixture.network();
     }
 
     private NetworkPolicy policy(int index) {
@@ -150,7 +150,7 @@ class AllowRulesTest {
     }
 
     private static Set<String> open(NetworkState network) {
-        Policies policies = new Policies(network);
+        NetworkPolicyEvaluator evaluator = new NetworkPolicyEvaluator(network);
         List<Pod> pods = NAMESPACES.stream()
                 .flatMap(namespace -> network.podsIn(namespace).stream())
                 .toList();
@@ -158,10 +158,11 @@ class AllowRulesTest {
         for (Pod from : pods) {
             for (Pod to : pods) {
                 for (int number = 80; number < 82; number++) {
-                    Port port = Port.of(number, "TCP", to);
-                    if (policies.egress(Peer.of(from), Peer.of(to), port).passes()
-                            && policies.ingress(Peer.of(from), Peer.of(to), port)
-                                    .passes()) {
+                    DestinationPort port = DestinationPort.of(number, "TCP", to);
+                    if (evaluator.egress(Peer.of(from), Peer.of(to), port).isAllowed()
+                            && evaluator
+                                    .ingress(Peer.of(from), Peer.of(to), port)
+                                    .isAllowed()) {
                         open.add(Key.of(from) + " > " + Key.of(to) + ":" + number);
                     }
                 }

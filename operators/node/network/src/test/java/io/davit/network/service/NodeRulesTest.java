@@ -2,7 +2,7 @@ package io.davit.network.service;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.davit.network.Scene;
+import io.davit.network.NetworkFixture;
 import io.davit.network.state.NetworkState;
 import io.davit.operator.runtime.watch.Key;
 import io.fabric8.kubernetes.api.model.ServiceBuilder;
@@ -18,13 +18,14 @@ class NodeRulesTest {
     private static final Viewpoint NODE = new Viewpoint("node1", "");
 
     private static NodeRules rules(String spec, String... pods) {
-        Scene scene = new Scene().lines(String.join("\n", pods)).yaml("""
+        NetworkFixture networkFixture =
+                new NetworkFixture().lines(String.join("\n", pods)).yaml("""
                 apiVersion: v1
                 kind: Service
                 metadata: {namespace: shop, name: db}
                 spec: {clusterIP: 10.0.0.7, selector: {app: db}, %s}
                 """.formatted(spec));
-        return new NodeRules(scene.network(), NODE);
+        return new NodeRules(networkFixture.network(), NODE);
     }
 
     private static final String ONE = "pod shop/a app=db 10.1.0.1 node1 pg:5432";

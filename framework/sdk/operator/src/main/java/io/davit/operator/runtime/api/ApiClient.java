@@ -36,7 +36,7 @@ public final class ApiClient {
     private static final String MERGE = "application/merge-patch+json";
     private static final String JSON = "application/json";
 
-    private final Requests requests;
+    private final RequestSender requests;
     private final KubernetesJson json;
     private final AppliedFields applied;
     private final Reachability reachability;
@@ -45,10 +45,10 @@ public final class ApiClient {
      * @param timeout the request timeout
      */
     public ApiClient(KubernetesClient client, KubernetesJson json, Duration timeout) {
-        this(new Requests(client, json.mapper(), timeout), json, new Reachability());
+        this(new RequestSender(client, json.mapper(), timeout), json, new Reachability());
     }
 
-    private ApiClient(Requests requests, KubernetesJson json, Reachability reachability) {
+    private ApiClient(RequestSender requests, KubernetesJson json, Reachability reachability) {
         this.requests = requests;
         this.json = json;
         this.applied = new AppliedFields(json.mapper());
@@ -108,7 +108,7 @@ public final class ApiClient {
         return requests.parsed("PATCH", path, requests.tell("PATCH", path, contentType, body), decoding(kind));
     }
 
-    private <T extends HasMetadata> Requests.Reading<T> decoding(Kind<T> kind) {
+    private <T extends HasMetadata> RequestSender.Reading<T> decoding(Kind<T> kind) {
         return body -> new ObjectDecoder<>(json.mapper(), kind.type()).decode(body, 0, body.length);
     }
 
@@ -224,10 +224,10 @@ public final class ApiClient {
     public <T extends HasMetadata> Listing<T> list(String path, Class<T> type, UnaryOperator<T> reduction) {
         List<T> items = new ArrayList<>();
         String next = "";
-        Page<T> page;
+        ListPage<T> page;
         do {
             String part = with(path, "limit=" + PAGE + (next.isEmpty() ? "" : "&continue=" + encoded(next)));
-            page = requests.read(part, form(type, "List"), body -> Page.read(body, json.mapper(), type));
+            page = requests.read(part, form(type, "List"), body -> ListPage.read(body, json.mapper(), type));
             page.items().forEach(item -> items.add(reduction.apply(item)));
             next = Objects.requireNonNullElse(page.metadata().getContinue(), "");
         } while (!next.isEmpty());

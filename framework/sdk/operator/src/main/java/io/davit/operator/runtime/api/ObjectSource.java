@@ -54,7 +54,7 @@ public interface ObjectSource {
 
             private <T extends HasMetadata> List<T> items(Class<T> kind, String path) {
                 try (InputStream answer = server.read(path)) {
-                    return Page.read(answer.readAllBytes(), json, kind).items();
+                    return ListPage.read(answer.readAllBytes(), json, kind).items();
                 } catch (IOException e) {
                     throw new UncheckedIOException(e);
                 }

@@ -6,8 +6,8 @@ import io.davit.operator.runtime.api.ApiClient;
 import io.davit.operator.runtime.api.ApiClient.Mode;
 import io.davit.operator.runtime.api.Kind;
 import io.davit.operator.runtime.api.ObservedMeta;
+import io.davit.operator.runtime.informer.InformerCache;
 import io.davit.operator.runtime.watch.Key;
-import io.davit.operator.runtime.watch.Watched;
 import io.fabric8.kubernetes.api.model.DeletionPropagation;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.KubernetesClientException;
@@ -32,16 +32,16 @@ public final class Applier {
     private static final int MOST_WRITES = 20;
 
     private final ApiClient api;
-    private final Marks marks;
+    private final OwnershipMetadata metadata;
     private final ManifestWriter manifests;
     private final Ownership ownership;
-    private final Map<String, Settled> settled = new ConcurrentHashMap<>();
+    private final Map<String, ApplyHistory> settled = new ConcurrentHashMap<>();
 
-    public Applier(ApiClient api, Marks marks, Ownership ownership) {
+    public Applier(ApiClient api, OwnershipMetadata metadata, Ownership ownership) {
         this.ownership = ownership;
         this.api = api;
-        this.marks = marks;
-        this.manifests = new ManifestWriter(api, marks);
+        this.metadata = metadata;
+        this.manifests = new ManifestWriter(api, metadata);
     }
 
     /**
@@ -54,46 +54,46 @@ public final class Applier {
             T desired,
             Key key,
             HasMetadata resource,
-            Part part,
+            ComponentSettings settings,
             @Nullable List<T> decidedFrom,
             String method,
-            Watched<T> watched) {
+            InformerCache<T> informerCache) {
         Kind<T> kind = Kind.of(desired);
-        T present = watched.get(key).orElse(null);
-        Manifest manifest = manifests.write(desired, key, resource, part, present, method);
+        T present = informerCache.get(key).orElse(null);
+        Manifest manifest = manifests.write(desired, key, resource, settings, present, method);
         String memory = kind.plural() + "/" + key;
         if (present == null) {
-            T created = create(kind, manifest, resource, part, watched);
+            T created = create(kind, manifest, resource, settings, informerCache);
             remember(memory, manifest.digest(), digestOf(created), true);
             return new Applied<>(created, Applied.Outcome.CREATED, List.of());
         }
-        requireUsable(present, resource, part, watched);
+        requireUsable(present, resource, settings, informerCache);
 
         if (isSettled(memory, manifest, present)) {
             return new Applied<>(present, Applied.Outcome.UNCHANGED, List.of());
         }
-        Settled before = settled.get(memory);
+        ApplyHistory before = settled.get(memory);
         if (before == null && matchesOnTheServer(kind, manifest, present)) {
             remember(memory, manifest.digest(), digestOf(present), false);
             return new Applied<>(present, Applied.Outcome.UNCHANGED, List.of());
         }
-        List<String> fields = Difference.between(manifest.tree(), api.tree(present));
+        List<String> fields = FieldDiff.between(manifest.tree(), api.tree(present));
         if (before != null && before.isLoop(MOST_WRITES, System.nanoTime())) {
-            throw new WriteLoop(cause(kind, manifest, before, fields, method));
+            throw new WriteLoopException(cause(kind, manifest, before, fields, method));
         }
         ObjectNode body =
                 decidedFrom == null ? manifest.onlyFor(present) : manifest.onlyIf(decidedVersion(decidedFrom, present));
         T answer;
         try {
-            answer = change(kind, body, present, watched);
+            answer = change(kind, body, present, informerCache);
         } catch (KubernetesClientException e) {
             Optional<String> strategy = StrategyChange.neededFor(e, manifest);
             if (strategy.isPresent()) {
-                StrategyChange.perform(api, present, strategy.get(), manifest, marks.operator());
-                answer = change(kind, manifest.onlyFor(present), present, watched);
-            } else if (part.recreate() && Recreation.isForImmutableField(e)) {
-                Manifest replacement = manifests.write(desired, key, resource, part, null, method);
-                T created = recreate(kind, replacement, present, resource, part, watched);
+                StrategyChange.perform(api, present, strategy.get(), manifest, metadata.operator());
+                answer = change(kind, manifest.onlyFor(present), present, informerCache);
+            } else if (settings.recreate() && Recreation.isForImmutableField(e)) {
+                Manifest replacement = manifests.write(desired, key, resource, settings, null, method);
+                T created = recreate(kind, replacement, present, resource, settings, informerCache);
                 remember(memory, replacement.digest(), digestOf(created), true);
                 return new Applied<>(created, Applied.Outcome.CREATED, fields);
             } else {
@@ -109,8 +109,8 @@ public final class Applier {
     }
 
     /** Deletes an object that is no longer desired, unless it has changed since it was read. */
-    public void delete(HasMetadata object, Watched<?> watched) {
-        ownership.delete(object, DeletionPropagation.BACKGROUND, watched);
+    public void delete(HasMetadata object, InformerCache<?> informerCache) {
+        ownership.delete(object, DeletionPropagation.BACKGROUND, informerCache);
         forget(object);
     }
 
@@ -127,7 +127,7 @@ public final class Applier {
                 .filter(object -> Key.of(object).equals(Key.of(present)))
                 .map(object -> object.getMetadata().getResourceVersion())
                 .findFirst()
-                .orElseThrow(() -> new ChangedMeanwhile(Kind.describe(present)));
+                .orElseThrow(() -> new StaleObjectException(Kind.describe(present)));
     }
 
     private boolean isSettled(String memory, Manifest manifest, HasMetadata present) {
@@ -135,13 +135,13 @@ public final class Applier {
         if (applied == manifest.digest()) {
             return true;
         }
-        Settled known = settled.get(memory);
+        ApplyHistory known = settled.get(memory);
         return known != null && known.desired() == manifest.digest() && known.applied() == applied;
     }
 
     private <T extends HasMetadata> boolean matchesOnTheServer(Kind<T> kind, Manifest manifest, T present) {
         try {
-            T answer = api.apply(kind, manifest.tree(), marks.operator(), Mode.DRY_RUN);
+            T answer = api.apply(kind, manifest.tree(), metadata.operator(), Mode.DRY_RUN);
             return digestOf(answer) == digestOf(present)
                     && answer.getMetadata()
                             .getResourceVersion()
@@ -155,31 +155,35 @@ public final class Applier {
     }
 
     private <T extends HasMetadata> T create(
-            Kind<T> kind, Manifest manifest, HasMetadata resource, Part part, Watched<T> watched) {
+            Kind<T> kind,
+            Manifest manifest,
+            HasMetadata resource,
+            ComponentSettings settings,
+            InformerCache<T> informerCache) {
         Key key = manifest.key();
         try {
-            return watched.write(
-                    key, () -> api.apply(kind, manifest.onlyIf(NOTHING_EXISTS), marks.operator(), Mode.WRITE));
+            return informerCache.write(
+                    key, () -> api.apply(kind, manifest.onlyIf(NOTHING_EXISTS), metadata.operator(), Mode.WRITE));
         } catch (KubernetesClientException e) {
             if (e.getCode() != 409) {
                 throw e;
             }
             api.find(kind, key.namespace(), key.name()).ifPresent(found -> {
-                requireUsable(found, resource, part, watched);
+                requireUsable(found, resource, settings, informerCache);
                 // The informer sees only labeled objects, so a removed label must be restored.
-                ownership.claim(found, resource, part, watched);
+                ownership.claim(found, resource, settings, informerCache);
             });
-            throw new ChangedMeanwhile(kind.describe(key.namespace(), key.name()));
+            throw new StaleObjectException(kind.describe(key.namespace(), key.name()));
         }
     }
 
-    private <T extends HasMetadata> T change(Kind<T> kind, ObjectNode body, T present, Watched<T> watched) {
+    private <T extends HasMetadata> T change(Kind<T> kind, ObjectNode body, T present, InformerCache<T> informerCache) {
         try {
-            return watched.write(Key.of(present), () -> api.apply(kind, body, marks.operator(), Mode.WRITE));
+            return informerCache.write(Key.of(present), () -> api.apply(kind, body, metadata.operator(), Mode.WRITE));
         } catch (KubernetesClientException e) {
             boolean replaced = Recreation.causes(e).stream()
                     .anyMatch(cause -> cause.getField().equals("metadata.uid"));
-            throw e.getCode() == 409 || replaced ? new ChangedMeanwhile(Kind.describe(present)) : e;
+            throw e.getCode() == 409 || replaced ? new StaleObjectException(Kind.describe(present)) : e;
         }
     }
 
@@ -188,12 +192,18 @@ public final class Applier {
      * not read values from the old object.
      */
     private <T extends HasMetadata> T recreate(
-            Kind<T> kind, Manifest replacement, T present, HasMetadata resource, Part part, Watched<T> watched) {
+            Kind<T> kind,
+            Manifest replacement,
+            T present,
+            HasMetadata resource,
+            ComponentSettings settings,
+            InformerCache<T> informerCache) {
         Recreation.validate(api, kind, replacement);
         ownership.confirm(resource);
-        ownership.delete(present, Recreation.propagation(part, replacement.tree(), api.tree(present)), watched);
+        ownership.delete(
+                present, Recreation.propagation(settings, replacement.tree(), api.tree(present)), informerCache);
         try {
-            return create(kind, replacement, resource, part, watched);
+            return create(kind, replacement, resource, settings, informerCache);
         } catch (Waiting terminating) {
             throw new Waiting(
                     "Recreating", Kind.describe(present) + " is being recreated because an immutable field changed");
@@ -201,11 +211,12 @@ public final class Applier {
     }
 
     /** Makes the resource wait if the existing object has another owner or is being deleted. */
-    private void requireUsable(HasMetadata present, HasMetadata resource, Part part, Watched<?> watched) {
-        if (!marks.mayClaim(present, resource, part)) {
-            String remedy = marks.resourceOf(present)
+    private void requireUsable(
+            HasMetadata present, HasMetadata resource, ComponentSettings settings, InformerCache<?> informerCache) {
+        if (!metadata.mayClaim(present, resource, settings)) {
+            String remedy = metadata.resourceOf(present)
                     .map(other -> "it belongs to %s, so choose another name"
-                            .formatted(marks.resource().describe(other.namespace(), other.name())))
+                            .formatted(metadata.resource().describe(other.namespace(), other.name())))
                     .orElse("delete it or choose another name");
             throw new Waiting(
                     "Exists",
@@ -216,10 +227,10 @@ public final class Applier {
                                     resource.getMetadata().getName(),
                                     remedy));
         }
-        if (marks.isLeftOver(present, resource)) {
-            if (Marks.owners(present).size() == 1 && !marks.isKept(present, part)) {
+        if (metadata.isLeftOver(present, resource)) {
+            if (OwnershipMetadata.owners(present).size() == 1 && !metadata.isKept(present, settings)) {
                 ownership.confirm(resource);
-                delete(present, watched);
+                delete(present, informerCache);
             }
             throw new Waiting(
                     "Terminating",
@@ -236,12 +247,12 @@ public final class Applier {
         settled.compute(
                 memory,
                 (any, before) -> before == null
-                        ? new Settled(desired, applied, written ? 1 : 0, now)
+                        ? new ApplyHistory(desired, applied, written ? 1 : 0, now)
                         : before.next(desired, applied, written, now));
     }
 
     private <T extends HasMetadata> String cause(
-            Kind<T> kind, Manifest manifest, Settled before, List<String> fields, String method) {
+            Kind<T> kind, Manifest manifest, ApplyHistory before, List<String> fields, String method) {
         Key key = manifest.key();
         String object = kind.describe(key.namespace(), key.name());
         String field = fields.isEmpty() ? "a field" : fields.getFirst();
@@ -250,10 +261,10 @@ public final class Applier {
                     .formatted(method, field, object);
         }
         String other = api.get(kind, key.namespace(), key.name())
-                .flatMap(found -> Managers.lastExcept(found, marks.operator()))
+                .flatMap(found -> FieldManagers.lastExcept(found, metadata.operator()))
                 .orElse("another client");
         return "%s and %s both set %s of %s; omit the field from %s, or stop the other writer"
-                .formatted(marks.operator(), other, field, object, method);
+                .formatted(metadata.operator(), other, field, object, method);
     }
 
     private static long digestOf(HasMetadata object) {

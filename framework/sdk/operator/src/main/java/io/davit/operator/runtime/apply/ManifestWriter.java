@@ -26,9 +26,9 @@ final class ManifestWriter {
             "managedFields");
 
     private final ApiClient api;
-    private final Marks marks;
+    private final OwnershipMetadata marks;
 
-    ManifestWriter(ApiClient api, Marks marks) {
+    ManifestWriter(ApiClient api, OwnershipMetadata marks) {
         this.api = api;
         this.marks = marks;
     }
@@ -41,7 +41,7 @@ final class ManifestWriter {
             HasMetadata object,
             Key key,
             HasMetadata resource,
-            Part part,
+            ComponentSettings settings,
             @Nullable HasMetadata present,
             String method) {
         Kind<?> kind = Kind.of(object);
@@ -51,16 +51,16 @@ final class ManifestWriter {
         metadata.remove(SET_BY_THE_SERVER);
         metadata.put("name", key.name());
         if (kind.namespaced()) {
-            String namespace = namespace(metadata, resource, part, method, kind);
+            String namespace = namespace(metadata, resource, settings, method, kind);
             metadata.put("namespace", namespace);
         } else {
             metadata.remove("namespace");
         }
-        metadata.withObjectProperty("labels").put(marks.partLabel(), part.name());
-        annotate(metadata, marks.annotations(key, resource, part, present));
-        if (part.isOwned()) {
+        metadata.withObjectProperty("labels").put(marks.partLabel(), settings.name());
+        annotate(metadata, marks.annotations(key, resource, settings, present));
+        if (settings.isOwned()) {
             metadata.putArray("ownerReferences").add(api.valueTree(marks.ownerReference(resource)));
-        } else if (part.keep() && metadata.get("ownerReferences") instanceof ArrayNode owners) {
+        } else if (settings.keep() && metadata.get("ownerReferences") instanceof ArrayNode owners) {
             // An edited copy of the previous result may still have it.
             owners.removeIf(owner -> owner.path("controller").asBoolean()
                     && owner.path("uid").asText().equals(resource.getMetadata().getUid()));
@@ -73,18 +73,20 @@ final class ManifestWriter {
         return Manifest.of(tree);
     }
 
-    private static String namespace(ObjectNode metadata, HasMetadata resource, Part part, String method, Kind<?> kind) {
+    private static String namespace(
+            ObjectNode metadata, HasMetadata resource, ComponentSettings settings, String method, Kind<?> kind) {
         String home = resource.getMetadata().getNamespace();
         String namespace =
                 metadata.hasNonNull("namespace") ? metadata.get("namespace").asText() : home;
         if (namespace == null) {
-            throw new UnusableResult("%s: %s has no namespace; set one, because the resource is cluster-scoped"
+            throw new InvalidResultException("%s: %s has no namespace; set one, because the resource is cluster-scoped"
                     .formatted(method, kind.name()));
         }
-        if (home != null && !namespace.equals(home) && !part.anyNamespace()) {
+        if (home != null && !namespace.equals(home) && !settings.anyNamespace()) {
             String name = metadata.get("name").asText();
-            throw new UnusableResult("%s: %s is in another namespace; set anyNamespace = true if that is intended"
-                    .formatted(method, kind.describe(namespace, name)));
+            throw new InvalidResultException(
+                    "%s: %s is in another namespace; set anyNamespace = true if that is intended"
+                            .formatted(method, kind.describe(namespace, name)));
         }
         return namespace;
     }

@@ -5,8 +5,8 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.davit.operator.runtime.api.ApiClient;
 import io.davit.operator.runtime.api.Kind;
 import io.davit.operator.runtime.api.LiveMetadata;
+import io.davit.operator.runtime.informer.InformerCache;
 import io.davit.operator.runtime.watch.Key;
-import io.davit.operator.runtime.watch.Watched;
 import io.fabric8.kubernetes.api.model.DeletionPropagation;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
@@ -20,9 +20,9 @@ import java.util.Objects;
 public final class Ownership {
 
     private final ApiClient api;
-    private final Marks marks;
+    private final OwnershipMetadata marks;
 
-    public Ownership(ApiClient api, Marks marks) {
+    public Ownership(ApiClient api, OwnershipMetadata marks) {
         this.api = api;
         this.marks = marks;
     }
@@ -30,7 +30,7 @@ public final class Ownership {
     /**
      * Checks with the API server that the resource is still the one that is being reconciled, and is not being deleted.
      *
-     * @throws ChangedMeanwhile if it is not
+     * @throws StaleObjectException if it is not
      */
     public void confirm(HasMetadata resource) {
         ObjectMeta known = resource.getMetadata();
@@ -40,7 +40,7 @@ public final class Ownership {
                         live.getResourceVersion().equals(known.getResourceVersion()) || differInStatusOnly(live, known))
                 .isPresent();
         if (!current) {
-            throw new ChangedMeanwhile(Kind.describe(resource));
+            throw new StaleObjectException(Kind.describe(resource));
         }
     }
 
@@ -52,19 +52,20 @@ public final class Ownership {
     }
 
     /**
-     * Gives an object that the resource {@linkplain Marks#mayClaim may claim} the label, annotations and owner reference of its part.
+     * Gives an object that the resource {@linkplain OwnershipMetadata#mayClaim may claim} the label, annotations and owner reference of its part.
      *
      * @return whether the object was changed
      */
-    public <T extends HasMetadata> boolean claim(T object, HasMetadata resource, Part part, Watched<T> watched) {
+    public <T extends HasMetadata> boolean claim(
+            T object, HasMetadata resource, ComponentSettings settings, InformerCache<T> informerCache) {
         if (object.isMarkedForDeletion() || marks.isLeftOver(object, resource)) {
             return false;
         }
-        ObjectNode metadata = correction(object, resource, part);
+        ObjectNode metadata = correction(object, resource, settings);
         if (metadata.isEmpty()) {
             return false;
         }
-        if (part.isOwned() && !marks.isOwnedBy(object, resource)) {
+        if (settings.isOwned() && !marks.isOwnedBy(object, resource)) {
             // If the resource is being deleted with --cascade=orphan, garbage collection would delete what it adopts
             // now.
             confirm(resource);
@@ -73,30 +74,30 @@ public final class Ownership {
         ObjectNode patch = JsonNodeFactory.instance.objectNode();
         patch.set("metadata", metadata.put("resourceVersion", version));
         try {
-            T patched = watched.write(
+            T patched = informerCache.write(
                     Key.of(object), () -> api.merge(Kind.of(object), object.getMetadata(), patch, marks.operator()));
             return !patched.getMetadata().getResourceVersion().equals(version);
         } catch (KubernetesClientException e) {
-            throw e.getCode() == 404 || e.getCode() == 409 ? new ChangedMeanwhile(Kind.describe(object)) : e;
+            throw e.getCode() == 404 || e.getCode() == 409 ? new StaleObjectException(Kind.describe(object)) : e;
         }
     }
 
     /** Returns the metadata patch that the object needs, which is empty if its metadata is correct. */
-    private ObjectNode correction(HasMetadata object, HasMetadata resource, Part part) {
+    private ObjectNode correction(HasMetadata object, HasMetadata resource, ComponentSettings settings) {
         ObjectNode metadata = JsonNodeFactory.instance.objectNode();
-        if (!part.name().equals(marks.label(object))) {
-            metadata.putObject("labels").put(marks.partLabel(), part.name());
+        if (!settings.name().equals(marks.label(object))) {
+            metadata.putObject("labels").put(marks.partLabel(), settings.name());
         }
-        marks.annotations(Key.of(object), resource, part, object).forEach((name, value) -> {
-            if (!Objects.equals(value, Marks.annotation(object, name))) {
+        marks.annotations(Key.of(object), resource, settings, object).forEach((name, value) -> {
+            if (!Objects.equals(value, OwnershipMetadata.annotation(object, name))) {
                 metadata.withObjectProperty("annotations").put(name, value);
             }
         });
-        if (marks.isOwnedBy(object, resource) ? part.keep() : part.isOwned()) {
-            List<OwnerReference> owners = new ArrayList<>(Marks.owners(object));
+        if (marks.isOwnedBy(object, resource) ? settings.keep() : settings.isOwned()) {
+            List<OwnerReference> owners = new ArrayList<>(OwnershipMetadata.owners(object));
             owners.removeIf(
                     owner -> owner.getUid().equals(resource.getMetadata().getUid()));
-            if (part.isOwned()) {
+            if (settings.isOwned()) {
                 owners.add(marks.ownerReference(resource));
             }
             metadata.set("ownerReferences", api.valueTree(owners));
@@ -107,13 +108,13 @@ public final class Ownership {
     /**
      * Deletes exactly this version of the object: a newer one may have been orphaned, or marked to be kept.
      *
-     * @throws ChangedMeanwhile if there is a newer one
+     * @throws StaleObjectException if there is a newer one
      */
-    public void delete(HasMetadata object, DeletionPropagation propagation, Watched<?> watched) {
+    public void delete(HasMetadata object, DeletionPropagation propagation, InformerCache<?> informerCache) {
         if (!object.isMarkedForDeletion()) {
-            watched.delete(object, () -> {
+            informerCache.delete(object, () -> {
                 if (!api.deleteUnchanged(object, propagation)) {
-                    throw new ChangedMeanwhile(Kind.describe(object));
+                    throw new StaleObjectException(Kind.describe(object));
                 }
             });
         }

@@ -56,8 +56,8 @@ final class Recreation {
         }
     }
 
-    static DeletionPropagation propagation(Part part, JsonNode replacement, JsonNode present) {
-        boolean orphan = switch (part.cascade()) {
+    static DeletionPropagation propagation(ComponentSettings settings, JsonNode replacement, JsonNode present) {
+        boolean orphan = switch (settings.cascade()) {
             case ORPHAN -> true;
             case BACKGROUND -> false;
             case AUTO ->

@@ -1,9 +1,9 @@
 package io.davit.operator.runtime.boot;
 
 import io.davit.operator.runtime.api.KubernetesJson;
-import io.davit.operator.runtime.cluster.Accounts;
-import io.davit.operator.runtime.cluster.Beans;
+import io.davit.operator.runtime.cluster.ControllerTokens;
 import io.davit.operator.runtime.cluster.MissingKinds;
+import io.davit.operator.runtime.cluster.OperatorBeans;
 import io.davit.operator.runtime.cluster.OperatorCluster;
 import io.davit.operator.runtime.cluster.Settings;
 import io.davit.operator.runtime.lead.LeaseTimes;
@@ -28,7 +28,7 @@ record ClusterFactory(
         KubernetesJson json,
         OperatorClock clock,
         Telemetry telemetry,
-        Beans beans,
+        OperatorBeans beans,
         String application) {
 
     private static final String ONLY = "default";
@@ -78,7 +78,7 @@ record ClusterFactory(
                 properties.shutdownTimeout(),
                 new Settings.Retry(retry.initialInterval(), retry.maxInterval(), retry.multiplier()),
                 lease(client),
-                Accounts.SHARED);
+                ControllerTokens.SHARED);
     }
 
     private Optional<Settings.Lease> lease(KubernetesClient client) {

@@ -1,11 +1,11 @@
 package io.davit.operator.runtime.boot;
 
 import io.davit.operator.Operator;
-import io.davit.operator.plan.OperatorMistakes;
+import io.davit.operator.plan.InvalidOperatorException;
 import io.davit.operator.plan.OperatorPlan;
 import io.davit.operator.runtime.Operators;
 import io.davit.operator.runtime.api.KubernetesJson;
-import io.davit.operator.runtime.cluster.Beans;
+import io.davit.operator.runtime.cluster.OperatorBeans;
 import io.davit.operator.runtime.connection.Connections;
 import io.davit.operator.runtime.controller.Controller;
 import io.davit.operator.runtime.metrics.ApiMetrics;
@@ -104,8 +104,8 @@ public final class OperatorAutoConfiguration {
     }
 
     @Bean
-    Readiness operatorsReadiness(ApplicationContext context, ObjectProvider<Operators> operators) {
-        return new Readiness(context, operators);
+    ReadinessGate operatorsReadiness(ApplicationContext context, ObjectProvider<Operators> operators) {
+        return new ReadinessGate(context, operators);
     }
 
     @Bean
@@ -120,7 +120,7 @@ public final class OperatorAutoConfiguration {
             ClientFactory clients,
             KubernetesJson json,
             OperatorClock clock,
-            Readiness readiness,
+            ReadinessGate readiness,
             Environment environment) {
         Map<OperatorPlan, Object> operators = read(beans.getBeansWithAnnotation(Operator.class));
         ClusterFactory factory = new ClusterFactory(
@@ -131,7 +131,7 @@ public final class OperatorAutoConfiguration {
                 new Telemetry(
                         observations.getIfAvailable(() -> ObservationRegistry.NOOP),
                         meters.getIfAvailable(CompositeMeterRegistry::new)),
-                new Beans(
+                new OperatorBeans(
                         operators,
                         controllers.orderedStream().toList(),
                         reconcilers.orderedStream().toList()),
@@ -145,7 +145,7 @@ public final class OperatorAutoConfiguration {
         beans.values().forEach(bean -> {
             try {
                 operators.put(OperatorPlan.of(AopUtils.getTargetClass(bean)), bean);
-            } catch (OperatorMistakes e) {
+            } catch (InvalidOperatorException e) {
                 mistakes.addAll(e.mistakes());
             }
         });

@@ -6,18 +6,18 @@ import io.davit.operator.runtime.api.KubernetesJson;
 import io.davit.operator.runtime.controller.RunningController;
 import io.davit.operator.runtime.event.EventRecorder;
 import io.davit.operator.runtime.explain.Explanations;
-import io.davit.operator.runtime.lead.LeaderCalls;
-import io.davit.operator.runtime.lead.LeaderElection;
-import io.davit.operator.runtime.lead.LeaderWrites;
-import io.davit.operator.runtime.lead.Leadership;
+import io.davit.operator.runtime.informer.InformerFactory;
+import io.davit.operator.runtime.leaderelection.LeaderCallGuard;
+import io.davit.operator.runtime.leaderelection.LeaderElection;
+import io.davit.operator.runtime.leaderelection.LeaderWriteInterceptor;
+import io.davit.operator.runtime.leaderelection.Leadership;
 import io.davit.operator.runtime.metrics.Gauges;
 import io.davit.operator.runtime.metrics.Telemetry;
 import io.davit.operator.runtime.reconcile.RunningOperator;
-import io.davit.operator.runtime.reconcile.Shared;
-import io.davit.operator.runtime.schedule.Backoff;
+import io.davit.operator.runtime.reconcile.SharedRuntime;
 import io.davit.operator.runtime.schedule.OperatorClock;
-import io.davit.operator.runtime.schedule.Turns;
-import io.davit.operator.runtime.watch.Watches;
+import io.davit.operator.runtime.workqueue.Backoff;
+import io.davit.operator.runtime.workqueue.WorkerPool;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.util.List;
 import java.util.stream.LongStream;
@@ -33,10 +33,10 @@ public final class OperatorCluster implements AutoCloseable {
     private final KubernetesClient client;
     private final Settings settings;
     private final Leadership leadership;
-    private final LeaderCalls asLeader;
-    private final Turns turns;
-    private final Watches watches;
-    private final PlainReconcilers plain;
+    private final LeaderCallGuard asLeader;
+    private final WorkerPool workerPool;
+    private final InformerFactory informerFactory;
+    private final JosdkReconcilers plain;
     private final List<RunningOperator<?>> operators;
     private final List<RunningController> controllers;
     private final Gauges gauges;
@@ -53,11 +53,11 @@ public final class OperatorCluster implements AutoCloseable {
             Settings settings,
             OperatorClock clock,
             Telemetry telemetry,
-            Beans beans) {
+            OperatorBeans beans) {
         this.name = name;
         this.client = client;
         this.settings = settings;
-        this.turns = new Turns(settings.workers());
+        this.workerPool = new WorkerPool(settings.workers());
         this.leadership = settings.lease()
                 .<Leadership>map(lease -> new LeaderElection(
                         client,
@@ -69,18 +69,18 @@ public final class OperatorCluster implements AutoCloseable {
                         this::lead,
                         this::follow))
                 .orElseGet(() -> Leadership.alone(this::lead));
-        this.asLeader = new LeaderCalls(leadership::isLeading);
-        KubernetesClient leading = ClientVariant.of(client, "leader", new LeaderWrites(leadership));
+        this.asLeader = new LeaderCallGuard(leadership::isLeading);
+        KubernetesClient leading = ClientVariant.of(client, "leader", new LeaderWriteInterceptor(leadership));
         ApiClient api = new ApiClient(leading, json, settings.requestTimeout());
-        this.watches = new Watches(api);
+        this.informerFactory = new InformerFactory(api);
         Settings.Retry retry = settings.retry();
         EventRecorder events = new EventRecorder(api, clock);
-        this.plain = new PlainReconcilers(leading, json, events, settings, beans.reconcilers());
-        Shared shared = new Shared(
+        this.plain = new JosdkReconcilers(leading, json, events, settings, beans.reconcilers());
+        SharedRuntime shared = new SharedRuntime(
                 api,
                 asLeader,
-                watches,
-                turns,
+                informerFactory,
+                workerPool,
                 events,
                 clock,
                 telemetry,
@@ -109,7 +109,8 @@ public final class OperatorCluster implements AutoCloseable {
 
     /** Syncs all caches, and starts reconciling as soon as this replica is the leader. */
     public void start() {
-        watches.start(operators.stream().flatMap(RunningOperator::watches).toList(), settings.startTimeout());
+        informerFactory.start(
+                operators.stream().flatMap(RunningOperator::watches).toList(), settings.startTimeout());
         operators.forEach(RunningOperator::start);
         plain.start();
         controllers.forEach(controller -> controller.start(settings.startTimeout()));
@@ -139,8 +140,8 @@ public final class OperatorCluster implements AutoCloseable {
      */
     public boolean isQuiet() {
         return started
-                && turns.running() == 0
-                && turns.waiting() == 0
+                && workerPool.running() == 0
+                && workerPool.waiting() == 0
                 && operators.stream().allMatch(RunningOperator::isQuiet)
                 && plain.isQuiet()
                 && controllers.stream().allMatch(RunningController::isQuiet);
@@ -148,20 +149,20 @@ public final class OperatorCluster implements AutoCloseable {
 
     /** Returns, for each watch, the {@code resourceVersion} up to which events have been dispatched. */
     public LongStream revisions() {
-        return watches.revisions();
+        return informerFactory.revisions();
     }
 
     /** Whether the caches hold what the API server lists now. Lists every watched kind, so it is meant for tests. */
     public boolean cachesMatchServer() {
-        return watches.matchServer();
+        return informerFactory.matchServer();
     }
 
     public int waiting() {
-        return turns.waiting();
+        return workerPool.waiting();
     }
 
     public int running() {
-        return turns.running();
+        return workerPool.running();
     }
 
     /** The annotated operators by name. */
@@ -185,26 +186,26 @@ public final class OperatorCluster implements AutoCloseable {
     @Override
     public void close() {
         started = false;
-        turns.stop(settings.stopTimeout());
+        workerPool.stop(settings.stopTimeout());
         operators.forEach(RunningOperator::close);
         controllers.forEach(RunningController::close);
         plain.close();
         asLeader.interruptAll();
         leadership.close();
-        watches.close();
+        informerFactory.close();
         gauges.close();
         client.close();
     }
 
     private void lead() {
         operators.forEach(RunningOperator::lead);
-        turns.open();
+        workerPool.open();
         plain.lead();
         Thread.ofVirtual().name("strays").start(() -> operators.forEach(RunningOperator::adoptStrays));
     }
 
     private void follow() {
-        turns.close();
+        workerPool.close();
         operators.forEach(RunningOperator::follow);
         asLeader.interruptAll();
         plain.follow();

@@ -24,7 +24,7 @@ public record Settings(
         Duration stopTimeout,
         Retry retry,
         Optional<Lease> lease,
-        Accounts accounts) {
+        ControllerTokens accounts) {
 
     /** The retry backoff. */
     public record Retry(Duration initialInterval, Duration maxInterval, double multiplier) {}

@@ -2,9 +2,9 @@ package io.davit.operator.runtime.controller;
 
 import io.davit.operator.runtime.api.ApiClient;
 import io.davit.operator.runtime.event.EventRecorder;
+import io.davit.operator.runtime.informer.InformerCache;
 import io.davit.operator.runtime.metrics.Telemetry;
 import io.davit.operator.runtime.watch.Key;
-import io.davit.operator.runtime.watch.Watched;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.time.Instant;
@@ -39,29 +39,30 @@ public interface Cluster {
      * Watches all objects of a kind through a shared informer. The cached objects are shared too, so modify only
      * copies.
      *
-     * <p>For an object that cannot be deserialized, {@link Watched#get} throws and lists contain a {@linkplain
+     * <p>For an object that cannot be deserialized, {@link InformerCache#get} throws and lists contain a {@linkplain
      * io.davit.operator.runtime.api.Unreadable placeholder}.
      *
      * @param key maps a changed object to the key to enqueue, or to null for none
      */
-    <T extends HasMetadata> Watched<T> watch(Class<T> kind, Function<T, @Nullable Key> key);
+    <T extends HasMetadata> InformerCache<T> watch(Class<T> kind, Function<T, @Nullable Key> key);
 
     /** Like {@code watch}, but maps a changed object to any number of keys. */
-    <T extends HasMetadata> Watched<T> watchAll(Class<T> kind, Function<T, Collection<Key>> keys);
+    <T extends HasMetadata> InformerCache<T> watchAll(Class<T> kind, Function<T, Collection<Key>> keys);
 
     /**
-     * Returns the cache of a kind with an index for {@linkplain Watched#find lookups}. Its changes enqueue nothing.
+     * Returns the cache of a kind with an index for {@linkplain InformerCache#find lookups}. Its changes enqueue nothing.
      *
      * @param keys the index function
      */
-    <T extends HasMetadata> Watched<T> indexed(Class<T> kind, String index, Function<T, List<String>> keys);
+    <T extends HasMetadata> InformerCache<T> indexed(Class<T> kind, String index, Function<T, List<String>> keys);
 
     /**
      * Watches the objects of a kind that match a field selector.
      *
      * @param fields a field selector that the API server supports, such as {@code metadata.name=default}
      */
-    <T extends HasMetadata> Watched<T> watchSelected(Class<T> kind, String fields, Function<T, @Nullable Key> key);
+    <T extends HasMetadata> InformerCache<T> watchSelected(
+            Class<T> kind, String fields, Function<T, @Nullable Key> key);
 
     /** Registers a resource to close on shutdown. */
     void onStop(AutoCloseable resource);

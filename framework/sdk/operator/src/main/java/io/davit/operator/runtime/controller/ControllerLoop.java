@@ -1,15 +1,15 @@
 package io.davit.operator.runtime.controller;
 
-import io.davit.operator.runtime.event.Credentials;
-import io.davit.operator.runtime.lead.NotLeadingException;
+import io.davit.operator.runtime.event.CredentialRedactor;
+import io.davit.operator.runtime.leaderelection.NotLeadingException;
 import io.davit.operator.runtime.metrics.QueueMeters;
 import io.davit.operator.runtime.metrics.Telemetry;
-import io.davit.operator.runtime.schedule.Alarms;
-import io.davit.operator.runtime.schedule.Backoff;
-import io.davit.operator.runtime.schedule.KeyLoop;
 import io.davit.operator.runtime.schedule.OperatorClock;
-import io.davit.operator.runtime.schedule.Turns;
 import io.davit.operator.runtime.watch.Key;
+import io.davit.operator.runtime.workqueue.Backoff;
+import io.davit.operator.runtime.workqueue.RequeueTimer;
+import io.davit.operator.runtime.workqueue.WorkQueue;
+import io.davit.operator.runtime.workqueue.WorkerPool;
 import io.micrometer.observation.Observation;
 import io.micrometer.observation.ObservationRegistry;
 import java.time.Duration;
@@ -29,13 +29,13 @@ final class ControllerLoop implements AutoCloseable {
     private final OperatorClock clock;
     private final ObservationRegistry observations;
     private final QueueMeters meters;
-    private final KeyLoop<Key> loop;
-    private final Alarms<Key> alarms;
+    private final WorkQueue<Key> loop;
+    private final RequeueTimer<Key> requeueTimer;
 
     ControllerLoop(
             String name,
             Controller.Reconcile reconcile,
-            Turns turns,
+            WorkerPool workerPool,
             Backoff<Key> backoff,
             OperatorClock clock,
             Telemetry telemetry) {
@@ -45,8 +45,8 @@ final class ControllerLoop implements AutoCloseable {
         this.clock = clock;
         this.observations = telemetry.observations();
         this.meters = new QueueMeters(name, telemetry);
-        this.loop = new KeyLoop<>(name, turns, meters, this::observe);
-        this.alarms = new Alarms<>(clock, loop::wake);
+        this.loop = new WorkQueue<>(name, workerPool, meters, this::observe);
+        this.requeueTimer = new RequeueTimer<>(clock, loop::wake);
     }
 
     void wake(Key key) {
@@ -55,12 +55,12 @@ final class ControllerLoop implements AutoCloseable {
 
     /** Returns whether no key is being reconciled, queued or due. */
     boolean isQuiet() {
-        return loop.isQuiet() && !alarms.isDue();
+        return loop.isQuiet() && !requeueTimer.isDue();
     }
 
     @Override
     public void close() {
-        alarms.close();
+        requeueTimer.close();
         meters.close();
     }
 
@@ -79,9 +79,9 @@ final class ControllerLoop implements AutoCloseable {
             backoff.reset(key);
             // If a test has advanced the clock in the meantime, the controller may have measured from the earlier time.
             Instant end = clock.now().minus(clock.ahead().minus(ahead));
-            next.after().ifPresentOrElse(time -> alarms.set(key, end.plus(time)), () -> alarms.clear(key));
+            next.after().ifPresentOrElse(time -> requeueTimer.set(key, end.plus(time)), () -> requeueTimer.clear(key));
         } catch (NotLeadingException e) {
-            alarms.set(key, clock.now().plus(SOON));
+            requeueTimer.set(key, clock.now().plus(SOON));
         } catch (OutOfMemoryError e) {
             throw e;
         } catch (Exception | Error e) {
@@ -92,9 +92,9 @@ final class ControllerLoop implements AutoCloseable {
                     name,
                     key,
                     pause.toMillis(),
-                    Credentials.redact(e.toString()));
+                    CredentialRedactor.redact(e.toString()));
             LOG.debug("{}: {}", name, key, e);
-            alarms.set(key, clock.now().plus(pause));
+            requeueTimer.set(key, clock.now().plus(pause));
         }
     }
 }

@@ -3,13 +3,13 @@ package io.davit.operator.runtime.controller;
 import io.davit.operator.runtime.api.ApiClient;
 import io.davit.operator.runtime.api.Kind;
 import io.davit.operator.runtime.event.EventRecorder;
+import io.davit.operator.runtime.informer.InformerCache;
+import io.davit.operator.runtime.informer.IsolatedCallbacks;
+import io.davit.operator.runtime.informer.ObjectChange;
+import io.davit.operator.runtime.informer.WatchScope;
 import io.davit.operator.runtime.metrics.Telemetry;
-import io.davit.operator.runtime.reconcile.Shared;
-import io.davit.operator.runtime.watch.Change;
+import io.davit.operator.runtime.reconcile.SharedRuntime;
 import io.davit.operator.runtime.watch.Key;
-import io.davit.operator.runtime.watch.PerObject;
-import io.davit.operator.runtime.watch.Scope;
-import io.davit.operator.runtime.watch.Watched;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.time.Duration;
@@ -35,8 +35,8 @@ public final class RunningController implements Cluster, AutoCloseable {
     private final String name;
     private final KubernetesClient client;
     private final KubernetesClient common;
-    private final Shared shared;
-    private final List<Watched<?>> watched = new ArrayList<>();
+    private final SharedRuntime shared;
+    private final List<InformerCache<?>> watched = new ArrayList<>();
     private final List<AutoCloseable> resources = new ArrayList<>();
     private final List<Runnable> initial = new CopyOnWriteArrayList<>();
     private final List<Supplier<Optional<String>>> startupChecks = new ArrayList<>();
@@ -50,7 +50,8 @@ public final class RunningController implements Cluster, AutoCloseable {
      * @param client the controller's own client
      * @param common the client that all controllers share
      */
-    public RunningController(Controller controller, KubernetesClient client, KubernetesClient common, Shared shared) {
+    public RunningController(
+            Controller controller, KubernetesClient client, KubernetesClient common, SharedRuntime shared) {
         this.name = controller.name();
         this.client = client;
         this.common = common;
@@ -76,7 +77,7 @@ public final class RunningController implements Cluster, AutoCloseable {
     }
 
     public boolean isHealthy() {
-        return watched.stream().allMatch(Watched::isHealthy);
+        return watched.stream().allMatch(InformerCache::isHealthy);
     }
 
     /** Returns the descriptions of the {@linkplain #addStartupCheck startup checks} that do not pass. */
@@ -125,7 +126,7 @@ public final class RunningController implements Cluster, AutoCloseable {
     }
 
     @Override
-    public <T extends HasMetadata> Watched<T> watch(Class<T> kind, Function<T, @Nullable Key> key) {
+    public <T extends HasMetadata> InformerCache<T> watch(Class<T> kind, Function<T, @Nullable Key> key) {
         return watchAll(kind, one(key));
     }
 
@@ -137,31 +138,32 @@ public final class RunningController implements Cluster, AutoCloseable {
     }
 
     @Override
-    public <T extends HasMetadata> Watched<T> watchAll(Class<T> kind, Function<T, Collection<Key>> keys) {
-        return watch(Scope.all(Kind.of(kind), shared.namespaces()), keys);
+    public <T extends HasMetadata> InformerCache<T> watchAll(Class<T> kind, Function<T, Collection<Key>> keys) {
+        return watch(WatchScope.all(Kind.of(kind), shared.namespaces()), keys);
     }
 
     @Override
-    public <T extends HasMetadata> Watched<T> indexed(Class<T> kind, String index, Function<T, List<String>> keys) {
-        Watched<T> objects = shared.watches().of(Scope.all(Kind.of(kind), shared.namespaces()), index, keys);
+    public <T extends HasMetadata> InformerCache<T> indexed(
+            Class<T> kind, String index, Function<T, List<String>> keys) {
+        InformerCache<T> objects = shared.watches().of(WatchScope.all(Kind.of(kind), shared.namespaces()), index, keys);
         objects.rejectUnreadable();
         watched.add(objects);
         return objects;
     }
 
     @Override
-    public <T extends HasMetadata> Watched<T> watchSelected(
+    public <T extends HasMetadata> InformerCache<T> watchSelected(
             Class<T> kind, String fields, Function<T, @Nullable Key> key) {
-        return watch(new Scope<>(Kind.of(kind), "", fields, shared.namespaces(), ""), one(key));
+        return watch(new WatchScope<>(Kind.of(kind), "", fields, shared.namespaces(), ""), one(key));
     }
 
-    private <T extends HasMetadata> Watched<T> watch(Scope<T> scope, Function<T, Collection<Key>> keys) {
-        Watched<T> objects = shared.watches().of(scope);
+    private <T extends HasMetadata> InformerCache<T> watch(WatchScope<T> scope, Function<T, Collection<Key>> keys) {
+        InformerCache<T> objects = shared.watches().of(scope);
         objects.onChange(change -> concerned(change, keys).forEach(this::wake));
         objects.rejectUnreadable();
         watched.add(objects);
         initial.add(() -> objects.all().stream()
-                .flatMap(object -> PerObject.keys(keys, object).stream())
+                .flatMap(object -> IsolatedCallbacks.keys(keys, object).stream())
                 .distinct()
                 .forEach(this::wake));
         return objects;
@@ -198,15 +200,15 @@ public final class RunningController implements Cluster, AutoCloseable {
     }
 
     private static <T extends HasMetadata> Collection<Key> concerned(
-            Change<T> change, Function<T, Collection<Key>> keys) {
+            ObjectChange<T> change, Function<T, Collection<Key>> keys) {
         T before = change.before();
         T after = change.after();
         Set<Key> all = new LinkedHashSet<>();
         if (before != null) {
-            all.addAll(PerObject.keys(keys, before));
+            all.addAll(IsolatedCallbacks.keys(keys, before));
         }
         if (after != null) {
-            all.addAll(PerObject.keys(keys, after));
+            all.addAll(IsolatedCallbacks.keys(keys, after));
         }
         return all;
     }

@@ -28,14 +28,14 @@ public final class EventRecorder {
     private static final Kind<Event> KIND = Kind.of(Event.class);
 
     private final ApiClient api;
-    private final EventMemory said;
-    private final EventQueue queue;
+    private final EventCorrelator said;
+    private final EventSender queue;
 
     public EventRecorder(ApiClient api, OperatorClock clock) {
-        this(api, new EventMemory(clock), new EventQueue());
+        this(api, new EventCorrelator(clock), new EventSender());
     }
 
-    private EventRecorder(ApiClient api, EventMemory said, EventQueue queue) {
+    private EventRecorder(ApiClient api, EventCorrelator said, EventSender queue) {
         this.api = api;
         this.said = said;
         this.queue = queue;
@@ -66,7 +66,7 @@ public final class EventRecorder {
     }
 
     private void record(String subject, HasMetadata about, String operator, Type type, String reason, String message) {
-        String redacted = Credentials.redact(message);
+        String redacted = CredentialRedactor.redact(message);
         String text =
                 redacted.length() <= LONGEST_MESSAGE ? redacted : redacted.substring(0, LONGEST_MESSAGE - 1) + "…";
         said.next(subject, type + " " + reason + " " + text)
@@ -76,7 +76,12 @@ public final class EventRecorder {
     }
 
     private Event event(
-            HasMetadata about, String operator, Type type, String reason, String message, EventMemory.Series counted) {
+            HasMetadata about,
+            String operator,
+            Type type,
+            String reason,
+            String message,
+            EventCorrelator.Series counted) {
         String namespace = Objects.requireNonNullElse(about.getMetadata().getNamespace(), "default");
         long first = ChronoUnit.NANOS.between(Instant.EPOCH, counted.first());
         return new EventBuilder()

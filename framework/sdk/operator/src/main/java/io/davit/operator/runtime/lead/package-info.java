@@ -1,4 +1,4 @@
-/** Leader election among an operator's replicas. */
+/** The timing of a Lease. It is part of released signatures, so it stays outside {@code leaderelection}. */
 @NullMarked
 package io.davit.operator.runtime.lead;
 

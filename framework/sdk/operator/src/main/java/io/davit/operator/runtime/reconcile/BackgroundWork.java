@@ -2,7 +2,7 @@ package io.davit.operator.runtime.reconcile;
 
 import io.davit.operator.plan.Step;
 import io.davit.operator.runtime.api.Causes;
-import io.davit.operator.runtime.lead.NotLeadingException;
+import io.davit.operator.runtime.leaderelection.NotLeadingException;
 import io.davit.operator.runtime.watch.Key;
 import java.time.Duration;
 import java.time.Instant;
@@ -45,7 +45,7 @@ final class BackgroundWork {
      *
      * @throws NotLeadingException after {@link #endAll}, even for a reconciliation that was already in progress
      */
-    void start(Key resource, Step step, Methods methods, Object[] arguments, Instant now) {
+    void start(Key resource, Step step, MethodInvoker methods, Object[] arguments, Instant now) {
         Id id = new Id(resource, step.name());
         Work work = works.get(id);
         if (work == null) {
@@ -163,16 +163,16 @@ final class BackgroundWork {
             this.started = started;
         }
 
-        synchronized void start(Step step, Methods methods, Object[] arguments) {
+        synchronized void start(Step step, MethodInvoker methods, Object[] arguments) {
             if (thread == null && !interrupted) {
-                Object[] all = Arguments.with(step, arguments, this::report);
+                Object[] all = ArgumentResolver.with(step, arguments, this::report);
                 thread = Thread.ofVirtual()
                         .name(methods.describe(step) + " " + id.resource())
                         .start(() -> run(step, methods, all));
             }
         }
 
-        private void run(Step step, Methods methods, Object[] arguments) {
+        private void run(Step step, MethodInvoker methods, Object[] arguments) {
             try {
                 soFar = methods.call(step, arguments);
                 if (soFar == null && step.method().getReturnType() != void.class) {

@@ -5,8 +5,8 @@ import io.davit.operator.plan.Input;
 import io.davit.operator.plan.Role;
 import io.davit.operator.plan.Step;
 import io.davit.operator.runtime.api.Causes;
-import io.davit.operator.runtime.event.Credentials;
-import io.davit.operator.runtime.lead.NotLeadingException;
+import io.davit.operator.runtime.event.CredentialRedactor;
+import io.davit.operator.runtime.leaderelection.NotLeadingException;
 import io.davit.operator.runtime.status.Problem;
 import io.davit.operator.runtime.status.Problem.Severity;
 import io.davit.operator.runtime.watch.Key;
@@ -23,20 +23,20 @@ final class CleanupArguments<P extends HasMetadata> {
 
     private static final Logger LOG = LoggerFactory.getLogger(CleanupArguments.class);
 
-    private final OperatorParts<P> operator;
+    private final OperatorContext<P> operator;
     private final P resource;
     private final Key key;
     private final Now now;
 
-    CleanupArguments(OperatorParts<P> operator, P resource, Now now) {
+    CleanupArguments(OperatorContext<P> operator, P resource, Now now) {
         this.operator = operator;
         this.resource = resource;
         this.key = Key.of(resource);
         this.now = now;
     }
 
-    Object[] of(Step cleanup) throws Arguments.NotYet {
-        return new Arguments(operator.api(), resource, now, Map.of(), this::present).of(cleanup);
+    Object[] of(Step cleanup) throws ArgumentResolver.NotYet {
+        return new ArgumentResolver(operator.api(), resource, now, Map.of(), this::present).of(cleanup);
     }
 
     private List<?> present(String method) {
@@ -77,14 +77,15 @@ final class CleanupArguments<P extends HasMetadata> {
         if (external.runsInBackground()) {
             return Optional.empty();
         }
-        Map<String, Result> results = new HashMap<>();
+        Map<String, StepResult> results = new HashMap<>();
         for (Input input : external.inputs()) {
             if (input instanceof Input.Result given) {
                 results.put(given.step(), result(given.step()));
             }
         }
         try {
-            Object[] arguments = new Arguments(operator.api(), resource, now, results, _ -> List.of()).of(external);
+            Object[] arguments =
+                    new ArgumentResolver(operator.api(), resource, now, results, _ -> List.of()).of(external);
             ExternalResults.Call call = new ExternalResults.Call(
                     ExternalResults.given(arguments), operator.methods().call(external, arguments), now.instant());
             operator.external().add(key, external.name(), call);
@@ -97,19 +98,19 @@ final class CleanupArguments<P extends HasMetadata> {
                     "The cleanup of {} runs without the result of {}: {}",
                     key,
                     operator.methods().describe(external),
-                    Credentials.redact(Causes.describe(e)));
+                    CredentialRedactor.redact(Causes.describe(e)));
             return Optional.empty();
         }
     }
 
-    private Result result(String method) {
+    private StepResult result(String method) {
         List<?> present = present(method);
         if (step(method).role() != Role.EXTERNAL) {
-            return new Result.Objects(present);
+            return new StepResult.Objects(present);
         }
         return present.isEmpty()
-                ? new Result.None(new Problem(method, Severity.WAITING, "Missing", "waits for " + method))
-                : new Result.Value(present.getFirst());
+                ? new StepResult.None(new Problem(method, Severity.WAITING, "Missing", "waits for " + method))
+                : new StepResult.Value(present.getFirst());
     }
 
     private Step step(String method) {

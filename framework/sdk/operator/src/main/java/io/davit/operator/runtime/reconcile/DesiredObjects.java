@@ -8,13 +8,13 @@ import io.davit.operator.runtime.api.DeepCopy;
 import io.davit.operator.runtime.api.Kind;
 import io.davit.operator.runtime.api.ObservedMeta;
 import io.davit.operator.runtime.apply.Applied;
-import io.davit.operator.runtime.apply.Part;
-import io.davit.operator.runtime.apply.UnusableResult;
+import io.davit.operator.runtime.apply.ComponentSettings;
+import io.davit.operator.runtime.apply.InvalidResultException;
 import io.davit.operator.runtime.explain.Explanation.Action;
+import io.davit.operator.runtime.informer.InformerCache;
 import io.davit.operator.runtime.status.Problem;
 import io.davit.operator.runtime.status.Readiness;
 import io.davit.operator.runtime.watch.Key;
-import io.davit.operator.runtime.watch.Watched;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.util.ArrayList;
@@ -35,7 +35,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class DesiredObjects<P extends HasMetadata> {
 
-    private final OperatorParts<P> operator;
+    private final OperatorContext<P> operator;
     private final Key resource;
     private final List<Action> actions;
     private final Map<Step, List<HasMetadata>> returned = new LinkedHashMap<>();
@@ -46,7 +46,7 @@ final class DesiredObjects<P extends HasMetadata> {
     /** Methods whose result may lack objects only because one of their arguments was unavailable. */
     private final Set<Step> uninformed = new HashSet<>();
 
-    DesiredObjects(OperatorParts<P> operator, Key resource, List<Action> actions) {
+    DesiredObjects(OperatorContext<P> operator, Key resource, List<Action> actions) {
         this.operator = operator;
         this.resource = resource;
         this.actions = actions;
@@ -55,12 +55,12 @@ final class DesiredObjects<P extends HasMetadata> {
     /** Adopts the resource's orphans and records {@code keep}, whether or not the methods can run. */
     void claimExisting(P owner, Problems problems) {
         operator.plan().steps(Role.DESIRED).forEach(step -> {
-            Part part = Part.of(operator.plan(), step);
+            ComponentSettings settings = ComponentSettings.of(operator.plan(), step);
             for (HasMetadata object : operator.own().of(resource, step)) {
                 // A kept object loses that protection only when a method without keep returns it.
-                if (part.keep() || !operator.marks().isKept(object, part)) {
+                if (settings.keep() || !operator.marks().isKept(object, settings)) {
                     try {
-                        claim(step, part, object, owner);
+                        claim(step, settings, object, owner);
                     } catch (KubernetesClientException e) {
                         problems.thrown(step.name(), e);
                     }
@@ -92,14 +92,14 @@ final class DesiredObjects<P extends HasMetadata> {
     }
 
     private List<HasMetadata> applyOnce(Step step, P owner, Object[] given) throws Exception {
-        Part part = Part.of(operator.plan(), step);
+        ComponentSettings settings = ComponentSettings.of(operator.plan(), step);
         Object[] arguments = given;
-        Map<Key, HasMetadata> desired = call(step, part, owner, arguments);
-        if (claimAll(step, part, desired, owner) && step.takesPrevious()) {
+        Map<Key, HasMetadata> desired = call(step, settings, owner, arguments);
+        if (claimAll(step, settings, desired, owner) && step.takesPrevious()) {
             // The method ran without seeing an orphaned object, such as a Secret whose password it would have kept.
             arguments = withPrevious(step, given, operator.own().of(resource, step));
-            desired = call(step, part, owner, arguments);
-            claimAll(step, part, desired, owner);
+            desired = call(step, settings, owner, arguments);
+            claimAll(step, settings, desired, owner);
         }
         Set<HasMetadata> previous = shared(step, arguments).keySet();
         List<HasMetadata> decidedFrom = step.takesPrevious() ? List.copyOf(previous) : null;
@@ -111,7 +111,7 @@ final class DesiredObjects<P extends HasMetadata> {
                 result.add(
                         previous.contains(object)
                                 ? object
-                                : applied(step, part, object, each.getKey(), owner, decidedFrom));
+                                : applied(step, settings, object, each.getKey(), owner, decidedFrom));
             } catch (Waiting e) {
                 // A name conflict does not block the other objects in the list.
                 blocked = blocked == null ? e : blocked;
@@ -124,7 +124,7 @@ final class DesiredObjects<P extends HasMetadata> {
     }
 
     private Object[] withPrevious(Step step, Object[] arguments, List<? extends HasMetadata> previous) {
-        return Arguments.withPrevious(
+        return ArgumentResolver.withPrevious(
                 step,
                 arguments,
                 previous.stream()
@@ -133,7 +133,8 @@ final class DesiredObjects<P extends HasMetadata> {
     }
 
     /** Calls the method and returns its objects by their keys. */
-    private Map<Key, HasMetadata> call(Step step, Part part, P owner, Object[] arguments) throws Exception {
+    private Map<Key, HasMetadata> call(Step step, ComponentSettings settings, P owner, Object[] arguments)
+            throws Exception {
         String method = operator.methods().describe(step);
         IdentityHashMap<HasMetadata, Integer> shared = shared(step, arguments);
         Object result = operator.methods().call(step, arguments);
@@ -147,52 +148,65 @@ final class DesiredObjects<P extends HasMetadata> {
                 throw returnedNull(method);
             }
             if (!shared.containsKey(object) && object.getMetadata() instanceof ObservedMeta) {
-                throw new UnusableResult("%s returned %s, which the operator does not manage; return a new object"
-                        .formatted(method, Kind.describe(object)));
+                throw new InvalidResultException(
+                        "%s returned %s, which the operator does not manage; return a new object"
+                                .formatted(method, Kind.describe(object)));
             }
-            Key key = part.keyOf(
-                    object, owner, it -> claimable(object, it, part, owner).isPresent());
+            Key key = settings.keyOf(
+                    object, owner, it -> claimable(object, it, settings, owner).isPresent());
             if (desired.put(key, object) != null) {
-                throw new UnusableResult("%s returned two objects named %s; give them names".formatted(method, key));
+                throw new InvalidResultException(
+                        "%s returned two objects named %s; give them names".formatted(method, key));
             }
             Kind<?> kind = Kind.of(object);
             String other = claimants.putIfAbsent(kind.apiVersion() + " " + kind.name() + " " + key, method);
             if (other != null && !other.equals(method)) {
-                throw new UnusableResult("%s and %s both return %s; give them different names"
+                throw new InvalidResultException("%s and %s both return %s; give them different names"
                         .formatted(other, method, kind.describe(key.namespace(), key.name())));
             }
         }
         return desired;
     }
 
-    private Optional<? extends HasMetadata> claimable(HasMetadata desired, Key key, Part part, P owner) {
+    private Optional<? extends HasMetadata> claimable(
+            HasMetadata desired, Key key, ComponentSettings settings, P owner) {
         return operator.own()
                 .of(desired.getClass())
                 .get(key)
-                .filter(present -> operator.marks().mayClaim(present, owner, part));
+                .filter(present -> operator.marks().mayClaim(present, owner, settings));
     }
 
     /** Adopts the existing objects with these keys, and returns whether any was changed. */
-    private boolean claimAll(Step step, Part part, Map<Key, HasMetadata> desired, P owner) {
+    private boolean claimAll(Step step, ComponentSettings settings, Map<Key, HasMetadata> desired, P owner) {
         int writes = actions.size();
         desired.forEach((key, object) ->
-                claimable(object, key, part, owner).ifPresent(present -> claim(step, part, present, owner)));
+                claimable(object, key, settings, owner).ifPresent(present -> claim(step, settings, present, owner)));
         return actions.size() > writes;
     }
 
-    private <T extends HasMetadata> void claim(Step step, Part part, T object, P owner) {
+    private <T extends HasMetadata> void claim(Step step, ComponentSettings settings, T object, P owner) {
         if (operator.ownership()
-                .claim(object, owner, part, operator.own().of(Kind.of(object).type()))) {
+                .claim(
+                        object,
+                        owner,
+                        settings,
+                        operator.own().of(Kind.of(object).type()))) {
             actions.add(new Action(step.name(), "adopted", Kind.describe(object), List.of()));
         }
     }
 
     @SuppressWarnings("unchecked")
     private <T extends HasMetadata> T applied(
-            Step step, Part part, T object, Key key, P owner, @Nullable List<HasMetadata> decidedFrom) {
+            Step step,
+            ComponentSettings settings,
+            T object,
+            Key key,
+            P owner,
+            @Nullable List<HasMetadata> decidedFrom) {
         String method = operator.methods().describe(step);
-        Watched<T> watched = operator.own().of(Kind.of(object).type());
-        Applied<T> applied = operator.applier().apply(object, key, owner, part, (List<T>) decidedFrom, method, watched);
+        InformerCache<T> informerCache = operator.own().of(Kind.of(object).type());
+        Applied<T> applied =
+                operator.applier().apply(object, key, owner, settings, (List<T>) decidedFrom, method, informerCache);
         if (applied.outcome() != Applied.Outcome.UNCHANGED) {
             String verb = applied.outcome() == Applied.Outcome.CREATED ? "created" : "changed";
             actions.add(new Action(step.name(), verb, Kind.describe(applied.object()), applied.fields()));
@@ -221,7 +235,7 @@ final class DesiredObjects<P extends HasMetadata> {
                 .all(resource)
                 .filter(object -> operator.partOf(object) == null
                         && steps.stream()
-                                .filter(step -> OperatorParts.isSameKind(step, object))
+                                .filter(step -> OperatorContext.isSameKind(step, object))
                                 .allMatch(step -> returned.containsKey(step) && !uninformed.contains(step)))
                 .forEach(object -> undesired.add(Map.entry("retired", object)));
         undesired.removeIf(each -> !operator.isDeletable(each.getValue(), owner));
@@ -274,7 +288,7 @@ final class DesiredObjects<P extends HasMetadata> {
      */
     private static void rejectChanged(HasMetadata object, int hash, String method) {
         if (object.hashCode() != hash) {
-            throw new UnusableResult("%s changed %s, which is a shared cached object; modify a copy: %s.edit()"
+            throw new InvalidResultException("%s changed %s, which is a shared cached object; modify a copy: %s.edit()"
                     .formatted(method, Kind.describe(object), object.getKind().toLowerCase(Locale.ROOT)));
         }
     }
@@ -287,7 +301,7 @@ final class DesiredObjects<P extends HasMetadata> {
         };
     }
 
-    static UnusableResult returnedNull(String method) {
-        return new UnusableResult(method + " returned null; return an Optional");
+    static InvalidResultException returnedNull(String method) {
+        return new InvalidResultException(method + " returned null; return an Optional");
     }
 }

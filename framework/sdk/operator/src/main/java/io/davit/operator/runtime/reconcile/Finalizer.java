@@ -5,7 +5,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.davit.operator.runtime.api.ApiClient;
 import io.davit.operator.runtime.api.Kind;
-import io.davit.operator.runtime.apply.ChangedMeanwhile;
+import io.davit.operator.runtime.apply.StaleObjectException;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.client.KubernetesClientException;
@@ -55,7 +55,7 @@ final class Finalizer {
             return api.merge(Kind.of(resource), meta, patch, manager);
         } catch (KubernetesClientException e) {
             if (e.getCode() == 409) {
-                throw new ChangedMeanwhile(Kind.describe(resource));
+                throw new StaleObjectException(Kind.describe(resource));
             }
             throw e;
         }

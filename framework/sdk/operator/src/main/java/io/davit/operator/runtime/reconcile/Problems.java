@@ -2,10 +2,10 @@ package io.davit.operator.runtime.reconcile;
 
 import io.davit.operator.Stalled;
 import io.davit.operator.Waiting;
-import io.davit.operator.runtime.apply.ChangedMeanwhile;
-import io.davit.operator.runtime.apply.UnusableResult;
-import io.davit.operator.runtime.apply.WriteLoop;
-import io.davit.operator.runtime.event.Credentials;
+import io.davit.operator.runtime.apply.InvalidResultException;
+import io.davit.operator.runtime.apply.StaleObjectException;
+import io.davit.operator.runtime.apply.WriteLoopException;
+import io.davit.operator.runtime.event.CredentialRedactor;
 import io.davit.operator.runtime.status.Problem;
 import io.davit.operator.runtime.status.Problem.Severity;
 import io.fabric8.kubernetes.client.KubernetesClientException;
@@ -59,21 +59,21 @@ final class Problems {
     /** Records an exception from a method or from applying its result. */
     Problem thrown(String method, Exception thrown) {
         Problem problem = switch (thrown) {
-            case Arguments.NotYet notYet -> notYet.problem();
+            case ArgumentResolver.NotYet notYet -> notYet.problem();
             case Waiting waiting -> {
                 waiting.retryAfter().ifPresentOrElse(this::after, () -> retry = true);
                 yield new Problem(method, Severity.WAITING, waiting.reason(), message(waiting));
             }
             case Stalled stalled -> new Problem(method, Severity.STALLED, stalled.reason(), message(stalled));
-            case WriteLoop loop -> {
+            case WriteLoopException loop -> {
                 after(AFTER_A_LOOP);
                 yield new Problem(method, Severity.STALLED, "WriteLoop", message(loop));
             }
-            case ChangedMeanwhile conflict -> {
+            case StaleObjectException conflict -> {
                 retry = true;
                 yield new Problem(method, Severity.FAILED, "Conflict", message(conflict) + ", on every attempt");
             }
-            case UnusableResult unusable -> {
+            case InvalidResultException unusable -> {
                 retry = true;
                 yield new Problem(method, Severity.FAILED, "InvalidResult", message(unusable));
             }
@@ -94,7 +94,7 @@ final class Problems {
                 retry = true;
                 Throwable cause =
                         thrown instanceof MethodError && thrown.getCause() != null ? thrown.getCause() : thrown;
-                Credentials.warn(LOG, resource + ": " + method + " failed", cause);
+                CredentialRedactor.warn(LOG, resource + ": " + method + " failed", cause);
                 yield new Problem(
                         method, Severity.FAILED, "Failed", cause.getClass().getSimpleName() + ": " + message(cause));
             }

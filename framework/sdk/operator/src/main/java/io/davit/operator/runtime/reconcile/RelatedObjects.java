@@ -6,11 +6,11 @@ import io.davit.operator.plan.OperatorPlan;
 import io.davit.operator.plan.Role;
 import io.davit.operator.plan.Step;
 import io.davit.operator.runtime.api.Kind;
-import io.davit.operator.runtime.apply.UnusableResult;
+import io.davit.operator.runtime.apply.InvalidResultException;
+import io.davit.operator.runtime.informer.InformerCache;
+import io.davit.operator.runtime.informer.InformerFactory;
+import io.davit.operator.runtime.informer.WatchScope;
 import io.davit.operator.runtime.watch.Key;
-import io.davit.operator.runtime.watch.Scope;
-import io.davit.operator.runtime.watch.Watched;
-import io.davit.operator.runtime.watch.Watches;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -24,27 +24,27 @@ import org.jspecify.annotations.Nullable;
 /** Resolves the objects that an operator's {@code @Related} methods reference. */
 final class RelatedObjects {
 
-    private record Source(Watched<?> watched, Interests interests) {}
+    private record Source(InformerCache<?> watched, ReferenceIndex interests) {}
 
     private final Map<String, Source> sources = new LinkedHashMap<>();
 
-    RelatedObjects(OperatorPlan plan, Watches shared, Set<String> namespaces) {
+    RelatedObjects(OperatorPlan plan, InformerFactory shared, Set<String> namespaces) {
         plan.steps(Role.RELATED).forEach(step -> {
             Class<? extends HasMetadata> type = step.gives().type().asSubclass(HasMetadata.class);
             Set<String> where = !plan.namespaced() || step.related().anyNamespace() ? Set.of() : namespaces;
-            sources.put(step.name(), new Source(watch(type, step, shared, where), new Interests()));
+            sources.put(step.name(), new Source(watch(type, step, shared, where), new ReferenceIndex()));
         });
     }
 
-    private static <T extends HasMetadata> Watched<T> watch(
-            Class<T> type, Step step, Watches shared, Set<String> namespaces) {
-        Scope<T> scope = new Scope<>(Kind.of(type), step.related().selector(), "", namespaces, "");
+    private static <T extends HasMetadata> InformerCache<T> watch(
+            Class<T> type, Step step, InformerFactory shared, Set<String> namespaces) {
+        WatchScope<T> scope = new WatchScope<>(Kind.of(type), step.related().selector(), "", namespaces, "");
         return step.method().getReturnType() == Selection.class ? shared.withLabels(scope) : shared.of(scope);
     }
 
-    Collection<Watched<?>> watches() {
+    Collection<InformerCache<?>> watches() {
         return sources.values().stream()
-                .<Watched<?>>map(Source::watched)
+                .<InformerCache<?>>map(Source::watched)
                 .distinct()
                 .toList();
     }
@@ -78,7 +78,7 @@ final class RelatedObjects {
                 yield new Found.Objects(source.watched().labelled(namespace, selection.labels()));
             }
             default ->
-                throw new UnusableResult(
+                throw new InvalidResultException(
                         method + " returned a " + result.getClass().getSimpleName());
         };
     }
@@ -88,7 +88,7 @@ final class RelatedObjects {
         String namespace = !kind.namespaced() ? null : ref.namespace() == null ? resource.namespace() : ref.namespace();
         refuseOtherNamespace(resource, step, namespace, method);
         if (kind.namespaced() && namespace == null) {
-            throw new UnusableResult(
+            throw new InvalidResultException(
                     "%s references %s without a namespace; set one, because the resource is cluster-scoped"
                             .formatted(method, kind.describe(null, ref.name())));
         }
@@ -106,7 +106,7 @@ final class RelatedObjects {
                 && namespace != null
                 && !namespace.equals(home)
                 && !step.related().anyNamespace()) {
-            throw new UnusableResult(
+            throw new InvalidResultException(
                     "%s references an object in namespace %s; set anyNamespace = true if that is intended"
                             .formatted(method, namespace));
         }

@@ -4,22 +4,22 @@ import io.davit.model.selector.LabelSelector;
 import io.davit.operator.plan.OperatorPlan;
 import io.davit.operator.runtime.api.Kind;
 import io.davit.operator.runtime.api.Unreadable;
-import io.davit.operator.runtime.apply.ChangedMeanwhile;
-import io.davit.operator.runtime.event.Credentials;
+import io.davit.operator.runtime.apply.StaleObjectException;
+import io.davit.operator.runtime.event.CredentialRedactor;
 import io.davit.operator.runtime.event.EventRecorder;
 import io.davit.operator.runtime.explain.Explanation;
 import io.davit.operator.runtime.explain.Explanations;
-import io.davit.operator.runtime.lead.NotLeadingException;
+import io.davit.operator.runtime.informer.InformerCache;
+import io.davit.operator.runtime.informer.ObjectChange;
+import io.davit.operator.runtime.leaderelection.NotLeadingException;
 import io.davit.operator.runtime.metrics.QueueMeters;
-import io.davit.operator.runtime.schedule.Alarms;
-import io.davit.operator.runtime.schedule.Backoff;
-import io.davit.operator.runtime.schedule.KeyLoop;
-import io.davit.operator.runtime.schedule.Pace;
 import io.davit.operator.runtime.status.Problem;
 import io.davit.operator.runtime.status.Problem.Severity;
-import io.davit.operator.runtime.watch.Change;
 import io.davit.operator.runtime.watch.Key;
-import io.davit.operator.runtime.watch.Watched;
+import io.davit.operator.runtime.workqueue.Backoff;
+import io.davit.operator.runtime.workqueue.HotLoopLimiter;
+import io.davit.operator.runtime.workqueue.RequeueTimer;
+import io.davit.operator.runtime.workqueue.WorkQueue;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.micrometer.observation.Observation;
 import java.time.Duration;
@@ -53,29 +53,29 @@ public final class RunningOperator<P extends HasMetadata> implements AutoCloseab
 
     private static final String START = "the operator started";
 
-    private final OperatorParts<P> operator;
+    private final OperatorContext<P> operator;
     private final Backoff<Key> backoff;
     private final Explanations explanations = new Explanations();
     private final Finalizer finalizer;
-    private final Departure<P> departure;
+    private final Finalization<P> finalization;
     private final QueueMeters meters;
-    private final KeyLoop<Key> loop;
-    private final Pace<Key> pace = new Pace<>();
-    private final Alarms<Key> alarms;
+    private final WorkQueue<Key> loop;
+    private final HotLoopLimiter<Key> hotLoopLimiter = new HotLoopLimiter<>();
+    private final RequeueTimer<Key> requeueTimer;
     private final Map<Key, String> reasons = new ConcurrentHashMap<>();
     private final Map<Key, String> uids = new ConcurrentHashMap<>();
     private final Map<Key, Integer> conflicts = new ConcurrentHashMap<>();
     private volatile boolean started;
 
-    RunningOperator(OperatorParts<P> operator, Shared shared) {
+    RunningOperator(OperatorContext<P> operator, SharedRuntime shared) {
         this.operator = operator;
         this.backoff = shared.backoff().get();
         this.finalizer = new Finalizer(operator.api(), operator.plan().name());
-        this.departure = new Departure<>(operator, finalizer);
+        this.finalization = new Finalization<>(operator, finalizer);
         this.meters = new QueueMeters(operator.plan().name(), shared.telemetry());
-        this.loop = new KeyLoop<>(operator.plan().name(), shared.turns(), meters, this::reconcile);
-        this.alarms = new Alarms<>(operator.clock(), key -> wake(key, "a scheduled requeue was due"));
-        new Triggers<>(operator, this::wake);
+        this.loop = new WorkQueue<>(operator.plan().name(), shared.turns(), meters, this::reconcile);
+        this.requeueTimer = new RequeueTimer<>(operator.clock(), key -> wake(key, "a scheduled requeue was due"));
+        new EventMapper<>(operator, this::wake);
         operator.background().onNews(this::wake);
     }
 
@@ -88,7 +88,7 @@ public final class RunningOperator<P extends HasMetadata> implements AutoCloseab
     }
 
     /** Returns the caches that must sync before the first reconciliation. */
-    public Stream<Watched<?>> watches() {
+    public Stream<InformerCache<?>> watches() {
         return Stream.of(
                         List.of(operator.resources()),
                         operator.own().watches(),
@@ -110,12 +110,12 @@ public final class RunningOperator<P extends HasMetadata> implements AutoCloseab
     public boolean isQuiet() {
         return loop.isQuiet()
                 && operator.background().isQuiet()
-                && !alarms.isDue()
-                && watches().allMatch(Watched::isCaughtUp);
+                && !requeueTimer.isDue()
+                && watches().allMatch(InformerCache::isCaughtUp);
     }
 
     public boolean isHealthy() {
-        return watches().allMatch(Watched::isHealthy);
+        return watches().allMatch(InformerCache::isHealthy);
     }
 
     /**
@@ -124,13 +124,13 @@ public final class RunningOperator<P extends HasMetadata> implements AutoCloseab
      */
     public void adoptStrays() {
         try {
-            new Strays<>(operator, finalizer)
+            new UnwatchedResources<>(operator, finalizer)
                     .find(key -> operator.resources().get(key).isPresent())
                     .forEach(loop::addToBacklog);
             backoff.reset(STRAYS);
         } catch (RuntimeException e) {
             LOG.warn("{} could not list the resources that left its selector: {}", plan().name(), e.getMessage());
-            alarms.set(STRAYS, operator.clock().now().plus(pause(STRAYS)));
+            requeueTimer.set(STRAYS, operator.clock().now().plus(pause(STRAYS)));
         }
     }
 
@@ -148,7 +148,7 @@ public final class RunningOperator<P extends HasMetadata> implements AutoCloseab
     public void close() {
         started = false;
         operator.background().endAll();
-        alarms.close();
+        requeueTimer.close();
         meters.close();
     }
 
@@ -165,10 +165,10 @@ public final class RunningOperator<P extends HasMetadata> implements AutoCloseab
             adoptStrays();
             return;
         }
-        Optional<Instant> later = pace.tooFast(key, operator.clock().now());
+        Optional<Instant> later = hotLoopLimiter.tooFast(key, operator.clock().now());
         if (later.isPresent()) {
             reasons.putIfAbsent(key, trigger);
-            alarms.set(key, later.get());
+            requeueTimer.set(key, later.get());
             return;
         }
         Observation.createNotStarted("controller.runtime.reconcile.time", operator.observations())
@@ -194,19 +194,19 @@ public final class RunningOperator<P extends HasMetadata> implements AutoCloseab
                     Objects.requireNonNullElse(stays.get().getMetadata().getLabels(), Map.of()))) {
                 return; // the watch is behind, and will report it
             }
-            Reconciled<P> done = departure.run(stays.get(), true);
+            ReconcileResult<P> done = finalization.run(stays.get(), true);
             if (!done.problems().isEmpty()) {
                 done.problems().forEach(problem -> tell(stays.get(), problem));
-                alarms.set(key, operator.clock().now().plus(pause(key)));
+                requeueTimer.set(key, operator.clock().now().plus(pause(key)));
                 return;
             }
         } else {
-            departure.sweep(key);
+            finalization.sweep(key);
         }
         uids.remove(key);
         conflicts.remove(key);
-        pace.forget(key);
-        alarms.clear(key);
+        hotLoopLimiter.forget(key);
+        requeueTimer.clear(key);
         backoff.reset(key);
         explanations.remove(key.toString());
     }
@@ -236,9 +236,9 @@ public final class RunningOperator<P extends HasMetadata> implements AutoCloseab
                 return;
             }
             P resource = latest.get();
-            Reconciled<P> done;
+            ReconcileResult<P> done;
             if (resource.isMarkedForDeletion()) {
-                done = departure.run(resource, false);
+                done = finalization.run(resource, false);
             } else {
                 if (operator.plan().needsFinalizer()
                         && !finalizer.isOn(resource)
@@ -247,24 +247,24 @@ public final class RunningOperator<P extends HasMetadata> implements AutoCloseab
                     operator.resources().wrote(resource);
                 }
                 if (!isCleared(key, resource.getMetadata().getUid())) {
-                    alarms.set(key, began.plus(pause(key)));
+                    requeueTimer.set(key, began.plus(pause(key)));
                     return;
                 }
-                done = new Pass<>(operator, resource, conflicts.getOrDefault(key, 0) >= MOST_CONFLICTS).run();
+                done = new Reconciliation<>(operator, resource, conflicts.getOrDefault(key, 0) >= MOST_CONFLICTS).run();
             }
             if (done.problems().stream().noneMatch(problem -> problem.reason().equals("Conflict"))) {
                 conflicts.remove(key);
             }
             finish(key, resource, done, trigger, began);
-        } catch (ChangedMeanwhile e) {
+        } catch (StaleObjectException e) {
             if (conflicts.merge(key, 1, Integer::sum) > MOST_CONFLICTS) {
                 failed(key, e);
             } else {
                 LOG.debug("{}: {}", key, e.getMessage());
-                alarms.set(key, began.plus(SOON));
+                requeueTimer.set(key, began.plus(SOON));
             }
         } catch (NotLeadingException e) {
-            alarms.set(key, began.plus(SOON));
+            requeueTimer.set(key, began.plus(SOON));
         } catch (RuntimeException | LinkageError | StackOverflowError e) {
             failed(key, e);
         }
@@ -273,9 +273,9 @@ public final class RunningOperator<P extends HasMetadata> implements AutoCloseab
     /** Reports a failure outside of the methods, such as a rejected finalizer, as far as the API server allows. */
     private void failed(Key key, Throwable thrown) {
         String name = operator.kind().describe(key.namespace(), key.name());
-        Credentials.warn(LOG, name + " was not reconciled: " + thrown.getMessage(), thrown);
+        CredentialRedactor.warn(LOG, name + " was not reconciled: " + thrown.getMessage(), thrown);
         Instant now = operator.clock().now();
-        alarms.set(key, now.plus(pause(key)));
+        requeueTimer.set(key, now.plus(pause(key)));
         Problem problem = new Problem(
                 null,
                 Severity.FAILED,
@@ -291,10 +291,10 @@ public final class RunningOperator<P extends HasMetadata> implements AutoCloseab
         }
     }
 
-    private void finish(Key key, P resource, Reconciled<P> done, String trigger, Instant began) {
+    private void finish(Key key, P resource, ReconcileResult<P> done, String trigger, Instant began) {
         if (done.written() != null) {
             operator.resources().wrote(done.written());
-            if (Triggers.matters(new Change<>(resource, done.written()))) {
+            if (EventMapper.matters(new ObjectChange<>(resource, done.written()))) {
                 // The response includes another client's change, which the informer will later suppress as already
                 // seen.
                 wake(key, operator.kind().name() + " changed");
@@ -302,9 +302,9 @@ public final class RunningOperator<P extends HasMetadata> implements AutoCloseab
         }
         Instant next = next(key, done);
         if (next == null) {
-            alarms.clear(key);
+            requeueTimer.clear(key);
         } else {
-            alarms.set(key, next);
+            requeueTimer.set(key, next);
         }
         Explanation explanation = new Explanation(
                 Kind.describe(resource),
@@ -320,7 +320,7 @@ public final class RunningOperator<P extends HasMetadata> implements AutoCloseab
             ReconcileEvents.record(operator.events(), operator.plan().name(), resource, explanation);
         }
         if (!done.actions().isEmpty()) {
-            LOG.info("{}: {}", explanation.resource(), Pass.summary(done.actions()));
+            LOG.info("{}: {}", explanation.resource(), Reconciliation.summary(done.actions()));
         }
         // Without conditions, as for a built-in kind, only an Event can tell what a resource waits for.
         boolean hasConditions = operator.status().storesConditions();
@@ -345,7 +345,7 @@ public final class RunningOperator<P extends HasMetadata> implements AutoCloseab
         return backoff.next(key);
     }
 
-    private @Nullable Instant next(Key key, Reconciled<P> done) {
+    private @Nullable Instant next(Key key, ReconcileResult<P> done) {
         Instant now = operator.clock().now();
         Instant again =
                 done.retryAfter() != null ? now.plus(done.retryAfter()) : done.retry() ? now.plus(pause(key)) : null;

@@ -2,7 +2,7 @@ package io.davit.operator.runtime.reconcile;
 
 import io.davit.operator.plan.Role;
 import io.davit.operator.plan.Step;
-import io.davit.operator.runtime.apply.UnusableResult;
+import io.davit.operator.runtime.apply.InvalidResultException;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.CustomResource;
 import org.jspecify.annotations.Nullable;
@@ -15,7 +15,8 @@ public final class Specs {
     /**
      * Returns the resource with its defaults applied; null if {@code @Defaults} failed, which is added to the problems.
      */
-    static <P extends HasMetadata> @Nullable P withDefaults(OperatorParts<P> operator, P resource, Problems problems) {
+    static <P extends HasMetadata> @Nullable P withDefaults(
+            OperatorContext<P> operator, P resource, Problems problems) {
 
         Step step = operator.plan().steps(Role.DEFAULTS).findFirst().orElse(null);
         if (step == null) {
@@ -46,7 +47,7 @@ public final class Specs {
             copy.setStatus(from.getStatus());
             return (P) copy;
         } catch (ReflectiveOperationException e) {
-            throw new UnusableResult("%s needs a no-argument constructor"
+            throw new InvalidResultException("%s needs a no-argument constructor"
                     .formatted(resource.getClass().getSimpleName()));
         }
     }

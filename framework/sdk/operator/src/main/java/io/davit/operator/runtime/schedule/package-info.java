@@ -1,4 +1,4 @@
-/** Work queues, requeue timers, backoff and cron schedules. */
+/** The clock of operators, which tests can advance. */
 @NullMarked
 package io.davit.operator.runtime.schedule;
 

@@ -1,6 +1,6 @@
 package io.davit.operator.runtime.status;
 
-import io.davit.operator.runtime.event.Credentials;
+import io.davit.operator.runtime.event.CredentialRedactor;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,8 +14,8 @@ public record Problem(@Nullable String method, Severity severity, String reason,
 
     /** Normalizes the reason and redacts credentials from the message. */
     public Problem {
-        reason = Conditions.reason(reason);
-        message = Credentials.redact(message);
+        reason = ResourceConditions.reason(reason);
+        message = CredentialRedactor.redact(message);
     }
 
     /** How the problem can be resolved. */

@@ -79,7 +79,7 @@ public final class Readiness {
                         .map(Readiness::describe);
             case Pod _ -> phase.equals("Failed") ? Optional.of("it failed") : Optional.empty();
             case PersistentVolumeClaim _ -> phase.equals("Lost") ? Optional.of("its volume is lost") : Optional.empty();
-            default -> condition(status, Conditions.STALLED, "True").map(Readiness::describe);
+            default -> condition(status, ResourceConditions.STALLED, "True").map(Readiness::describe);
         };
     }
 
@@ -204,14 +204,14 @@ public final class Readiness {
 
     private static @Nullable String byConditions(HasMetadata object) {
         JsonNode status = status(object);
-        Optional<JsonNode> ready = conditions(status, Conditions.READY).findFirst();
+        Optional<JsonNode> ready = conditions(status, ResourceConditions.READY).findFirst();
         if (isOutdated(object, status)
                 || ready.filter(it -> isOutdated(object, it)).isPresent()) {
             return "its operator has not observed the latest generation";
         }
         return ready.filter(it -> !it.path("status").asText().equalsIgnoreCase("True"))
-                .or(() -> condition(status, Conditions.STALLED, "True"))
-                .or(() -> condition(status, Conditions.RECONCILING, "True"))
+                .or(() -> condition(status, ResourceConditions.STALLED, "True"))
+                .or(() -> condition(status, ResourceConditions.RECONCILING, "True"))
                 .map(Readiness::describe)
                 .orElse(null);
     }

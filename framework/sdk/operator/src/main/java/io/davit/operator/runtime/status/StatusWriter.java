@@ -32,7 +32,8 @@ public final class StatusWriter<P extends HasMetadata> {
     /** The server may name only one undeclared field in each rejection. */
     private static final int MOST_ATTEMPTS = 7;
 
-    private static final Set<String> OURS = Set.of(Conditions.READY, Conditions.RECONCILING, Conditions.STALLED);
+    private static final Set<String> OURS =
+            Set.of(ResourceConditions.READY, ResourceConditions.RECONCILING, ResourceConditions.STALLED);
 
     private final ApiClient api;
     private final Kind<P> kind;
@@ -88,7 +89,7 @@ public final class StatusWriter<P extends HasMetadata> {
                 failures.accept(problem);
             }
         };
-        List<Condition> conditions = Conditions.repaired(reported, invalid);
+        List<Condition> conditions = ResourceConditions.repaired(reported, invalid);
         Object values = status;
         while (true) {
             try {
@@ -136,7 +137,7 @@ public final class StatusWriter<P extends HasMetadata> {
         wanted.put(UndeclaredFields.GENERATION, generation);
         wanted.set(
                 UndeclaredFields.CONDITIONS,
-                api.valueTree(Conditions.of(problems, reported, conditions(present), generation, now)));
+                api.valueTree(ResourceConditions.of(problems, reported, conditions(present), generation, now)));
         for (int attempt = 1; ; attempt++) {
             undeclared.removeFrom(wanted, now);
             if (!wanted.has(UndeclaredFields.CONDITIONS)) {

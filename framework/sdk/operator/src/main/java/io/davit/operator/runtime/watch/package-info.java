@@ -1,4 +1,4 @@
-/** Informers: caches that watches keep up to date, and that reflect a controller's own writes immediately. */
+/** The key of a cached object. It is part of released signatures, so it stays outside {@code informer}. */
 @NullMarked
 package io.davit.operator.runtime.watch;
 

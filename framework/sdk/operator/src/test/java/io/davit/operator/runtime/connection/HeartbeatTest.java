@@ -6,7 +6,7 @@ import io.davit.operator.runtime.ScriptedServer;
 import io.davit.operator.runtime.TestServer;
 import io.davit.operator.runtime.api.ApiClient;
 import io.davit.operator.runtime.api.KubernetesJson;
-import io.davit.operator.runtime.watch.Reflector;
+import io.davit.operator.runtime.informer.Reflector;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;

@@ -9,7 +9,7 @@ import io.davit.operator.Progress;
 import io.davit.operator.plan.OperatorPlan;
 import io.davit.operator.plan.Role;
 import io.davit.operator.plan.Step;
-import io.davit.operator.runtime.lead.NotLeadingException;
+import io.davit.operator.runtime.leaderelection.NotLeadingException;
 import io.davit.operator.runtime.watch.Key;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
@@ -46,7 +46,7 @@ class BackgroundWorkTest {
         Gardeners gardeners = new Gardeners();
         OperatorPlan plan = OperatorPlan.of(Gardeners.class);
         Step water = plan.steps(Role.EXTERNAL).findFirst().orElseThrow();
-        Methods methods = new Methods(plan.type(), plan.steps(), gardeners);
+        MethodInvoker methods = new MethodInvoker(plan.type(), plan.steps(), gardeners);
         ConfigMap garden =
                 new ConfigMapBuilder().withNewMetadata().endMetadata().build();
         Object[] arguments = {garden, (Progress<Object>) soFar -> {}};

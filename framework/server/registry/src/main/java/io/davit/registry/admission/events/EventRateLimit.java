@@ -22,13 +22,14 @@ public final class EventRateLimit implements AdmissionPlugin {
     private static final Set<GroupResource> EVENTS =
             Set.of(new GroupResource("", "events"), new GroupResource("events.k8s.io", "events"));
 
-    private final List<Buckets> limits;
+    private final List<TokenBuckets> limits;
 
     /**
      * @param nanos a monotonic clock
      */
     public EventRateLimit(List<EventLimit> limits, LongSupplier nanos) {
-        this.limits = limits.stream().map(limit -> new Buckets(limit, nanos)).toList();
+        this.limits =
+                limits.stream().map(limit -> new TokenBuckets(limit, nanos)).toList();
     }
 
     @Override

@@ -30,13 +30,13 @@ final class AddedCapabilities {
 
     private AddedCapabilities() {}
 
-    private static @Nullable Violation check(Pod pod) {
+    private static @Nullable Violation check(EvaluatedPod pod) {
         String problem = beyond(pod, USUAL);
         return problem.isEmpty() ? null : new Violation("non-default capabilities", problem);
     }
 
     /** Describes the disallowed capabilities that containers add; empty if there are none. */
-    static String beyond(Pod pod, Set<String> allowed) {
+    static String beyond(EvaluatedPod pod, Set<String> allowed) {
         SortedSet<String> added = new TreeSet<>();
         List<String> bad = pod.containersWith(context -> {
             List<String> more = listed(context, "add").stream()
@@ -47,7 +47,7 @@ final class AddedCapabilities {
         });
         return bad.isEmpty()
                 ? ""
-                : Words.named("container", bad) + " must not include " + Words.quoted(added)
+                : ViolationText.named("container", bad) + " must not include " + ViolationText.quoted(added)
                         + " in securityContext.capabilities.add";
     }
 

@@ -20,27 +20,28 @@ final class AppArmor {
 
     private AppArmor() {}
 
-    private static @Nullable Violation check(Pod pod) {
-        List<String> setters = Words.setters(isBad(pod.securityContext()), pod.containersWith(AppArmor::isBad));
+    private static @Nullable Violation check(EvaluatedPod pod) {
+        List<String> setters = ViolationText.setters(isBad(pod.securityContext()), pod.containersWith(AppArmor::isBad));
         List<String> values = new ArrayList<>(badTypes(pod));
         List<String> annotations = badAnnotations(pod);
         if (!annotations.isEmpty()) {
             values.addAll(annotations);
-            setters.add(Words.plural("annotation", annotations.size()));
+            setters.add(ViolationText.plural("annotation", annotations.size()));
         }
         return setters.isEmpty()
                 ? null
                 : new Violation(
-                        "forbidden AppArmor " + Words.plural("profile", values.size()),
-                        Words.and(setters) + " must not set AppArmor profile type to " + Words.quoted(values));
+                        "forbidden AppArmor " + ViolationText.plural("profile", values.size()),
+                        ViolationText.and(setters) + " must not set AppArmor profile type to "
+                                + ViolationText.quoted(values));
     }
 
     private static boolean isBad(JsonNode context) {
         JsonNode profile = context.path(FIELD);
-        return Pod.isSet(profile) && !ALLOWED.contains(type(profile));
+        return EvaluatedPod.isSet(profile) && !ALLOWED.contains(type(profile));
     }
 
-    private static SortedSet<String> badTypes(Pod pod) {
+    private static SortedSet<String> badTypes(EvaluatedPod pod) {
         SortedSet<String> types = new TreeSet<>();
         pod.securityContexts(FIELD).forEach(profile -> types.add(type(profile)));
         types.removeAll(ALLOWED);
@@ -51,7 +52,7 @@ final class AppArmor {
         return profile.path("type").asString("");
     }
 
-    private static List<String> badAnnotations(Pod pod) {
+    private static List<String> badAnnotations(EvaluatedPod pod) {
         return pod.annotations(ANNOTATION).stream()
                 .filter(name -> !allows(pod.annotation(name)))
                 .map(name -> name + "=" + Quoted.of(pod.annotation(name)))

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param replaces the ID of the lower-level check that this one overrides; empty if there is none
  * @param rules the rules, by the minor version that introduced them
  */
-record Check(String id, Level level, String replaces, NavigableMap<Long, Rule> rules) {
+record Check(String id, Level level, String replaces, NavigableMap<Long, PodRule> rules) {
 
     static Check baseline(String id) {
         return new Check(id, Level.BASELINE, "", new TreeMap<>());
@@ -28,16 +28,16 @@ record Check(String id, Level level, String replaces, NavigableMap<Long, Rule> r
     }
 
     /** Returns a copy with a rule that applies from the given version. */
-    Check since(long minor, Rule rule) {
-        NavigableMap<Long, Rule> more = new TreeMap<>(rules);
+    Check since(long minor, PodRule rule) {
+        NavigableMap<Long, PodRule> more = new TreeMap<>(rules);
         more.put(minor, rule);
         return new Check(id, level, replaces, more);
     }
 
     /** Returns the rule for a version, or null if the check did not exist yet. */
     @Nullable
-    Rule at(long minor) {
-        Map.Entry<Long, Rule> found = rules.floorEntry(minor);
+    PodRule at(long minor) {
+        Map.Entry<Long, PodRule> found = rules.floorEntry(minor);
         return found == null ? null : found.getValue();
     }
 }

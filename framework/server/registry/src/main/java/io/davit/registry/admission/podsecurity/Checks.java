@@ -38,36 +38,36 @@ final class Checks {
     private static final long NEWEST =
             ALL.stream().mapToLong(check -> check.rules().lastKey()).max().orElse(0);
 
-    private static final List<List<Rule>> BASELINE = byVersion(Level.BASELINE);
-    private static final List<List<Rule>> RESTRICTED = byVersion(Level.RESTRICTED);
+    private static final List<List<PodRule>> BASELINE = byVersion(Level.BASELINE);
+    private static final List<List<PodRule>> RESTRICTED = byVersion(Level.RESTRICTED);
 
     private Checks() {}
 
     /** Evaluates a pod against a level and version. */
-    static Findings find(Standard standard, Pod pod) {
-        return new Findings(rules(standard).stream()
+    static AggregateCheckResult find(LevelVersion levelVersion, EvaluatedPod pod) {
+        return new AggregateCheckResult(rules(levelVersion).stream()
                 .map(rule -> rule.check(pod))
                 .filter(Objects::nonNull)
                 .toList());
     }
 
-    private static List<Rule> rules(Standard standard) {
-        Version version = standard.version();
+    private static List<PodRule> rules(LevelVersion levelVersion) {
+        Version version = levelVersion.version();
         int minor = (int) (version.isLatest() ? NEWEST : Math.min(version.minor(), NEWEST));
-        return switch (standard.level()) {
+        return switch (levelVersion.level()) {
             case PRIVILEGED -> List.of();
             case BASELINE -> BASELINE.get(minor);
             case RESTRICTED -> RESTRICTED.get(minor);
         };
     }
 
-    private static List<List<Rule>> byVersion(Level level) {
+    private static List<List<PodRule>> byVersion(Level level) {
         return LongStream.rangeClosed(0, NEWEST)
                 .mapToObj(minor -> rules(level, minor))
                 .toList();
     }
 
-    private static List<Rule> rules(Level level, long minor) {
+    private static List<PodRule> rules(Level level, long minor) {
         List<Check> due = ALL.stream()
                 .filter(check -> !check.level().isStricterThan(level) && check.at(minor) != null)
                 .toList();

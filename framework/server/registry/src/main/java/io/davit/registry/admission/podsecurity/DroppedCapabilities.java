@@ -11,16 +11,17 @@ final class DroppedCapabilities {
     static final Check CHECK = Check.restricted("capabilities_restricted")
             .insteadOf(AddedCapabilities.CHECK.id())
             .since(22, DroppedCapabilities::check)
-            .since(25, ((Rule) DroppedCapabilities::check).notOnWindows());
+            .since(25, ((PodRule) DroppedCapabilities::check).notOnWindows());
 
     private DroppedCapabilities() {}
 
-    private static @Nullable Violation check(Pod pod) {
+    private static @Nullable Violation check(EvaluatedPod pod) {
         List<String> problems = new ArrayList<>();
         List<String> keeping = pod.containersWith(
                 context -> !AddedCapabilities.listed(context, "drop").contains("ALL"));
         if (!keeping.isEmpty()) {
-            problems.add(Words.named("container", keeping) + " must set securityContext.capabilities.drop=[\"ALL\"]");
+            problems.add(ViolationText.named("container", keeping)
+                    + " must set securityContext.capabilities.drop=[\"ALL\"]");
         }
         String adding = AddedCapabilities.beyond(pod, Set.of("NET_BIND_SERVICE"));
         if (!adding.isEmpty()) {

@@ -11,9 +11,9 @@ final class HostNamespaces {
 
     private HostNamespaces() {}
 
-    private static @Nullable Violation check(Pod pod) {
+    private static @Nullable Violation check(EvaluatedPod pod) {
         String shared = Stream.of("hostNetwork", "hostPID", "hostIPC")
-                .filter(field -> Pod.isTrue(pod.spec().path(field)))
+                .filter(field -> EvaluatedPod.isTrue(pod.spec().path(field)))
                 .map(field -> field + "=true")
                 .collect(Collectors.joining(", "));
         return shared.isEmpty() ? null : new Violation("host namespaces", shared);

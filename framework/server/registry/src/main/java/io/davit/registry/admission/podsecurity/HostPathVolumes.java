@@ -10,13 +10,13 @@ final class HostPathVolumes {
 
     private HostPathVolumes() {}
 
-    private static @Nullable Violation check(Pod pod) {
+    private static @Nullable Violation check(EvaluatedPod pod) {
         List<String> bad = pod.spec()
                 .path("volumes")
                 .valueStream()
-                .filter(volume -> Pod.isSet(volume.path("hostPath")))
-                .map(Pod::name)
+                .filter(volume -> EvaluatedPod.isSet(volume.path("hostPath")))
+                .map(EvaluatedPod::name)
                 .toList();
-        return bad.isEmpty() ? null : new Violation("hostPath volumes", Words.named("volume", bad));
+        return bad.isEmpty() ? null : new Violation("hostPath volumes", ViolationText.named("volume", bad));
     }
 }

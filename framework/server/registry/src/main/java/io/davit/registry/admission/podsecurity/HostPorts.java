@@ -12,7 +12,7 @@ final class HostPorts {
 
     private HostPorts() {}
 
-    private static @Nullable Violation check(Pod pod) {
+    private static @Nullable Violation check(EvaluatedPod pod) {
         SortedSet<String> ports = new TreeSet<>();
         List<String> bad = pod.containers(container -> {
             List<String> own = container
@@ -29,7 +29,7 @@ final class HostPorts {
                 ? null
                 : new Violation(
                         "hostPort",
-                        Words.named("container", bad) + " " + Words.uses(bad.size()) + " "
-                                + Words.plural("hostPort", ports.size()) + " " + String.join(", ", ports));
+                        ViolationText.named("container", bad) + " " + ViolationText.uses(bad.size()) + " "
+                                + ViolationText.plural("hostPort", ports.size()) + " " + String.join(", ", ports));
     }
 }

@@ -13,19 +13,19 @@ public sealed interface LabelChange {
     record Refused(List<Cause> causes) implements LabelChange {}
 
     /** Existing pods may violate the new enforce level. */
-    record Tightened(Standard enforce) implements LabelChange {}
+    record Tightened(LevelVersion enforce) implements LabelChange {}
 
     /** Evaluates the labels of a new namespace. */
-    static LabelChange of(Policy policy) {
+    static LabelChange of(NamespacePolicy policy) {
         return policy.errors().isEmpty() ? new Fine() : new Refused(policy.errors());
     }
 
     /** Evaluates a label update. Errors that the old labels already had are tolerated. */
-    static LabelChange of(Policy policy, Policy old) {
+    static LabelChange of(NamespacePolicy policy, NamespacePolicy old) {
         if (!policy.errors().isEmpty() && !policy.errors().equals(old.errors())) {
             return new Refused(policy.errors());
         }
-        Standard enforce = policy.enforce();
+        LevelVersion enforce = policy.enforce();
         boolean relaxed = enforce.version().equals(old.enforce().version())
                 && !enforce.level().isStricterThan(old.enforce().level());
         return relaxed || enforce.isPrivileged() ? new Fine() : new Tightened(enforce);

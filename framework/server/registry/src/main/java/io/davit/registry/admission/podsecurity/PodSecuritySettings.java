@@ -14,9 +14,11 @@ import java.util.Set;
  *     href="https://kubernetes.io/docs/tasks/configure-pod-container/enforce-standards-admission-controller/">Enforce
  *     Pod Security Standards by configuring the built-in admission controller</a>
  */
-public record PodSecuritySettings(Policy usual, Set<String> users, Set<String> namespaces, Set<String> runtimeClasses) {
+public record PodSecuritySettings(
+        NamespacePolicy usual, Set<String> users, Set<String> namespaces, Set<String> runtimeClasses) {
 
-    public static final PodSecuritySettings NONE = new PodSecuritySettings(Policy.NONE, Set.of(), Set.of(), Set.of());
+    public static final PodSecuritySettings NONE =
+            new PodSecuritySettings(NamespacePolicy.NONE, Set.of(), Set.of(), Set.of());
 
     public PodSecuritySettings {
         users = Set.copyOf(users);
@@ -25,8 +27,8 @@ public record PodSecuritySettings(Policy usual, Set<String> users, Set<String> n
     }
 
     /** Returns the policy for a namespace's labels, with these defaults. */
-    public Policy policy(Map<String, String> labels) {
-        return Policy.of(labels, usual);
+    public NamespacePolicy policy(Map<String, String> labels) {
+        return NamespacePolicy.of(labels, usual);
     }
 
     /** Returns the type of exemption that applies, {@code namespace} or {@code user}; empty if there is none. */
@@ -35,7 +37,7 @@ public record PodSecuritySettings(Policy usual, Set<String> users, Set<String> n
     }
 
     /** Returns whether the pod's RuntimeClass is exempt. */
-    public boolean exempts(Pod pod) {
+    public boolean exempts(EvaluatedPod pod) {
         return runtimeClasses.contains(pod.spec().path("runtimeClassName").asString(""));
     }
 }

@@ -9,13 +9,13 @@ public final class PodUpdate {
     private PodUpdate() {}
 
     /** Whether a container is new or has another image. */
-    public static boolean matters(Pod pod, Pod old) {
+    public static boolean matters(EvaluatedPod pod, EvaluatedPod old) {
         return differ(pod, old, "initContainers")
                 || differ(pod, old, "containers")
                 || adds(pod.spec().path("ephemeralContainers"), old.spec().path("ephemeralContainers"));
     }
 
-    private static boolean differ(Pod pod, Pod old, String field) {
+    private static boolean differ(EvaluatedPod pod, EvaluatedPod old, String field) {
         return !images(pod.spec().path(field)).equals(images(old.spec().path(field)));
     }
 
@@ -27,7 +27,7 @@ public final class PodUpdate {
         return containers
                 .valueStream()
                 .anyMatch(container -> old.valueStream()
-                        .filter(before -> Pod.name(before).equals(Pod.name(container)))
+                        .filter(before -> EvaluatedPod.name(before).equals(EvaluatedPod.name(container)))
                         .findFirst()
                         .map(before -> !image(before).equals(image(container)))
                         .orElse(true));

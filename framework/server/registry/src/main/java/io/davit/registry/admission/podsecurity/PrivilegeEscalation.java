@@ -9,17 +9,18 @@ final class PrivilegeEscalation {
 
     static final Check CHECK = Check.restricted("allowPrivilegeEscalation")
             .since(8, PrivilegeEscalation::check)
-            .since(25, ((Rule) PrivilegeEscalation::check).notOnWindows());
+            .since(25, ((PodRule) PrivilegeEscalation::check).notOnWindows());
 
     private PrivilegeEscalation() {}
 
-    private static @Nullable Violation check(Pod pod) {
+    private static @Nullable Violation check(EvaluatedPod pod) {
         List<String> bad = pod.containersWith(context -> !isFalse(context.path("allowPrivilegeEscalation")));
         return bad.isEmpty()
                 ? null
                 : new Violation(
                         "allowPrivilegeEscalation != false",
-                        Words.named("container", bad) + " must set securityContext.allowPrivilegeEscalation=false");
+                        ViolationText.named("container", bad)
+                                + " must set securityContext.allowPrivilegeEscalation=false");
     }
 
     private static boolean isFalse(JsonNode node) {

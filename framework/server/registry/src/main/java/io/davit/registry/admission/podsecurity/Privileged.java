@@ -10,11 +10,12 @@ final class Privileged {
 
     private Privileged() {}
 
-    private static @Nullable Violation check(Pod pod) {
-        List<String> bad = pod.containersWith(context -> Pod.isTrue(context.path("privileged")));
+    private static @Nullable Violation check(EvaluatedPod pod) {
+        List<String> bad = pod.containersWith(context -> EvaluatedPod.isTrue(context.path("privileged")));
         return bad.isEmpty()
                 ? null
                 : new Violation(
-                        "privileged", Words.named("container", bad) + " must not set securityContext.privileged=true");
+                        "privileged",
+                        ViolationText.named("container", bad) + " must not set securityContext.privileged=true");
     }
 }

@@ -14,13 +14,13 @@ final class ProbedHosts {
 
     private ProbedHosts() {}
 
-    private static @Nullable Violation check(Pod pod) {
+    private static @Nullable Violation check(EvaluatedPod pod) {
         SortedSet<String> containers = new TreeSet<>();
         SortedSet<String> hosts = new TreeSet<>();
         for (JsonNode container : pod.containers()) {
             List<String> own = hosts(container);
             if (!own.isEmpty()) {
-                containers.add(Pod.name(container));
+                containers.add(EvaluatedPod.name(container));
                 hosts.addAll(own);
             }
         }
@@ -28,8 +28,8 @@ final class ProbedHosts {
                 ? null
                 : new Violation(
                         "probe or lifecycle host",
-                        Words.named("container", containers) + " " + Words.uses(containers.size()) + " "
-                                + Words.named("probe or lifecycle host", hosts));
+                        ViolationText.named("container", containers) + " " + ViolationText.uses(containers.size()) + " "
+                                + ViolationText.named("probe or lifecycle host", hosts));
     }
 
     private static List<String> hosts(JsonNode container) {

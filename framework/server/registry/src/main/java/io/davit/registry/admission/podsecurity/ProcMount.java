@@ -13,18 +13,18 @@ final class ProcMount {
 
     static final Check BASELINE = Check.baseline("procMount")
             .since(0, ProcMount::check)
-            .since(35, ((Rule) ProcMount::check).notWithOwnUsers());
+            .since(35, ((PodRule) ProcMount::check).notWithOwnUsers());
 
     static final Check RESTRICTED =
             Check.restricted("procMount_restricted").insteadOf(BASELINE.id()).since(35, ProcMount::check);
 
     private ProcMount() {}
 
-    private static @Nullable Violation check(Pod pod) {
+    private static @Nullable Violation check(EvaluatedPod pod) {
         SortedSet<String> types = new TreeSet<>();
         List<String> bad = pod.containersWith(context -> {
             JsonNode type = context.path("procMount");
-            boolean unusual = Pod.isSet(type) && !type.asString("").equals("Default");
+            boolean unusual = EvaluatedPod.isSet(type) && !type.asString("").equals("Default");
             if (unusual) {
                 types.add(type.asString(""));
             }
@@ -34,7 +34,7 @@ final class ProcMount {
                 ? null
                 : new Violation(
                         "procMount",
-                        Words.named("container", bad) + " must not set securityContext.procMount to "
-                                + Words.quoted(types));
+                        ViolationText.named("container", bad) + " must not set securityContext.procMount to "
+                                + ViolationText.quoted(types));
     }
 }

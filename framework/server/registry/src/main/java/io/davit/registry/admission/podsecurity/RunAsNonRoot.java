@@ -9,28 +9,31 @@ final class RunAsNonRoot {
 
     static final Check CHECK = Check.restricted("runAsNonRoot")
             .since(0, RunAsNonRoot::check)
-            .since(35, ((Rule) RunAsNonRoot::check).notWithOwnUsers());
+            .since(35, ((PodRule) RunAsNonRoot::check).notWithOwnUsers());
 
     private static final String REASON = "runAsNonRoot != true";
     private static final String FIELD = "runAsNonRoot";
 
     private RunAsNonRoot() {}
 
-    private static @Nullable Violation check(Pod pod) {
+    private static @Nullable Violation check(EvaluatedPod pod) {
         JsonNode ofPod = pod.securityContext().path(FIELD);
-        List<String> setters = Words.setters(saysNo(ofPod), pod.containersWith(context -> saysNo(context.path(FIELD))));
+        List<String> setters =
+                ViolationText.setters(saysNo(ofPod), pod.containersWith(context -> saysNo(context.path(FIELD))));
         if (!setters.isEmpty()) {
-            return new Violation(REASON, Words.and(setters) + " must not set securityContext.runAsNonRoot=false");
+            return new Violation(
+                    REASON, ViolationText.and(setters) + " must not set securityContext.runAsNonRoot=false");
         }
-        List<String> silent = pod.containersWith(context -> !Pod.isSet(context.path(FIELD)));
-        return Pod.isTrue(ofPod) || silent.isEmpty()
+        List<String> silent = pod.containersWith(context -> !EvaluatedPod.isSet(context.path(FIELD)));
+        return EvaluatedPod.isTrue(ofPod) || silent.isEmpty()
                 ? null
                 : new Violation(
                         REASON,
-                        "pod or " + Words.named("container", silent) + " must set securityContext.runAsNonRoot=true");
+                        "pod or " + ViolationText.named("container", silent)
+                                + " must set securityContext.runAsNonRoot=true");
     }
 
     private static boolean saysNo(JsonNode field) {
-        return Pod.isSet(field) && !Pod.isTrue(field);
+        return EvaluatedPod.isSet(field) && !EvaluatedPod.isTrue(field);
     }
 }

@@ -9,15 +9,16 @@ final class RunAsUser {
 
     static final Check CHECK = Check.restricted("runAsUser")
             .since(23, RunAsUser::check)
-            .since(35, ((Rule) RunAsUser::check).notWithOwnUsers());
+            .since(35, ((PodRule) RunAsUser::check).notWithOwnUsers());
 
     private RunAsUser() {}
 
-    private static @Nullable Violation check(Pod pod) {
-        List<String> setters = Words.setters(isRoot(pod.securityContext()), pod.containersWith(RunAsUser::isRoot));
+    private static @Nullable Violation check(EvaluatedPod pod) {
+        List<String> setters =
+                ViolationText.setters(isRoot(pod.securityContext()), pod.containersWith(RunAsUser::isRoot));
         return setters.isEmpty()
                 ? null
-                : new Violation("runAsUser=0", Words.and(setters) + " must not set runAsUser=0");
+                : new Violation("runAsUser=0", ViolationText.and(setters) + " must not set runAsUser=0");
     }
 
     private static boolean isRoot(JsonNode context) {

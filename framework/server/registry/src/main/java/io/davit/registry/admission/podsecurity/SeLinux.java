@@ -19,13 +19,13 @@ final class SeLinux {
 
     private SeLinux() {}
 
-    private static Rule allowing(String... types) {
+    private static PodRule allowing(String... types) {
         Set<String> allowed = Set.of(types);
         return pod -> check(pod, allowed);
     }
 
-    private static @Nullable Violation check(Pod pod, Set<String> allowed) {
-        List<String> setters = Words.setters(
+    private static @Nullable Violation check(EvaluatedPod pod, Set<String> allowed) {
+        List<String> setters = ViolationText.setters(
                 isBad(pod.securityContext(), allowed), pod.containersWith(context -> isBad(context, allowed)));
         if (setters.isEmpty()) {
             return null;
@@ -34,7 +34,7 @@ final class SeLinux {
         SortedSet<String> types = new TreeSet<>(values(pod, "type"));
         types.removeAll(allowed);
         if (!types.isEmpty()) {
-            problems.add(Words.named("type", types));
+            problems.add(ViolationText.named("type", types));
         }
         for (String field : List.of("user", "role")) {
             if (!values(pod, field).isEmpty()) {
@@ -43,7 +43,8 @@ final class SeLinux {
         }
         return new Violation(
                 FIELD,
-                Words.and(setters) + " set forbidden securityContext.seLinuxOptions: " + String.join("; ", problems));
+                ViolationText.and(setters) + " set forbidden securityContext.seLinuxOptions: "
+                        + String.join("; ", problems));
     }
 
     private static boolean isBad(JsonNode context, Set<String> allowed) {
@@ -55,7 +56,7 @@ final class SeLinux {
     }
 
     /** Returns all values of a field in the pod. */
-    private static List<String> values(Pod pod, String field) {
+    private static List<String> values(EvaluatedPod pod, String field) {
         return pod.securityContexts(FIELD).stream()
                 .map(options -> text(options, field))
                 .filter(text -> !text.isEmpty())

@@ -17,15 +17,15 @@ final class Seccomp {
     static final Check RESTRICTED = Check.restricted("seccompProfile_restricted")
             .insteadOf(BASELINE.id())
             .since(19, Seccomp::check)
-            .since(25, ((Rule) Seccomp::check).notOnWindows());
+            .since(25, ((PodRule) Seccomp::check).notOnWindows());
 
     private static final String FIELD = "seccompProfile";
     private static final Set<String> ALLOWED = Set.of("RuntimeDefault", "Localhost");
 
     private Seccomp() {}
 
-    private static @Nullable Violation checkValues(Pod pod) {
-        List<String> setters = Words.setters(isBad(pod.securityContext()), pod.containersWith(Seccomp::isBad));
+    private static @Nullable Violation checkValues(EvaluatedPod pod) {
+        List<String> setters = ViolationText.setters(isBad(pod.securityContext()), pod.containersWith(Seccomp::isBad));
         if (setters.isEmpty()) {
             return null;
         }
@@ -34,10 +34,11 @@ final class Seccomp {
         types.removeAll(ALLOWED);
         return new Violation(
                 FIELD,
-                Words.and(setters) + " must not set securityContext.seccompProfile.type to " + Words.quoted(types));
+                ViolationText.and(setters) + " must not set securityContext.seccompProfile.type to "
+                        + ViolationText.quoted(types));
     }
 
-    private static @Nullable Violation check(Pod pod) {
+    private static @Nullable Violation check(EvaluatedPod pod) {
         Violation wrong = checkValues(pod);
         if (wrong != null || isSet(pod.securityContext())) {
             return wrong;
@@ -47,12 +48,12 @@ final class Seccomp {
                 ? null
                 : new Violation(
                         FIELD,
-                        "pod or " + Words.named("container", silent)
+                        "pod or " + ViolationText.named("container", silent)
                                 + " must set securityContext.seccompProfile.type to \"RuntimeDefault\" or \"Localhost\"");
     }
 
     private static boolean isSet(JsonNode context) {
-        return Pod.isSet(context.path(FIELD));
+        return EvaluatedPod.isSet(context.path(FIELD));
     }
 
     private static boolean isBad(JsonNode context) {

@@ -15,7 +15,7 @@ final class SeccompAnnotations {
 
     private SeccompAnnotations() {}
 
-    static @Nullable Violation check(Pod pod) {
+    static @Nullable Violation check(EvaluatedPod pod) {
         SortedSet<String> bad = new TreeSet<>();
         for (String name : annotations(pod)) {
             if (!allows(pod.annotation(name))) {
@@ -26,13 +26,13 @@ final class SeccompAnnotations {
                 ? null
                 : new Violation(
                         "seccompProfile",
-                        "forbidden " + Words.plural("annotation", bad.size()) + " " + String.join(", ", bad));
+                        "forbidden " + ViolationText.plural("annotation", bad.size()) + " " + String.join(", ", bad));
     }
 
     /** Returns the annotations for the pod and for its existing containers. */
-    private static Set<String> annotations(Pod pod) {
+    private static Set<String> annotations(EvaluatedPod pod) {
         Set<String> meant = new HashSet<>(Set.of(POD));
-        pod.containers().forEach(container -> meant.add(CONTAINER + Pod.name(container)));
+        pod.containers().forEach(container -> meant.add(CONTAINER + EvaluatedPod.name(container)));
         meant.retainAll(pod.annotations(""));
         return meant;
     }

@@ -40,11 +40,11 @@ final class Sysctls {
         return Set.copyOf(all);
     }
 
-    private static @Nullable Violation check(Pod pod, Set<String> allowed) {
+    private static @Nullable Violation check(EvaluatedPod pod, Set<String> allowed) {
         List<String> bad = pod.securityContext()
                 .path("sysctls")
                 .valueStream()
-                .map(Pod::name)
+                .map(EvaluatedPod::name)
                 .filter(name -> !allowed.contains(name))
                 .toList();
         return bad.isEmpty() ? null : new Violation("forbidden sysctls", String.join(", ", bad));

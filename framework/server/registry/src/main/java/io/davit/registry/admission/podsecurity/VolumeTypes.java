@@ -50,11 +50,11 @@ final class VolumeTypes {
 
     private VolumeTypes() {}
 
-    private static @Nullable Violation check(Pod pod) {
+    private static @Nullable Violation check(EvaluatedPod pod) {
         List<JsonNode> bad = pod.spec()
                 .path("volumes")
                 .valueStream()
-                .filter(volume -> ALLOWED.stream().noneMatch(type -> Pod.isSet(volume.path(type))))
+                .filter(volume -> ALLOWED.stream().noneMatch(type -> EvaluatedPod.isSet(volume.path(type))))
                 .toList();
         if (bad.isEmpty()) {
             return null;
@@ -63,13 +63,14 @@ final class VolumeTypes {
         bad.forEach(volume -> types.add(type(volume)));
         return new Violation(
                 "restricted volume types",
-                Words.named("volume", bad.stream().map(Pod::name).toList()) + " " + Words.uses(bad.size()) + " "
-                        + Words.named("restricted volume type", types));
+                ViolationText.named(
+                                "volume", bad.stream().map(EvaluatedPod::name).toList()) + " "
+                        + ViolationText.uses(bad.size()) + " " + ViolationText.named("restricted volume type", types));
     }
 
     private static String type(JsonNode volume) {
         return KNOWN.stream()
-                .filter(type -> Pod.isSet(volume.path(type)))
+                .filter(type -> EvaluatedPod.isSet(volume.path(type)))
                 .findFirst()
                 .orElse("unknown");
     }

@@ -11,17 +11,17 @@ final class WindowsHostProcess {
 
     private WindowsHostProcess() {}
 
-    private static @Nullable Violation check(Pod pod) {
+    private static @Nullable Violation check(EvaluatedPod pod) {
         List<String> setters =
-                Words.setters(isSet(pod.securityContext()), pod.containersWith(WindowsHostProcess::isSet));
+                ViolationText.setters(isSet(pod.securityContext()), pod.containersWith(WindowsHostProcess::isSet));
         return setters.isEmpty()
                 ? null
                 : new Violation(
                         "hostProcess",
-                        Words.and(setters) + " must not set securityContext.windowsOptions.hostProcess=true");
+                        ViolationText.and(setters) + " must not set securityContext.windowsOptions.hostProcess=true");
     }
 
     private static boolean isSet(JsonNode context) {
-        return Pod.isTrue(context.path("windowsOptions").path("hostProcess"));
+        return EvaluatedPod.isTrue(context.path("windowsOptions").path("hostProcess"));
     }
 }

@@ -10,9 +10,9 @@ import io.davit.rbac.Decision;
 import io.davit.rbac.Rights;
 import io.davit.rbac.RoleRef;
 import io.davit.rbac.User;
-import io.davit.registry.cache.CachedObject;
-import io.davit.registry.rbac.StoredRoles;
+import io.davit.registry.rbac.StoredRbacAuthorizer;
 import io.davit.registry.resource.Catalog;
+import io.davit.registry.watchcache.CachedObject;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -31,9 +31,9 @@ public final class NodeAuthorizer implements Authorizer {
             new GroupVersionResource("storage.k8s.io", "v1", "volumeattachments");
 
     private final Catalog catalog;
-    private final StoredRoles roles;
+    private final StoredRbacAuthorizer roles;
 
-    public NodeAuthorizer(Catalog catalog, StoredRoles roles) {
+    public NodeAuthorizer(Catalog catalog, StoredRbacAuthorizer roles) {
         this.catalog = catalog;
         this.roles = roles;
     }
@@ -75,9 +75,9 @@ public final class NodeAuthorizer implements Authorizer {
             case "/secrets", "/configmaps", "/persistentvolumeclaims" ->
                 on.name().isEmpty()
                         ? "No Object name found"
-                        : related(node, pods.need(new Reference(on.resource(), on.namespace(), on.name())));
+                        : related(node, pods.need(new PodDependency(on.resource(), on.namespace(), on.name())));
             case "/serviceaccounts" ->
-                related(node, pods.need(new Reference(on.resource(), on.namespace(), on.name())));
+                related(node, pods.need(new PodDependency(on.resource(), on.namespace(), on.name())));
             case "/persistentvolumes" -> related(node, pods.needVolume(on.name()));
             case "storage.k8s.io/volumeattachments" -> related(node, isAttachedTo(node, on.name()));
             case "/pods" -> READING.contains(on.verb()) ? refusalToRead(node, pods, on) : "";

@@ -1,9 +1,9 @@
 package io.davit.registry.rbac.nodes;
 
 import io.davit.model.GroupVersionResource;
-import io.davit.registry.cache.CachedObject;
 import io.davit.registry.resource.Catalog;
 import io.davit.registry.resource.ServedVersion;
+import io.davit.registry.watchcache.CachedObject;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.MissingNode;
@@ -12,7 +12,7 @@ import tools.jackson.databind.node.MissingNode;
 record PodsOfNode(Catalog catalog, String node) {
 
     private static final GroupVersionResource PODS = new GroupVersionResource("", "v1", "pods");
-    private static final GroupVersionResource CLAIMS = new GroupVersionResource("", "v1", Reference.CLAIMS);
+    private static final GroupVersionResource CLAIMS = new GroupVersionResource("", "v1", PodDependency.CLAIMS);
     private static final GroupVersionResource VOLUMES = new GroupVersionResource("", "v1", "persistentvolumes");
 
     /** Returns whether the pod is bound to the node. */
@@ -23,17 +23,17 @@ record PodsOfNode(Catalog catalog, String node) {
     }
 
     /** Returns whether one of the pods references the object, directly or through a volume. */
-    boolean need(Reference wanted) {
-        if (all(wanted.namespace()).anyMatch(pod -> Reference.ofPod(pod).contains(wanted))) {
+    boolean need(PodDependency wanted) {
+        if (all(wanted.namespace()).anyMatch(pod -> PodDependency.ofPod(pod).contains(wanted))) {
             return true;
         }
-        return wanted.resource().equals(Reference.SECRETS)
-                && all("").flatMap(pod -> Reference.ofPod(pod).stream())
-                        .filter(each -> each.resource().equals(Reference.CLAIMS))
+        return wanted.resource().equals(PodDependency.SECRETS)
+                && all("").flatMap(pod -> PodDependency.ofPod(pod).stream())
+                        .filter(each -> each.resource().equals(PodDependency.CLAIMS))
                         .distinct()
                         .map(this::volumeOf)
                         .anyMatch(volume ->
-                                Reference.ofSpec(volume, wanted.namespace()).contains(wanted));
+                                PodDependency.ofSpec(volume, wanted.namespace()).contains(wanted));
     }
 
     /** Returns whether a PVC of one of the pods is bound to the PersistentVolume. */
@@ -41,11 +41,11 @@ record PodsOfNode(Catalog catalog, String node) {
         JsonNode claim = read(VOLUMES, "", name).path("spec").path("claimRef");
         String namespace = claim.path("namespace").asString("");
         return !namespace.isEmpty()
-                && need(new Reference(
-                        Reference.CLAIMS, namespace, claim.path("name").asString("")));
+                && need(new PodDependency(
+                        PodDependency.CLAIMS, namespace, claim.path("name").asString("")));
     }
 
-    private JsonNode volumeOf(Reference claim) {
+    private JsonNode volumeOf(PodDependency claim) {
         String volume = read(CLAIMS, claim.namespace(), claim.name())
                 .path("spec")
                 .path("volumeName")

@@ -5,12 +5,12 @@ import io.davit.patch.JsonPatch;
 import io.davit.rbac.Authorizer;
 import io.davit.registry.admission.AdmissionPlugin;
 import io.davit.registry.admission.Attributes;
-import io.davit.registry.admission.Rerun;
+import io.davit.registry.admission.PluginReinvocationState;
 import io.davit.registry.policy.AdmittedRequest;
 import io.davit.registry.resource.Catalog;
+import io.davit.registry.webhook.WebhookCallException;
 import io.davit.registry.webhook.WebhookClient;
-import io.davit.registry.webhook.WebhookFailure;
-import io.davit.registry.webhook.Webhooks;
+import io.davit.registry.webhook.WebhookClientFactory;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -30,13 +30,13 @@ public final class MutatingWebhooks implements AdmissionPlugin {
     private final Catalog catalog;
     private final Authorizer authorizer;
     private final WebhookClient client;
-    private final Configurations configurations;
+    private final WebhookConfigurationCache configurations;
 
-    public MutatingWebhooks(Catalog catalog, Authorizer authorizer, Webhooks webhooks) {
+    public MutatingWebhooks(Catalog catalog, Authorizer authorizer, WebhookClientFactory webhooks) {
         this.catalog = catalog;
         this.authorizer = authorizer;
         this.client = webhooks.client(catalog, NAME);
-        this.configurations = new Configurations(catalog, "mutatingwebhookconfigurations");
+        this.configurations = new WebhookConfigurationCache(catalog, "mutatingwebhookconfigurations");
     }
 
     @Override
@@ -47,7 +47,7 @@ public final class MutatingWebhooks implements AdmissionPlugin {
     @Override
     public void admit(Attributes attributes) {
         List<AdmissionWebhook> webhooks = configurations.webhooks();
-        if (webhooks.isEmpty() || !Interception.isPossible(attributes)) {
+        if (webhooks.isEmpty() || !WebhookInvocation.isPossible(attributes)) {
             return;
         }
         AdmittedRequest request = new AdmittedRequest(attributes, catalog, authorizer);
@@ -56,51 +56,51 @@ public final class MutatingWebhooks implements AdmissionPlugin {
         for (int i = 0; i < webhooks.size(); i++) {
             AdmissionWebhook webhook = webhooks.get(i);
             Call call = new Call(webhook.configuration(), webhook.name());
-            if (attributes.reinvocation().isAgain() && !memory.wants(call)) {
+            if (attributes.reinvocation().isReinvocation() && !memory.wants(call)) {
                 continue;
             }
-            Interception interception = Interception.of(webhook, i, attributes, request);
-            if (interception != null && changes(interception, attributes, request)) {
+            WebhookInvocation invocation = WebhookInvocation.of(webhook, i, attributes, request);
+            if (invocation != null && changes(invocation, attributes, request)) {
                 memory.changed();
-                attributes.reinvocation().ask();
+                attributes.reinvocation().requestReinvocation();
             }
-            if (interception != null && webhook.reinvoked()) {
+            if (invocation != null && webhook.reinvoked()) {
                 memory.made(call);
             }
         }
         memory.end(attributes);
     }
 
-    private boolean changes(Interception interception, Attributes attributes, AdmittedRequest request) {
+    private boolean changes(WebhookInvocation invocation, Attributes attributes, AdmittedRequest request) {
         boolean changed = false;
         try {
-            changed = call(interception, attributes, request);
+            changed = call(invocation, attributes, request);
             return changed;
         } finally {
-            CallNotes.called(attributes, interception, changed);
+            WebhookAuditAnnotations.called(attributes, invocation, changed);
         }
     }
 
-    private boolean call(Interception interception, Attributes attributes, AdmittedRequest request) {
-        Review review = interception.ask(client, attributes, request, true);
-        ArrayNode patch = patch(interception, attributes, review);
-        ObjectNode before = request.object(interception.as());
+    private boolean call(WebhookInvocation invocation, Attributes attributes, AdmittedRequest request) {
+        AdmissionReviewResponse review = invocation.ask(client, attributes, request, true);
+        ArrayNode patch = patch(invocation, attributes, review);
+        ObjectNode before = request.object(invocation.as());
         if (patch == null || before == null) {
             return false;
         }
         ObjectNode patched = patched(before, patch);
-        CallNotes.patched(attributes, interception, patch);
+        WebhookAuditAnnotations.patched(attributes, invocation, patch);
         request.replace(
-                interception.as(), request.decoded(interception.as(), patched).object());
-        return !before.equals(Objects.requireNonNull(request.object(interception.as())));
+                invocation.as(), request.decoded(invocation.as(), patched).object());
+        return !before.equals(Objects.requireNonNull(request.object(invocation.as())));
     }
 
     private static @Nullable ArrayNode patch(
-            Interception interception, Attributes attributes, @Nullable Review review) {
+            WebhookInvocation invocation, Attributes attributes, @Nullable AdmissionReviewResponse review) {
         try {
             return review == null ? null : review.patch();
-        } catch (WebhookFailure e) {
-            interception.failed(e, attributes, true);
+        } catch (WebhookCallException e) {
+            invocation.failed(e, attributes, true);
             return null;
         }
     }
@@ -115,5 +115,5 @@ public final class MutatingWebhooks implements AdmissionPlugin {
 
     private record Call(String configuration, String webhook) {}
 
-    private static final class Memory extends Rerun<Call> {}
+    private static final class Memory extends PluginReinvocationState<Call> {}
 }

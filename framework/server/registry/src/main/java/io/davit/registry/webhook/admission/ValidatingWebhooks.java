@@ -7,7 +7,7 @@ import io.davit.registry.admission.Attributes;
 import io.davit.registry.policy.AdmittedRequest;
 import io.davit.registry.resource.Catalog;
 import io.davit.registry.webhook.WebhookClient;
-import io.davit.registry.webhook.Webhooks;
+import io.davit.registry.webhook.WebhookClientFactory;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -30,13 +30,13 @@ public final class ValidatingWebhooks implements AdmissionPlugin {
     private final Catalog catalog;
     private final Authorizer authorizer;
     private final WebhookClient client;
-    private final Configurations configurations;
+    private final WebhookConfigurationCache configurations;
 
-    public ValidatingWebhooks(Catalog catalog, Authorizer authorizer, Webhooks webhooks) {
+    public ValidatingWebhooks(Catalog catalog, Authorizer authorizer, WebhookClientFactory webhooks) {
         this.catalog = catalog;
         this.authorizer = authorizer;
         this.client = webhooks.client(catalog, NAME);
-        this.configurations = new Configurations(catalog, "validatingwebhookconfigurations");
+        this.configurations = new WebhookConfigurationCache(catalog, "validatingwebhookconfigurations");
     }
 
     @Override
@@ -47,18 +47,18 @@ public final class ValidatingWebhooks implements AdmissionPlugin {
     @Override
     public void validate(Attributes attributes) {
         List<AdmissionWebhook> webhooks = configurations.webhooks();
-        if (webhooks.isEmpty() || !Interception.isPossible(attributes)) {
+        if (webhooks.isEmpty() || !WebhookInvocation.isPossible(attributes)) {
             return;
         }
         AdmittedRequest request = new AdmittedRequest(attributes, catalog, authorizer);
-        List<Interception> interceptions = new ArrayList<>();
+        List<WebhookInvocation> interceptions = new ArrayList<>();
         for (int i = 0; i < webhooks.size(); i++) {
-            Interception interception = Interception.of(webhooks.get(i), i, attributes, request);
-            if (interception != null) {
+            WebhookInvocation invocation = WebhookInvocation.of(webhooks.get(i), i, attributes, request);
+            if (invocation != null) {
                 // convert before starting the threads, which share the request
-                request.object(interception.as());
-                request.oldObject(interception.as());
-                interceptions.add(interception);
+                request.object(invocation.as());
+                request.oldObject(invocation.as());
+                interceptions.add(invocation);
             }
         }
         if (interceptions.size() == 1) {
@@ -69,7 +69,7 @@ public final class ValidatingWebhooks implements AdmissionPlugin {
     }
 
     /** Calls all webhooks and throws the first denial. */
-    private void askAll(List<Interception> interceptions, Attributes attributes, AdmittedRequest request) {
+    private void askAll(List<WebhookInvocation> interceptions, Attributes attributes, AdmittedRequest request) {
         List<CompletableFuture<Void>> answers = interceptions.stream()
                 .map(each -> CompletableFuture.runAsync(() -> each.ask(client, attributes, request, false), THREADS))
                 .toList();

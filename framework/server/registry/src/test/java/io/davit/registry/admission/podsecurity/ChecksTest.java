@@ -241,7 +241,7 @@ class ChecksTest {
             restricted | v1.99  | host namespaces, privileged, forbidden sysctls, allowPrivilegeEscalation != false, unrestricted capabilities, procMount, restricted volume types, runAsNonRoot != true, seccompProfile
             """)
     void tellsEverythingInOrderAndNothingTwice(String level, String version, String reasons) {
-        Pod pod = pod("{}", """
+        EvaluatedPod pod = pod("{}", """
                 {'hostPID':true,'volumes':[{'name':'v','hostPath':{}}],
                  'securityContext':{'seccompProfile':{'type':'Unconfined'},'sysctls':[{'name':'x'}]},
                  'containers':[{'name':'c','securityContext':{'privileged':true,'procMount':'Unmasked'}}]}""");
@@ -253,7 +253,7 @@ class ChecksTest {
     }
 
     private static String find(String level, String version, String annotations, String spec) {
-        Findings found = Checks.find(standard(level, version), pod(annotations, spec));
+        AggregateCheckResult found = Checks.find(standard(level, version), pod(annotations, spec));
         return String.join(
                 ", ",
                 found.violations().stream()
@@ -273,12 +273,13 @@ class ChecksTest {
                         .toList());
     }
 
-    private static Standard standard(String level, String version) {
-        return new Standard(Objects.requireNonNull(Level.parse(level)), Objects.requireNonNull(Version.parse(version)));
+    private static LevelVersion standard(String level, String version) {
+        return new LevelVersion(
+                Objects.requireNonNull(Level.parse(level)), Objects.requireNonNull(Version.parse(version)));
     }
 
-    private static Pod pod(String annotations, String spec) {
-        return Pod.of(Json.parse(("{'metadata':{'annotations':" + annotations + "},'spec':" + spec + "}")
+    private static EvaluatedPod pod(String annotations, String spec) {
+        return EvaluatedPod.of(Json.parse(("{'metadata':{'annotations':" + annotations + "},'spec':" + spec + "}")
                 .replace("no\"ne", "no\\\"ne")
                 .replace('\'', '"')));
     }

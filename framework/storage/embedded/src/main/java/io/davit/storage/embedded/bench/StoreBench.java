@@ -50,8 +50,8 @@ public final class StoreBench {
         Path scratch = Files.createTempDirectory(directory, "store-bench-");
         List<Result> results = new ArrayList<>();
         try (EmbeddedStore store = EmbeddedStore.open(scratch.resolve("store"));
-                BareLog growing = BareLog.growing(scratch.resolve("growing"));
-                BareLog preallocated = BareLog.preallocated(scratch.resolve("preallocated"), LOG_SIZE)) {
+                BaselineLog growing = BaselineLog.growing(scratch.resolve("growing"));
+                BaselineLog preallocated = BaselineLog.preallocated(scratch.resolve("preallocated"), LOG_SIZE)) {
             AtomicInteger next = new AtomicInteger();
             Operation create = value -> create(store, "/bench/objects/default/object-" + next.incrementAndGet(), value);
             warmUp(create);

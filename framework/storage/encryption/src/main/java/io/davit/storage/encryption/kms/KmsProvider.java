@@ -30,7 +30,7 @@ public final class KmsProvider implements Provider {
     private static final int MOST_KEYS = 1000;
 
     private final byte[] prefix;
-    private final Plugin plugin;
+    private final KmsPluginClient plugin;
 
     /** A cache of decrypted DEKs, indexed by their encrypted form. */
     private final Map<ByteString, DataKey> known = Collections.synchronizedMap(new LinkedHashMap<>(16, 0.75f, true) {
@@ -47,7 +47,7 @@ public final class KmsProvider implements Provider {
     /** Creates a provider that connects to the plugin on first use. */
     public KmsProvider(String name, Path socket, Duration timeout) {
         this.prefix = ("k8s:enc:kms:v2:" + name + ":").getBytes(StandardCharsets.UTF_8);
-        this.plugin = new Plugin(socket, timeout);
+        this.plugin = new KmsPluginClient(socket, timeout);
     }
 
     /**

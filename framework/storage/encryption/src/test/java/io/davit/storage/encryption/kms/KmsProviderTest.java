@@ -66,7 +66,7 @@ class KmsProviderTest {
                 .channelType(NioServerDomainSocketChannel.class)
                 .bossEventLoopGroup(threads)
                 .workerEventLoopGroup(threads)
-                .addService(ServerServiceDefinition.builder(Plugin.SERVICE)
+                .addService(ServerServiceDefinition.builder(KmsPluginClient.SERVICE)
                         .addMethod(method(
                                 "Status",
                                 StatusRequest.getDefaultInstance(),
@@ -107,7 +107,7 @@ class KmsProviderTest {
     private <Q extends Message> ServerMethodDefinition<Q, Message> method(
             String name, Q requestType, Function<Q, Message> handler) {
         MethodDescriptor<Q, Message> method =
-                GrpcCalls.method(Plugin.SERVICE + "/" + name, requestType, Empty.getDefaultInstance());
+                GrpcCalls.method(KmsPluginClient.SERVICE + "/" + name, requestType, Empty.getDefaultInstance());
         return ServerMethodDefinition.create(method, ServerCalls.asyncUnaryCall((request, responses) -> {
             asked.add(name);
             try {

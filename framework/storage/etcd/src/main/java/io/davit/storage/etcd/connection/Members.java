@@ -102,7 +102,7 @@ public final class Members implements AutoCloseable {
     public <Q, A> Iterator<A> stream(MethodDescriptor<Q, A> method, Q request) {
         Member member = current();
         return member.stream(
-                method, request, CallOptions.DEFAULT, e -> Failure.of(e).explain(member.url(), e, false));
+                method, request, CallOptions.DEFAULT, e -> EtcdErrorKind.of(e).explain(member.url(), e, false));
     }
 
     private <Q, A> A call(MethodDescriptor<Q, A> method, Q request, Duration patience, boolean write) {
@@ -117,18 +117,19 @@ public final class Members implements AutoCloseable {
                 silent = 0;
                 return answer;
             } catch (StatusRuntimeException e) {
-                Failure failure = Failure.of(e);
+                EtcdErrorKind etcdErrorKind = EtcdErrorKind.of(e);
                 boolean interrupted = Thread.currentThread().isInterrupted();
-                if (failure.passes() && !interrupted) {
+                if (etcdErrorKind.passes() && !interrupted) {
                     leave(member);
                 }
-                boolean again = failure == Failure.NOT_DONE || (failure == Failure.UNANSWERED && !write);
+                boolean again = etcdErrorKind == EtcdErrorKind.NOT_DONE
+                        || (etcdErrorKind == EtcdErrorKind.UNANSWERED && !write);
                 boolean late = isSilentForLong() || System.nanoTime() - began > longest;
                 if (closed) {
-                    throw closedException(e, write && failure == Failure.UNANSWERED);
+                    throw closedException(e, write && etcdErrorKind == EtcdErrorKind.UNANSWERED);
                 }
                 if (interrupted || !again || late) {
-                    throw failure.explain(member.url(), e, write);
+                    throw etcdErrorKind.explain(member.url(), e, write);
                 }
                 LockSupport.parkNanos(pause.toNanos());
                 pause = pause.multipliedBy(2).compareTo(LONGEST_PAUSE) < 0 ? pause.multipliedBy(2) : LONGEST_PAUSE;

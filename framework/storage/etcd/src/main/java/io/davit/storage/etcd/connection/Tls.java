@@ -24,12 +24,12 @@ public final class Tls {
     public static ChannelCredentials of(@Nullable Path authorities, @Nullable Path certificate, @Nullable Path key) {
         TlsChannelCredentials.Builder tls = TlsChannelCredentials.newBuilder();
         if (authorities != null) {
-            tls.trustManager(new TheirAuthorities(new FromFiles<>(
+            tls.trustManager(new ReloadingTrustManager(new ReloadingFiles<>(
                     List.of(authorities),
                     () -> Authorities.trusting(Pem.certificates(Files.readAllBytes(authorities))))));
         }
         if (certificate != null && key != null) {
-            tls.keyManager(new OurCertificate(new FromFiles<>(
+            tls.keyManager(new ReloadingKeyManager(new ReloadingFiles<>(
                     List.of(certificate, key),
                     () -> Credential.fromPem(Files.readAllBytes(certificate), Files.readAllBytes(key)))));
         }

@@ -61,9 +61,9 @@ public final class WatchStream implements AutoCloseable {
     public static WatchStream open(Member member, ByteString begin, ByteString end, long after, Listener listener) {
         WatchStream stream = new WatchStream(member, listener);
         try {
-            stream.asksSafely = Release.of(member.version(PATIENCE)).tellsProgressInOrder();
+            stream.asksSafely = EtcdVersion.of(member.version(PATIENCE)).tellsProgressInOrder();
         } catch (StatusRuntimeException e) {
-            throw Failure.of(e).explain(member.url(), e, false);
+            throw EtcdErrorKind.of(e).explain(member.url(), e, false);
         }
         stream.start(WatchRequest.newBuilder()
                 .setCreateRequest(WatchCreateRequest.newBuilder()
@@ -147,7 +147,7 @@ public final class WatchStream implements AutoCloseable {
         @Override
         public void onError(Throwable failure) {
             StoreException cause = failure instanceof StatusRuntimeException refusal
-                    ? Failure.of(refusal).explain(member.url(), refusal, false)
+                    ? EtcdErrorKind.of(refusal).explain(member.url(), refusal, false)
                     : new StoreException("the watch of etcd ended: " + failure.getMessage(), failure);
             end(cause);
         }

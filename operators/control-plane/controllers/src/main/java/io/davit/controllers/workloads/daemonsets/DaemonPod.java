@@ -1,9 +1,9 @@
 package io.davit.controllers.workloads.daemonsets;
 
-import io.davit.controllers.workloads.PodMaker;
-import io.davit.controllers.workloads.Pods;
-import io.davit.controllers.workloads.revisions.History;
-import io.davit.operator.runtime.match.Nodes;
+import io.davit.controllers.workloads.PodControl;
+import io.davit.controllers.workloads.PodStates;
+import io.davit.controllers.workloads.revisions.ControllerHistory;
+import io.davit.operator.runtime.match.NodeMatcher;
 import io.davit.operator.runtime.match.Taints;
 import io.fabric8.kubernetes.api.model.Affinity;
 import io.fabric8.kubernetes.api.model.AffinityBuilder;
@@ -44,16 +44,16 @@ final class DaemonPod {
         String name = spec.getNodeName();
         List<Taint> taints = node.getSpec() == null ? List.of() : node.getSpec().getTaints();
         return (name == null || name.isEmpty() || name.equals(node.getMetadata().getName()))
-                && Nodes.allow(spec, node)
+                && NodeMatcher.allow(spec, node)
                 && Taints.untolerated(taints, tolerations(spec), effects).isEmpty();
     }
 
     /** Builds the pod, with a node affinity that lets the scheduler bind it only to this node. */
-    static Pod make(DaemonSet set, String node, String revision) {
+    static Pod build(DaemonSet set, String node, String revision) {
         PodSpec template = set.getSpec().getTemplate().getSpec();
-        return new PodBuilder(PodMaker.pod(set, set.getSpec().getTemplate()))
+        return new PodBuilder(PodControl.pod(set, set.getSpec().getTemplate()))
                 .editMetadata()
-                .addToLabels(History.REVISION_HASH, revision)
+                .addToLabels(ControllerHistory.REVISION_HASH, revision)
                 .addToLabels(GENERATION, generation(set))
                 .endMetadata()
                 .editSpec()
@@ -64,7 +64,7 @@ final class DaemonPod {
     }
 
     static String revision(Pod pod) {
-        return pod.getMetadata().getLabels().getOrDefault(History.REVISION_HASH, "");
+        return pod.getMetadata().getLabels().getOrDefault(ControllerHistory.REVISION_HASH, "");
     }
 
     /**
@@ -106,10 +106,10 @@ final class DaemonPod {
 
     /** Returns the node that a pod is bound to or targets. */
     static String node(Pod pod) {
-        if (Pods.isScheduled(pod)) {
+        if (PodStates.isScheduled(pod)) {
             return pod.getSpec().getNodeName();
         }
-        return Nodes.required(pod.getSpec()).orElse(List.of()).stream()
+        return NodeMatcher.required(pod.getSpec()).orElse(List.of()).stream()
                 .flatMap(term -> term.getMatchFields().stream())
                 .flatMap(field -> field.getValues().stream())
                 .findFirst()

@@ -1,6 +1,6 @@
 package io.davit.controllers.workloads.daemonsets;
 
-import io.davit.operator.runtime.schedule.Backoff;
+import io.davit.operator.runtime.workqueue.Backoff;
 import io.fabric8.kubernetes.api.model.apps.DaemonSet;
 import java.time.Duration;
 import java.time.Instant;

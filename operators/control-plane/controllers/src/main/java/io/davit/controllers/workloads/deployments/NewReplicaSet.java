@@ -1,8 +1,8 @@
 package io.davit.controllers.workloads.deployments;
 
-import static io.davit.controllers.workloads.Amounts.orZero;
+import static io.davit.controllers.workloads.ReplicaCounts.orZero;
 
-import io.davit.controllers.workloads.Owners;
+import io.davit.controllers.workloads.ControllerRefs;
 import io.fabric8.kubernetes.api.model.LabelSelectorBuilder;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import io.fabric8.kubernetes.api.model.PodTemplateSpecBuilder;
@@ -22,20 +22,20 @@ final class NewReplicaSet {
         PodTemplateSpec template = new PodTemplateSpecBuilder(
                         deployment.getSpec().getTemplate())
                 .editOrNewMetadata()
-                .addToLabels(Templates.HASH, hash)
+                .addToLabels(PodTemplates.HASH, hash)
                 .endMetadata()
                 .build();
         return new ReplicaSetBuilder()
                 .withNewMetadata()
                 .withNamespace(deployment.getMetadata().getNamespace())
-                .withName(Owners.revisionName(deployment, hash))
+                .withName(ControllerRefs.revisionName(deployment, hash))
                 .withLabels(template.getMetadata().getLabels())
-                .withOwnerReferences(Owners.reference(deployment))
+                .withOwnerReferences(ControllerRefs.reference(deployment))
                 .endMetadata()
                 .withNewSpec()
                 .withMinReadySeconds(orZero(deployment.getSpec().getMinReadySeconds()))
                 .withSelector(new LabelSelectorBuilder(deployment.getSpec().getSelector())
-                        .addToMatchLabels(Templates.HASH, hash)
+                        .addToMatchLabels(PodTemplates.HASH, hash)
                         .build())
                 .withTemplate(template)
                 .endSpec()

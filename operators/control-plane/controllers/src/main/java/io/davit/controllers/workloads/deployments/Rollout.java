@@ -1,6 +1,6 @@
 package io.davit.controllers.workloads.deployments;
 
-import io.davit.controllers.workloads.Amounts;
+import io.davit.controllers.workloads.ReplicaCounts;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.apps.DeploymentStrategy;
 import java.util.ArrayList;
@@ -26,7 +26,7 @@ record Rollout(int replicas, int surge, int unavailable) {
      *
      * @param most the Deployment's maximum number of pods when this size was chosen; 0 if unknown
      */
-    record Part(String name, int size, int available, int most) {}
+    record ReplicaSetSize(String name, int size, int available, int most) {}
 
     static Rollout of(Deployment deployment) {
         int replicas = deployment.getSpec().getReplicas();
@@ -34,8 +34,8 @@ record Rollout(int replicas, int surge, int unavailable) {
         if (strategy.getRollingUpdate() == null) {
             return new Rollout(replicas, 0, 0);
         }
-        int surge = Amounts.share(strategy.getRollingUpdate().getMaxSurge(), replicas, true);
-        int unavailable = Amounts.share(strategy.getRollingUpdate().getMaxUnavailable(), replicas, false);
+        int surge = ReplicaCounts.share(strategy.getRollingUpdate().getMaxSurge(), replicas, true);
+        int unavailable = ReplicaCounts.share(strategy.getRollingUpdate().getMaxUnavailable(), replicas, false);
         return new Rollout(replicas, surge, surge == 0 && unavailable == 0 ? 1 : Math.min(unavailable, replicas));
     }
 
@@ -49,7 +49,7 @@ record Rollout(int replicas, int surge, int unavailable) {
     }
 
     /** Returns the next size of the new ReplicaSet. */
-    int grown(Part current, List<Part> old) {
+    int grown(ReplicaSetSize current, List<ReplicaSetSize> old) {
         if (current.size() >= replicas) {
             return replicas;
         }
@@ -63,35 +63,36 @@ record Rollout(int replicas, int surge, int unavailable) {
      *
      * @param old oldest first
      */
-    Map<String, Integer> shrunk(Part current, List<Part> old) {
+    Map<String, Integer> shrunk(ReplicaSetSize current, List<ReplicaSetSize> old) {
         Map<String, Integer> sizes = new LinkedHashMap<>();
         int spare = current.size() + size(old) - fewestAvailable() - (current.size() - current.available());
         if (spare <= 0) {
             return sizes;
         }
-        List<Part> left = new ArrayList<>();
-        for (Part part : old) {
-            int less = Math.min(spare, Math.max(0, part.size() - part.available()));
+        List<ReplicaSetSize> left = new ArrayList<>();
+        for (ReplicaSetSize replicaSetSize : old) {
+            int less = Math.min(spare, Math.max(0, replicaSetSize.size() - replicaSetSize.available()));
             spare -= less;
-            left.add(note(sizes, part, less));
+            left.add(note(sizes, replicaSetSize, less));
         }
-        int available =
-                current.available() + old.stream().mapToInt(Part::available).sum();
+        int available = current.available()
+                + old.stream().mapToInt(ReplicaSetSize::available).sum();
         int tooMany = available - fewestAvailable();
-        for (Part part : left) {
-            int less = Math.min(Math.max(0, tooMany), part.size());
+        for (ReplicaSetSize replicaSetSize : left) {
+            int less = Math.min(Math.max(0, tooMany), replicaSetSize.size());
             tooMany -= less;
-            note(sizes, part, less);
+            note(sizes, replicaSetSize, less);
         }
         return sizes;
     }
 
-    private static Part note(Map<String, Integer> sizes, Part part, int less) {
+    private static ReplicaSetSize note(Map<String, Integer> sizes, ReplicaSetSize replicaSetSize, int less) {
         if (less == 0) {
-            return part;
+            return replicaSetSize;
         }
-        sizes.put(part.name(), part.size() - less);
-        return new Part(part.name(), part.size() - less, part.available(), part.most());
+        sizes.put(replicaSetSize.name(), replicaSetSize.size() - less);
+        return new ReplicaSetSize(
+                replicaSetSize.name(), replicaSetSize.size() - less, replicaSetSize.available(), replicaSetSize.most());
     }
 
     /**
@@ -101,17 +102,17 @@ record Rollout(int replicas, int surge, int unavailable) {
      * @param active the ReplicaSets that have pods, oldest first
      * @param present the Deployment's current number of pods
      */
-    Map<String, Integer> spread(List<Part> active, int present) {
+    Map<String, Integer> spread(List<ReplicaSetSize> active, int present) {
         int change = most() - size(active);
-        List<Part> largestFirst = new ArrayList<>(change > 0 ? active.reversed() : active);
-        largestFirst.sort(Comparator.comparingInt(Part::size).reversed());
+        List<ReplicaSetSize> largestFirst = new ArrayList<>(change > 0 ? active.reversed() : active);
+        largestFirst.sort(Comparator.comparingInt(ReplicaSetSize::size).reversed());
         Map<String, Integer> sizes = new LinkedHashMap<>();
         int left = change;
-        for (Part part : largestFirst) {
-            int share = change == 0 ? 0 : share(part, present);
+        for (ReplicaSetSize replicaSetSize : largestFirst) {
+            int share = change == 0 ? 0 : share(replicaSetSize, present);
             int more = change > 0 ? Math.min(share, left) : Math.max(share, left);
             left -= more;
-            sizes.put(part.name(), part.size() + more);
+            sizes.put(replicaSetSize.name(), replicaSetSize.size() + more);
         }
         int rest = left;
         largestFirst.stream()
@@ -120,15 +121,18 @@ record Rollout(int replicas, int surge, int unavailable) {
         return sizes;
     }
 
-    private int share(Part part, int present) {
+    private int share(ReplicaSetSize replicaSetSize, int present) {
         if (replicas == 0) {
-            return -part.size();
+            return -replicaSetSize.size();
         }
-        int before = part.most() > 0 ? part.most() : present;
-        return before == 0 ? 0 : (int) Math.round((double) part.size() * (replicas + surge) / before) - part.size();
+        int before = replicaSetSize.most() > 0 ? replicaSetSize.most() : present;
+        return before == 0
+                ? 0
+                : (int) Math.round((double) replicaSetSize.size() * (replicas + surge) / before)
+                        - replicaSetSize.size();
     }
 
-    private static int size(List<Part> parts) {
-        return parts.stream().mapToInt(Part::size).sum();
+    private static int size(List<ReplicaSetSize> parts) {
+        return parts.stream().mapToInt(ReplicaSetSize::size).sum();
     }
 }

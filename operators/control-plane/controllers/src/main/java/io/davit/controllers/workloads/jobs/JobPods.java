@@ -1,8 +1,8 @@
 package io.davit.controllers.workloads.jobs;
 
-import io.davit.controllers.workloads.Amounts;
-import io.davit.controllers.workloads.PodMaker;
-import io.davit.controllers.workloads.Pods;
+import io.davit.controllers.workloads.PodControl;
+import io.davit.controllers.workloads.PodStates;
+import io.davit.controllers.workloads.ReplicaCounts;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerStateTerminated;
 import io.fabric8.kubernetes.api.model.ContainerStatus;
@@ -37,10 +37,10 @@ final class JobPods {
     private static final Duration FIRST_PAUSE = Duration.ofSeconds(10);
     private static final Duration LONGEST_PAUSE = Duration.ofMinutes(10);
 
-    private static final Comparator<Pod> LEAST_ADVANCED_FIRST = Comparator.comparing(Pods::isScheduled)
-            .thenComparing(pod -> Pods.phase(pod).equals("Running"))
-            .thenComparing(Pods::isReady)
-            .thenComparing(pod -> Pods.readySince(pod).orElse(Instant.MAX), Comparator.reverseOrder())
+    private static final Comparator<Pod> LEAST_ADVANCED_FIRST = Comparator.comparing(PodStates::isScheduled)
+            .thenComparing(pod -> PodStates.phase(pod).equals("Running"))
+            .thenComparing(PodStates::isReady)
+            .thenComparing(pod -> PodStates.readySince(pod).orElse(Instant.MAX), Comparator.reverseOrder())
             .thenComparing(JobPods::restarts, Comparator.reverseOrder())
             .thenComparing(pod -> pod.getMetadata().getCreationTimestamp(), Comparator.reverseOrder());
 
@@ -50,8 +50,8 @@ final class JobPods {
         return "Indexed".equals(job.getSpec().getCompletionMode());
     }
 
-    static Pod make(Job job) {
-        Pod pod = PodMaker.pod(job, job.getSpec().getTemplate());
+    static Pod build(Job job) {
+        Pod pod = PodControl.pod(job, job.getSpec().getTemplate());
         pod.getMetadata()
                 .setFinalizers(Stream.concat(pod.getMetadata().getFinalizers().stream(), Stream.of(TRACKING))
                         .distinct()
@@ -60,9 +60,9 @@ final class JobPods {
     }
 
     /** @param replaced the failed pod of this index, whose failure counts the new one carries on */
-    static Pod make(Job job, int index, @Nullable Pod replaced) {
+    static Pod build(Job job, int index, @Nullable Pod replaced) {
         String number = Integer.toString(index);
-        Pod plain = make(job);
+        Pod plain = build(job);
         PodBuilder pod = new PodBuilder(plain)
                 .editMetadata()
                 .withGenerateName(job.getMetadata().getName() + "-" + number + "-")
@@ -87,8 +87,8 @@ final class JobPods {
         if (replaced == null) {
             return Map.of(FAILURES, "0");
         }
-        int counted =
-                failuresBefore(replaced) + (FailurePolicy.judge(job, replaced).isIgnored() ? 0 : 1);
+        int counted = failuresBefore(replaced)
+                + (PodFailureRules.evaluate(job, replaced).isIgnored() ? 0 : 1);
         int ignored = attempt(replaced) - counted;
         return ignored == 0
                 ? Map.of(FAILURES, Integer.toString(counted))
@@ -104,7 +104,7 @@ final class JobPods {
     static OptionalInt index(Job job, Pod pod) {
         return number(pod, INDEX).stream()
                 .filter(index ->
-                        index >= 0 && index < Amounts.orZero(job.getSpec().getCompletions()))
+                        index >= 0 && index < ReplicaCounts.orZero(job.getSpec().getCompletions()))
                 .findFirst();
     }
 
@@ -188,18 +188,18 @@ final class JobPods {
                 .filter(Objects::nonNull)
                 .map(Instant::parse)
                 .max(Comparator.naturalOrder());
-        return last.or(() -> Pods.unreadySince(pod))
+        return last.or(() -> PodStates.unreadySince(pod))
                 .orElseGet(() -> Instant.parse(pod.getMetadata().getCreationTimestamp()));
     }
 
     /** Returns when the next pod may start. The backoff grows with each failure until a pod succeeds. */
     static Instant mayStart(List<Pod> pods) {
         List<Pod> ended = pods.stream()
-                .filter(Pods::hasEnded)
+                .filter(PodStates::hasEnded)
                 .sorted(Comparator.comparing(JobPods::ended).reversed())
                 .toList();
         long failures = ended.stream()
-                .takeWhile(pod -> Pods.phase(pod).equals("Failed"))
+                .takeWhile(pod -> PodStates.phase(pod).equals("Failed"))
                 .count();
         return failures == 0 ? Instant.MIN : afterBackoff(ended.getFirst(), failures);
     }

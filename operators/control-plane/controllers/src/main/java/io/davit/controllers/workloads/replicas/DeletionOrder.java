@@ -1,6 +1,6 @@
 package io.davit.controllers.workloads.replicas;
 
-import io.davit.controllers.workloads.Pods;
+import io.davit.controllers.workloads.PodStates;
 import io.fabric8.kubernetes.api.model.ContainerStatus;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.time.Duration;
@@ -37,12 +37,12 @@ final class DeletionOrder {
 
     private static Comparator<Pod> order(Map<String, Long> company, Instant now) {
         return Comparator.comparing((Pod pod) -> !node(pod).isEmpty())
-                .thenComparingInt(pod -> PHASES.indexOf(Pods.phase(pod)))
-                .thenComparing(Pods::isReady)
+                .thenComparingInt(pod -> PHASES.indexOf(PodStates.phase(pod)))
+                .thenComparing(PodStates::isReady)
                 .thenComparingLong(DeletionOrder::cost)
                 .thenComparing(Comparator.comparingLong((Pod pod) -> company.getOrDefault(node(pod), 0L))
                         .reversed())
-                .thenComparingInt(pod -> magnitude(Pods.readySince(pod).orElse(Instant.EPOCH), now))
+                .thenComparingInt(pod -> magnitude(PodStates.readySince(pod).orElse(Instant.EPOCH), now))
                 .thenComparing(Comparator.comparingInt(DeletionOrder::restarts).reversed())
                 .thenComparingInt(
                         pod -> magnitude(Instant.parse(pod.getMetadata().getCreationTimestamp()), now))

@@ -1,9 +1,9 @@
 package io.davit.controllers.workloads.replicas;
 
-import static io.davit.controllers.workloads.Amounts.orNull;
-import static io.davit.controllers.workloads.Amounts.orZero;
+import static io.davit.controllers.workloads.ReplicaCounts.orNull;
+import static io.davit.controllers.workloads.ReplicaCounts.orZero;
 
-import io.davit.controllers.workloads.Pods;
+import io.davit.controllers.workloads.PodStates;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.apps.ReplicaSetCondition;
 import io.fabric8.kubernetes.api.model.apps.ReplicaSetConditionBuilder;
@@ -40,9 +40,9 @@ record ReplicaStatus(ReplicaSetSpec spec, List<Pod> active, List<Pod> terminatin
                                 .containsAll(labels.entrySet()))
                         .count()))
                 .withReadyReplicas(
-                        orNull((int) active.stream().filter(Pods::isReady).count()))
+                        orNull((int) active.stream().filter(PodStates::isReady).count()))
                 .withAvailableReplicas(orNull((int) active.stream()
-                        .flatMap(pod -> Pods.availableFrom(pod, minReadySeconds()).stream())
+                        .flatMap(pod -> PodStates.availableFrom(pod, minReadySeconds()).stream())
                         .filter(time -> !time.isAfter(now))
                         .count()))
                 .withTerminatingReplicas(terminating.size())
@@ -54,7 +54,7 @@ record ReplicaStatus(ReplicaSetSpec spec, List<Pod> active, List<Pod> terminatin
     /** Returns when the next ready pod becomes available. */
     Optional<Instant> nextAvailable() {
         return active.stream()
-                .flatMap(pod -> Pods.availableFrom(pod, minReadySeconds()).stream())
+                .flatMap(pod -> PodStates.availableFrom(pod, minReadySeconds()).stream())
                 .filter(time -> time.isAfter(now))
                 .min(Comparator.naturalOrder());
     }

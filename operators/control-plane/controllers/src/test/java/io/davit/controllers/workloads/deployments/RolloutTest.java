@@ -2,7 +2,7 @@ package io.davit.controllers.workloads.deployments;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.davit.controllers.workloads.deployments.Rollout.Part;
+import io.davit.controllers.workloads.deployments.Rollout.ReplicaSetSize;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -13,8 +13,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class RolloutTest {
 
-    private static Part part(String name, int size, int available) {
-        return new Part(name, size, available, 0);
+    private static ReplicaSetSize part(String name, int size, int available) {
+        return new ReplicaSetSize(name, size, available, 0);
     }
 
     @ParameterizedTest(
@@ -43,8 +43,8 @@ class RolloutTest {
             int thenNew,
             int thenOld) {
         Rollout rollout = new Rollout(replicas, surge, unavailable);
-        Part current = part("new", size, available);
-        List<Part> old = List.of(part("old", oldSize, oldAvailable));
+        ReplicaSetSize current = part("new", size, available);
+        List<ReplicaSetSize> old = List.of(part("old", oldSize, oldAvailable));
 
         int grown = rollout.grown(current, old);
         int left = grown == size ? rollout.shrunk(current, old).getOrDefault("old", oldSize) : oldSize;
@@ -72,8 +72,8 @@ class RolloutTest {
 
     /** From an old set whose pods are all available to a new one. */
     private static void replace(Rollout rollout, Random random) {
-        Part old = part("old", 10, 10);
-        Part current = part("new", 0, 0);
+        ReplicaSetSize old = part("old", 10, 10);
+        ReplicaSetSize current = part("new", 0, 0);
         for (int step = 0; current.available() < 10 || old.size() > 0; step++) {
             assertThat(step).as("steps of " + rollout).isLessThan(500);
             int grown = rollout.grown(current, List.of(old));
@@ -98,8 +98,8 @@ class RolloutTest {
     void spreadsANewNumberInTheMiddleOfARollout(
             int before, int replicas, int old, int current, int thenOld, int thenCurrent) {
         int most = before + (before + 3) / 4;
-        List<Part> active =
-                new ArrayList<>(List.of(new Part("old", old, old, most), new Part("new", current, 0, most)));
+        List<ReplicaSetSize> active = new ArrayList<>(
+                List.of(new ReplicaSetSize("old", old, old, most), new ReplicaSetSize("new", current, 0, most)));
 
         Map<String, Integer> sizes = new Rollout(replicas, (replicas + 3) / 4, replicas / 4).spread(active, 13);
 

@@ -4,9 +4,9 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.davit.operator.runtime.api.Kind;
 import io.davit.operator.runtime.controller.Cluster;
+import io.davit.operator.runtime.informer.InformerCache;
 import io.davit.operator.runtime.watch.Key;
-import io.davit.operator.runtime.watch.Watched;
-import io.davit.scheduler.plugin.Failure;
+import io.davit.scheduler.plugin.SchedulingException;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.resource.v1.ResourceClaim;
 import io.fabric8.kubernetes.api.model.resource.v1.ResourceClaimBuilder;
@@ -26,9 +26,9 @@ public final class DeviceBinder {
     private static final String FINALIZER = "resource.kubernetes.io/delete-protection";
 
     private final Cluster cluster;
-    private final Watched<ResourceClaim> claims;
+    private final InformerCache<ResourceClaim> claims;
 
-    public DeviceBinder(Cluster cluster, Watched<ResourceClaim> claims) {
+    public DeviceBinder(Cluster cluster, InformerCache<ResourceClaim> claims) {
         this.cluster = cluster;
         this.claims = claims;
     }
@@ -74,13 +74,13 @@ public final class DeviceBinder {
     /**
      * Returns how long to wait for drivers to prepare the devices, or empty if they are ready.
      *
-     * @throws Failure if preparation failed; the devices are then deallocated
+     * @throws SchedulingException if preparation failed; the devices are then deallocated
      */
     public Optional<Duration> preparation(List<ResourceClaim> used) {
         try {
-            return Preparation.left(used, cluster.now());
-        } catch (Failure e) {
-            used.stream().filter(Preparation::isForOnePod).forEach(this::release);
+            return BindingConditions.left(used, cluster.now());
+        } catch (SchedulingException e) {
+            used.stream().filter(BindingConditions::isForOnePod).forEach(this::release);
             throw e;
         }
     }

@@ -1,9 +1,9 @@
 package io.davit.scheduler.plugin.nodes;
 
-import io.davit.scheduler.cluster.PodDemand;
-import io.davit.scheduler.plugin.Filter;
-import io.davit.scheduler.plugin.Filter.Check;
-import io.davit.scheduler.plugin.Filter.Reason;
+import io.davit.scheduler.cluster.PodInfo;
+import io.davit.scheduler.plugin.FilterPlugin;
+import io.davit.scheduler.plugin.FilterPlugin.Check;
+import io.davit.scheduler.plugin.FilterPlugin.Reason;
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.PodSpec;
 import java.util.ArrayList;
@@ -20,10 +20,10 @@ public final class DeclaredFeatures {
 
     private DeclaredFeatures() {}
 
-    public static Check of(PodDemand pod) {
+    public static Check of(PodInfo pod) {
         List<String> needed = needed(pod.pod().getSpec());
         if (needed.isEmpty()) {
-            return Filter.ANY_NODE;
+            return FilterPlugin.ANY_NODE;
         }
         return node -> {
             List<String> missing = new ArrayList<>(needed);

@@ -1,12 +1,12 @@
 package io.davit.scheduler.plugin.nodes;
 
-import io.davit.operator.runtime.match.Nodes;
+import io.davit.operator.runtime.match.NodeMatcher;
 import io.davit.operator.runtime.match.Taints;
-import io.davit.scheduler.cluster.NodeState;
-import io.davit.scheduler.cluster.PodDemand;
-import io.davit.scheduler.plugin.Filter;
-import io.davit.scheduler.plugin.Filter.Check;
-import io.davit.scheduler.plugin.Filter.Reason;
+import io.davit.scheduler.cluster.NodeInfo;
+import io.davit.scheduler.cluster.PodInfo;
+import io.davit.scheduler.plugin.FilterPlugin;
+import io.davit.scheduler.plugin.FilterPlugin.Check;
+import io.davit.scheduler.plugin.FilterPlugin.Reason;
 import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.TaintBuilder;
 import java.util.ArrayList;
@@ -22,7 +22,7 @@ public final class NodeFilters {
 
     private NodeFilters() {}
 
-    public static Check schedulable(PodDemand pod) {
+    public static Check schedulable(PodInfo pod) {
         boolean anyway = Taints.untolerated(
                         List.of(new TaintBuilder()
                                 .withKey("node.kubernetes.io/unschedulable")
@@ -34,16 +34,16 @@ public final class NodeFilters {
         return node -> anyway || !node.isUnschedulable() ? List.of() : Reason.lasting("node(s) were unschedulable");
     }
 
-    public static Check named(PodDemand pod) {
+    public static Check named(PodInfo pod) {
         String name = pod.pod().getSpec().getNodeName();
         if (name == null || name.isEmpty()) {
-            return Filter.ANY_NODE;
+            return FilterPlugin.ANY_NODE;
         }
         return node ->
                 name.equals(node.name()) ? List.of() : Reason.lasting("node(s) didn't match the requested node name");
     }
 
-    public static Check tainted(PodDemand pod) {
+    public static Check tainted(PodInfo pod) {
         return node -> node.taints().isEmpty()
                 ? List.of()
                 : Taints.untolerated(node.taints(), pod.pod().getSpec().getTolerations(), HARD)
@@ -58,23 +58,23 @@ public final class NodeFilters {
     }
 
     /** Checks the node selector and affinity. If the affinity lists node names, other nodes get a separate reason. */
-    public static Check selected(PodDemand pod) {
+    public static Check selected(PodInfo pod) {
         PodSpec spec = pod.pod().getSpec();
         if (isAnywhere(spec)) {
-            return Filter.ANY_NODE;
+            return FilterPlugin.ANY_NODE;
         }
-        boolean named = Nodes.required(spec)
+        boolean named = NodeMatcher.required(spec)
                 .map(terms -> !terms.isEmpty()
                         && terms.stream()
                                 .allMatch(term -> term.getMatchFields().stream()
                                         .anyMatch(field -> field.getOperator().equals("In"))))
                 .orElse(false);
         return node -> {
-            if (Nodes.allow(spec, node.node())) {
+            if (NodeMatcher.allow(spec, node.node())) {
                 return List.of();
             }
             boolean meant = named
-                    && Nodes.required(spec).orElse(List.of()).stream()
+                    && NodeMatcher.required(spec).orElse(List.of()).stream()
                             .flatMap(term -> term.getMatchFields().stream())
                             .anyMatch(field -> field.getValues().contains(node.name()));
             return Reason.lasting(
@@ -84,9 +84,9 @@ public final class NodeFilters {
         };
     }
 
-    public static Check ports(PodDemand pod) {
+    public static Check ports(PodInfo pod) {
         if (pod.ports().isEmpty()) {
-            return Filter.ANY_NODE;
+            return FilterPlugin.ANY_NODE;
         }
         return node -> pod.ports().stream()
                         .noneMatch(port -> node.pods().stream()
@@ -96,7 +96,7 @@ public final class NodeFilters {
                 : Reason.solvable("node(s) didn't have free ports for the requested pod ports");
     }
 
-    public static Check resources(PodDemand pod, Set<String> ignored) {
+    public static Check resources(PodInfo pod, Set<String> ignored) {
         Map<String, Long> requests = new LinkedHashMap<>(pod.requests());
         requests.values().removeIf(amount -> amount <= 0);
         requests.keySet().removeAll(ignored);
@@ -112,7 +112,7 @@ public final class NodeFilters {
         };
     }
 
-    private static List<Reason> lack(NodeState node, Map<String, Long> requests, boolean tooMany) {
+    private static List<Reason> lack(NodeInfo node, Map<String, Long> requests, boolean tooMany) {
         List<Reason> reasons = new ArrayList<>();
         if (tooMany) {
             reasons.add(new Reason("Too many pods", true));

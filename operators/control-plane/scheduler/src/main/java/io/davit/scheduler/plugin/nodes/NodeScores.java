@@ -1,13 +1,13 @@
 package io.davit.scheduler.plugin.nodes;
 
-import io.davit.operator.runtime.match.Nodes;
-import io.davit.operator.runtime.match.Requests;
+import io.davit.operator.runtime.match.NodeMatcher;
+import io.davit.operator.runtime.match.PodRequests;
 import io.davit.operator.runtime.match.Taints;
-import io.davit.scheduler.cluster.ClusterState;
-import io.davit.scheduler.cluster.NodeState;
-import io.davit.scheduler.cluster.PodDemand;
+import io.davit.scheduler.cluster.ClusterSnapshot;
+import io.davit.scheduler.cluster.NodeInfo;
+import io.davit.scheduler.cluster.PodInfo;
 import io.davit.scheduler.configuration.ProfileSettings.Packing;
-import io.davit.scheduler.plugin.Score;
+import io.davit.scheduler.plugin.ScorePlugin;
 import io.fabric8.kubernetes.api.model.Affinity;
 import io.fabric8.kubernetes.api.model.PreferredSchedulingTerm;
 import java.util.Arrays;
@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 /** Score plugins that evaluate each node on its own. */
 public final class NodeScores {
 
-    private static final List<String> COMPARED = List.of(Requests.CPU, Requests.MEMORY);
+    private static final List<String> COMPARED = List.of(PodRequests.CPU, PodRequests.MEMORY);
 
     /** The range of image sizes that affects the score; sizes outside it are clamped. */
     private static final long SMALLEST = 23L << 20;
@@ -32,8 +32,8 @@ public final class NodeScores {
     private NodeScores() {}
 
     /** Prefers nodes with fewer untolerated {@code PreferNoSchedule} taints. */
-    public static long[] taints(PodDemand pod, List<NodeState> nodes, ClusterState cluster) {
-        long[] counts = Score.each(
+    public static long[] taints(PodInfo pod, List<NodeInfo> nodes, ClusterSnapshot cluster) {
+        long[] counts = ScorePlugin.each(
                 nodes,
                 node -> node.taints().isEmpty()
                         ? 0
@@ -46,12 +46,12 @@ public final class NodeScores {
                                 .count());
         long most = most(counts);
         return Arrays.stream(counts)
-                .map(count -> most == 0 ? Score.MOST : Score.MOST - Score.MOST * count / most)
+                .map(count -> most == 0 ? ScorePlugin.MOST : ScorePlugin.MOST - ScorePlugin.MOST * count / most)
                 .toArray();
     }
 
     /** Scores nodes by the weights of the matching preferred node affinity terms. */
-    public static long[] affinity(PodDemand pod, List<NodeState> nodes, ClusterState cluster) {
+    public static long[] affinity(PodInfo pod, List<NodeInfo> nodes, ClusterSnapshot cluster) {
         List<PreferredSchedulingTerm> terms = Optional.ofNullable(
                         pod.pod().getSpec().getAffinity())
                 .map(Affinity::getNodeAffinity)
@@ -60,31 +60,31 @@ public final class NodeScores {
         if (terms.isEmpty()) {
             return new long[nodes.size()];
         }
-        long[] sums = Score.each(
+        long[] sums = ScorePlugin.each(
                 nodes,
                 node -> terms.stream()
-                        .filter(term -> Nodes.matches(term.getPreference(), node.node()))
+                        .filter(term -> NodeMatcher.matches(term.getPreference(), node.node()))
                         .mapToLong(PreferredSchedulingTerm::getWeight)
                         .sum());
         long most = most(sums);
         return Arrays.stream(sums)
-                .map(sum -> most == 0 ? 0 : Score.MOST * sum / most)
+                .map(sum -> most == 0 ? 0 : ScorePlugin.MOST * sum / most)
                 .toArray();
     }
 
     /** Scores nodes by their free or their requested percentage, depending on the strategy. */
-    public static long[] packed(PodDemand pod, List<NodeState> nodes, Packing packing) {
+    public static long[] packed(PodInfo pod, List<NodeInfo> nodes, Packing packing) {
         long[] sums = new long[nodes.size()];
         int[] weights = new int[nodes.size()];
         packing.weights().forEach((resource, weight) -> {
             long asked = pod.weights().getOrDefault(resource, 0L);
             for (int i = 0; i < sums.length; i++) {
-                NodeState node = nodes.get(i);
+                NodeInfo node = nodes.get(i);
                 long all = node.allocatable(resource);
                 if (all > 0) {
                     long used = node.weight(resource) + asked;
                     long counted = packing.full() ? Math.min(used, all) : Math.max(all - used, 0);
-                    sums[i] += (long) ((double) counted * Score.MOST / all) * weight;
+                    sums[i] += (long) ((double) counted * ScorePlugin.MOST / all) * weight;
                     weights[i] += weight;
                 }
             }
@@ -94,7 +94,7 @@ public final class NodeScores {
     }
 
     /** Prefers nodes that already have the pod's images, weighted by image size and by how many nodes have them. */
-    public static long[] images(PodDemand pod, List<NodeState> nodes, ClusterState cluster) {
+    public static long[] images(PodInfo pod, List<NodeInfo> nodes, ClusterSnapshot cluster) {
         if (nodes.stream().allMatch(node -> node.images().isEmpty())) {
             return new long[nodes.size()];
         }
@@ -110,12 +110,12 @@ public final class NodeScores {
             shares.put(image, (double) having / cluster.nodes().size());
         }
         long most = LARGEST * images.size();
-        return Score.each(nodes, node -> {
+        return ScorePlugin.each(nodes, node -> {
             long sum = 0;
             for (String image : images) {
                 sum += (long) (node.images().getOrDefault(image, 0L) * shares.getOrDefault(image, 0.0));
             }
-            return Score.MOST * (Math.clamp(sum, SMALLEST, most) - SMALLEST) / (most - SMALLEST);
+            return ScorePlugin.MOST * (Math.clamp(sum, SMALLEST, most) - SMALLEST) / (most - SMALLEST);
         });
     }
 
@@ -125,22 +125,23 @@ public final class NodeScores {
     }
 
     /** Prefers nodes where the pod improves the balance between CPU and memory requests. */
-    public static long[] balanced(PodDemand pod, List<NodeState> nodes, ClusterState cluster) {
+    public static long[] balanced(PodInfo pod, List<NodeInfo> nodes, ClusterSnapshot cluster) {
         boolean asks = COMPARED.stream().anyMatch(resource -> pod.requests().getOrDefault(resource, 0L) > 0);
         if (!asks) {
             return new long[nodes.size()];
         }
-        return Score.each(
-                nodes, node -> Score.MOST / 2 + (Score.MOST / 2 + balance(node, pod) - balance(node, null)) / 2);
+        return ScorePlugin.each(
+                nodes,
+                node -> ScorePlugin.MOST / 2 + (ScorePlugin.MOST / 2 + balance(node, pod) - balance(node, null)) / 2);
     }
 
-    private static long balance(NodeState node, @Nullable PodDemand more) {
-        double cpu = used(node, more, Requests.CPU);
-        double memory = used(node, more, Requests.MEMORY);
-        return (long) ((1 - Math.abs(cpu - memory) / 2) * Score.MOST);
+    private static long balance(NodeInfo node, @Nullable PodInfo more) {
+        double cpu = used(node, more, PodRequests.CPU);
+        double memory = used(node, more, PodRequests.MEMORY);
+        return (long) ((1 - Math.abs(cpu - memory) / 2) * ScorePlugin.MOST);
     }
 
-    private static double used(NodeState node, @Nullable PodDemand more, String resource) {
+    private static double used(NodeInfo node, @Nullable PodInfo more, String resource) {
         long requested =
                 node.requested(resource) + (more == null ? 0 : more.requests().getOrDefault(resource, 0L));
         long all = node.allocatable(resource);

@@ -1,8 +1,8 @@
 package io.davit.scheduler.plugin.topology;
 
-import io.davit.scheduler.cluster.NodeState;
-import io.davit.scheduler.cluster.PodDemand;
+import io.davit.scheduler.cluster.NodeInfo;
 import io.davit.scheduler.cluster.PodIndex.Located;
+import io.davit.scheduler.cluster.PodInfo;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -12,7 +12,7 @@ import java.util.function.Function;
 /** Counts the matching pods in each topology domain, such as a zone. */
 final class DomainCounts {
 
-    private final Function<PodDemand, List<String>> keys;
+    private final Function<PodInfo, List<String>> keys;
     private final Map<Domain, Integer> counts = new HashMap<>();
 
     private record Domain(String key, String value) {}
@@ -21,7 +21,7 @@ final class DomainCounts {
      * @param pods the candidate pods
      * @param keys returns the topology keys under which a pod is counted, once per occurrence
      */
-    DomainCounts(Collection<Located> pods, Function<PodDemand, List<String>> keys) {
+    DomainCounts(Collection<Located> pods, Function<PodInfo, List<String>> keys) {
         this.keys = keys;
         for (Located each : pods) {
             for (String key : keys.apply(each.pod())) {
@@ -38,7 +38,7 @@ final class DomainCounts {
     }
 
     /** Returns whether any domain of the node has a matching pod. The node may be a copy with different pods. */
-    boolean isAnyNear(NodeState node) {
+    boolean isAnyNear(NodeInfo node) {
         if (counts.isEmpty() && node == node.origin()) {
             return false;
         }
@@ -51,7 +51,7 @@ final class DomainCounts {
     }
 
     /** Returns the count in the node's domain for this topology key. */
-    int at(NodeState node, String key) {
+    int at(NodeInfo node, String key) {
         String value = node.label(key);
         if (value == null) {
             return 0;
@@ -60,9 +60,9 @@ final class DomainCounts {
         return node == node.origin() ? count : count + on(node, key) - on(node.origin(), key);
     }
 
-    private int on(NodeState node, String key) {
+    private int on(NodeInfo node, String key) {
         int count = 0;
-        for (PodDemand pod : node.pods()) {
+        for (PodInfo pod : node.pods()) {
             for (String each : keys.apply(pod)) {
                 count += each.equals(key) ? 1 : 0;
             }

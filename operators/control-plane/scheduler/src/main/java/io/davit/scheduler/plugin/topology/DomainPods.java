@@ -1,13 +1,13 @@
 package io.davit.scheduler.plugin.topology;
 
-import io.davit.operator.runtime.match.Nodes;
+import io.davit.operator.runtime.match.NodeMatcher;
 import io.davit.operator.runtime.match.Selectors;
 import io.davit.operator.runtime.match.Taints;
-import io.davit.scheduler.cluster.ClusterState;
-import io.davit.scheduler.cluster.NodeState;
-import io.davit.scheduler.cluster.PodDemand;
+import io.davit.scheduler.cluster.ClusterSnapshot;
+import io.davit.scheduler.cluster.NodeInfo;
 import io.davit.scheduler.cluster.PodIndex.Located;
 import io.davit.scheduler.cluster.PodIndex.Siblings;
+import io.davit.scheduler.cluster.PodInfo;
 import io.davit.scheduler.plugin.nodes.NodeFilters;
 import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.TopologySpreadConstraint;
@@ -29,15 +29,15 @@ record DomainPods(Set<String> domains, Map<String, Integer> pods) {
      * @param all all constraints of the pod; a node counts only if it has all their topology keys
      */
     static DomainPods of(
-            PodDemand pod,
+            PodInfo pod,
             TopologySpreadConstraint constraint,
             List<TopologySpreadConstraint> all,
-            ClusterState cluster) {
+            ClusterSnapshot cluster) {
         String key = constraint.getTopologyKey();
         List<String> keys =
                 all.stream().map(TopologySpreadConstraint::getTopologyKey).toList();
         boolean anyNode = isAnyNode(pod, constraint);
-        Predicate<NodeState> counts = node -> hasAll(node, keys) && (anyNode || isMeant(node, pod, constraint));
+        Predicate<NodeInfo> counts = node -> hasAll(node, keys) && (anyNode || isMeant(node, pod, constraint));
         Map<String, Integer> pods = new HashMap<>();
         if (TopologyScores.isUsual(constraint)) {
             for (Siblings each : cluster.pods().siblings(pod.controller())) {
@@ -57,9 +57,9 @@ record DomainPods(Set<String> domains, Map<String, Integer> pods) {
     }
 
     private static Set<String> domains(
-            PodDemand pod, TopologySpreadConstraint constraint, List<String> keys, ClusterState cluster) {
+            PodInfo pod, TopologySpreadConstraint constraint, List<String> keys, ClusterSnapshot cluster) {
         Set<String> domains = new HashSet<>();
-        for (NodeState node : cluster.nodes()) {
+        for (NodeInfo node : cluster.nodes()) {
             if (counts(node, pod, constraint, keys)) {
                 domains.add(String.valueOf(node.label(constraint.getTopologyKey())));
             }
@@ -91,17 +91,17 @@ record DomainPods(Set<String> domains, Map<String, Integer> pods) {
     }
 
     /** Returns whether the constraint's node inclusion policies admit every node that has the topology keys. */
-    private static boolean isAnyNode(PodDemand pod, TopologySpreadConstraint constraint) {
+    private static boolean isAnyNode(PodInfo pod, TopologySpreadConstraint constraint) {
         return !"Honor".equals(constraint.getNodeTaintsPolicy())
                 && ("Ignore".equals(constraint.getNodeAffinityPolicy())
                         || NodeFilters.isAnywhere(pod.pod().getSpec()));
     }
 
-    static boolean counts(NodeState node, PodDemand pod, TopologySpreadConstraint constraint, List<String> keys) {
+    static boolean counts(NodeInfo node, PodInfo pod, TopologySpreadConstraint constraint, List<String> keys) {
         return hasAll(node, keys) && (isAnyNode(pod, constraint) || isMeant(node, pod, constraint));
     }
 
-    private static boolean hasAll(NodeState node, List<String> keys) {
+    private static boolean hasAll(NodeInfo node, List<String> keys) {
         for (String key : keys) {
             if (node.label(key) == null) {
                 return false;
@@ -110,9 +110,9 @@ record DomainPods(Set<String> domains, Map<String, Integer> pods) {
         return true;
     }
 
-    private static boolean isMeant(NodeState node, PodDemand pod, TopologySpreadConstraint constraint) {
+    private static boolean isMeant(NodeInfo node, PodInfo pod, TopologySpreadConstraint constraint) {
         PodSpec spec = pod.pod().getSpec();
-        return ("Ignore".equals(constraint.getNodeAffinityPolicy()) || Nodes.allow(spec, node.node()))
+        return ("Ignore".equals(constraint.getNodeAffinityPolicy()) || NodeMatcher.allow(spec, node.node()))
                 && (!"Honor".equals(constraint.getNodeTaintsPolicy())
                         || Taints.untolerated(
                                         node.taints(),
@@ -121,7 +121,7 @@ record DomainPods(Set<String> domains, Map<String, Integer> pods) {
                                 .isEmpty());
     }
 
-    static boolean matches(TopologySpreadConstraint constraint, PodDemand pod, PodDemand other) {
+    static boolean matches(TopologySpreadConstraint constraint, PodInfo pod, PodInfo other) {
         return other.namespace().equals(pod.namespace())
                 && !other.isLeaving()
                 && Selectors.match(constraint.getLabelSelector(), other.labels());

@@ -1,11 +1,11 @@
 package io.davit.scheduler.plugin.topology;
 
-import io.davit.scheduler.cluster.ClusterState;
-import io.davit.scheduler.cluster.NodeState;
-import io.davit.scheduler.cluster.PodDemand;
+import io.davit.scheduler.cluster.AffinityTerms;
+import io.davit.scheduler.cluster.ClusterSnapshot;
+import io.davit.scheduler.cluster.NodeInfo;
 import io.davit.scheduler.cluster.PodIndex.Located;
-import io.davit.scheduler.cluster.PodTerms;
-import io.davit.scheduler.plugin.Score;
+import io.davit.scheduler.cluster.PodInfo;
+import io.davit.scheduler.plugin.ScorePlugin;
 import io.fabric8.kubernetes.api.model.PodAffinityTerm;
 import io.fabric8.kubernetes.api.model.TopologySpreadConstraint;
 import io.fabric8.kubernetes.api.model.TopologySpreadConstraintBuilder;
@@ -44,9 +44,9 @@ public final class TopologyScores {
                 .build();
     }
 
-    private static List<TopologySpreadConstraint> constraints(PodDemand pod, List<NodeState> nodes) {
+    private static List<TopologySpreadConstraint> constraints(PodInfo pod, List<NodeInfo> nodes) {
         if (!pod.pod().getSpec().getTopologySpreadConstraints().isEmpty()) {
-            return SpreadFilter.constraints(pod, "ScheduleAnyway");
+            return TopologySpreadFilter.constraints(pod, "ScheduleAnyway");
         }
         return pod.controller().isEmpty()
                 ? List.of()
@@ -56,7 +56,7 @@ public final class TopologyScores {
     }
 
     /** Prefers nodes whose domains have fewer matching pods. */
-    public static long[] spread(PodDemand pod, List<NodeState> nodes, ClusterState cluster) {
+    public static long[] spread(PodInfo pod, List<NodeInfo> nodes, ClusterSnapshot cluster) {
         List<TopologySpreadConstraint> constraints = constraints(pod, nodes);
         if (constraints.isEmpty()) {
             return new long[nodes.size()];
@@ -67,7 +67,7 @@ public final class TopologyScores {
         double[] weights = counts.stream()
                 .mapToDouble(each -> Math.log(each.domains().size() + 2.0))
                 .toArray();
-        long[] sums = Score.each(nodes, node -> {
+        long[] sums = ScorePlugin.each(nodes, node -> {
             double sum = 0;
             for (int i = 0; i < counts.size(); i++) {
                 TopologySpreadConstraint constraint = constraints.get(i);
@@ -85,13 +85,13 @@ public final class TopologyScores {
                 .map(sum -> sum == UNKNOWN
                         ? 0
                         : all.getMax() == 0
-                                ? Score.MOST
-                                : Score.MOST * (all.getMax() + all.getMin() - sum) / all.getMax())
+                                ? ScorePlugin.MOST
+                                : ScorePlugin.MOST * (all.getMax() + all.getMin() - sum) / all.getMax())
                 .toArray();
     }
 
     /** Scores nodes by the preferred inter-pod affinity of this pod and of existing pods. */
-    public static long[] nearness(PodDemand pod, List<NodeState> nodes, ClusterState cluster) {
+    public static long[] nearness(PodInfo pod, List<NodeInfo> nodes, ClusterSnapshot cluster) {
         Wishes wishes = new Wishes(cluster);
         if (pod.terms().prefer()) {
             for (Located each : cluster.pods().meantByAny(pod.terms().rather())) {
@@ -100,7 +100,7 @@ public final class TopologyScores {
             }
         }
         for (Located each : cluster.pods().choosyAbout(pod)) {
-            PodTerms terms = each.pod().terms();
+            AffinityTerms terms = each.pod().terms();
             wishes.add(terms.ratherNear(), 1, each.pod(), pod, each.node());
             wishes.add(terms.ratherApart(), -1, each.pod(), pod, each.node());
             terms.near().forEach(term -> wishes.add(term, 1, each.pod(), pod, each.node()));
@@ -108,39 +108,39 @@ public final class TopologyScores {
         if (wishes.weights.isEmpty()) {
             return new long[nodes.size()];
         }
-        long[] sums = Score.each(nodes, wishes::of);
+        long[] sums = ScorePlugin.each(nodes, wishes::of);
         LongSummaryStatistics all = Arrays.stream(sums).summaryStatistics();
         long range = all.getMax() - all.getMin();
         return Arrays.stream(sums)
-                .map(sum -> range == 0 ? 0 : Score.MOST * (sum - all.getMin()) / range)
+                .map(sum -> range == 0 ? 0 : ScorePlugin.MOST * (sum - all.getMin()) / range)
                 .toArray();
     }
 
     /** Accumulates affinity weights by topology key and domain. */
     private static final class Wishes {
 
-        private final ClusterState cluster;
+        private final ClusterSnapshot cluster;
         private final Map<String, Map<String, Long>> weights = new HashMap<>();
 
-        Wishes(ClusterState cluster) {
+        Wishes(ClusterSnapshot cluster) {
             this.cluster = cluster;
         }
 
-        void add(List<WeightedPodAffinityTerm> terms, int sign, PodDemand says, PodDemand meant, NodeState node) {
+        void add(List<WeightedPodAffinityTerm> terms, int sign, PodInfo says, PodInfo meant, NodeInfo node) {
             for (WeightedPodAffinityTerm term : terms) {
                 add(term.getPodAffinityTerm(), (long) sign * term.getWeight(), says, meant, node);
             }
         }
 
-        void add(PodAffinityTerm term, long weight, PodDemand says, PodDemand meant, NodeState node) {
+        void add(PodAffinityTerm term, long weight, PodInfo says, PodInfo meant, NodeInfo node) {
             String value = node.label(term.getTopologyKey());
-            if (value != null && PodTerms.mean(term, says, meant, cluster)) {
+            if (value != null && AffinityTerms.mean(term, says, meant, cluster)) {
                 weights.computeIfAbsent(term.getTopologyKey(), _ -> new HashMap<>())
                         .merge(value, weight, Long::sum);
             }
         }
 
-        long of(NodeState node) {
+        long of(NodeInfo node) {
             long sum = 0;
             for (Map.Entry<String, Map<String, Long>> key : weights.entrySet()) {
                 String value = node.label(key.getKey());

@@ -25,7 +25,7 @@ public final class VolumeBinder {
     public void ask(VolumePlan plan, String node) {
         plan.matches().forEach(match -> reserve(match.claim(), match.volume()));
         plan.provisioned().stream()
-                .filter(claim -> Claims.annotation(claim, Claims.SELECTED_NODE) == null)
+                .filter(claim -> PvcMatcher.annotation(claim, PvcMatcher.SELECTED_NODE) == null)
                 .forEach(claim -> select(claim, node));
     }
 
@@ -47,7 +47,7 @@ public final class VolumeBinder {
 
     private void select(PersistentVolumeClaim claim, String node) {
         ObjectNode patch = patch(claim.getMetadata());
-        ((ObjectNode) patch.get("metadata")).putObject("annotations").put(Claims.SELECTED_NODE, node);
+        ((ObjectNode) patch.get("metadata")).putObject("annotations").put(PvcMatcher.SELECTED_NODE, node);
         cluster.api().merge(Kind.of(PersistentVolumeClaim.class), claim.getMetadata(), patch, MANAGER);
     }
 

@@ -3,13 +3,13 @@ package io.davit.scheduler.plugin.volumes;
 import static java.util.stream.Collectors.toSet;
 
 import io.davit.operator.runtime.watch.Key;
-import io.davit.scheduler.cluster.ClaimUse;
-import io.davit.scheduler.cluster.ClusterState;
-import io.davit.scheduler.cluster.NodeState;
-import io.davit.scheduler.cluster.PodDemand;
-import io.davit.scheduler.plugin.Filter;
-import io.davit.scheduler.plugin.Filter.Check;
-import io.davit.scheduler.plugin.Filter.Reason;
+import io.davit.scheduler.cluster.ClusterSnapshot;
+import io.davit.scheduler.cluster.NodeInfo;
+import io.davit.scheduler.cluster.PodInfo;
+import io.davit.scheduler.cluster.PvcReference;
+import io.davit.scheduler.plugin.FilterPlugin;
+import io.davit.scheduler.plugin.FilterPlugin.Check;
+import io.davit.scheduler.plugin.FilterPlugin.Reason;
 import io.fabric8.kubernetes.api.model.PersistentVolume;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Volume;
@@ -38,16 +38,16 @@ public final class VolumeFilters {
     private VolumeFilters() {}
 
     /** Checks for disks that a node can mount only once, and for {@code ReadWriteOncePod} PVCs. */
-    public static Check restrictions(PodDemand pod, ClusterState cluster) {
+    public static Check restrictions(PodInfo pod, ClusterSnapshot cluster) {
         List<Volume> disks = disks(pod);
         Set<String> exclusive = pod.claims().stream()
-                .map(ClaimUse::name)
+                .map(PvcReference::name)
                 .filter(name -> cluster.claim(pod, name)
                         .filter(claim -> claim.getSpec().getAccessModes().contains(EXCLUSIVE))
                         .isPresent())
                 .collect(toSet());
         if (disks.isEmpty() && exclusive.isEmpty()) {
-            return Filter.ANY_NODE;
+            return FilterPlugin.ANY_NODE;
         }
         long inUse = exclusive.isEmpty()
                 ? 0
@@ -70,14 +70,14 @@ public final class VolumeFilters {
         };
     }
 
-    private static long users(NodeState node, PodDemand pod, Set<String> claims) {
+    private static long users(NodeInfo node, PodInfo pod, Set<String> claims) {
         return node.pods().stream()
                 .filter(other -> other.namespace().equals(pod.namespace()))
                 .filter(other -> other.claims().stream().anyMatch(use -> claims.contains(use.name())))
                 .count();
     }
 
-    private static List<Volume> disks(PodDemand pod) {
+    private static List<Volume> disks(PodInfo pod) {
         return pod.pod().getSpec().getVolumes().stream()
                 .filter(volume -> volume.getGcePersistentDisk() != null
                         || volume.getAwsElasticBlockStore() != null
@@ -121,10 +121,10 @@ public final class VolumeFilters {
     private record Attached(String driver, String handle) {}
 
     /** Checks the CSI drivers' limits on attached volumes per node. */
-    public static Check limits(PodDemand pod, ClusterState cluster) {
+    public static Check limits(PodInfo pod, ClusterSnapshot cluster) {
         Set<Attached> wanted = attached(pod, cluster).collect(toSet());
         if (wanted.isEmpty()) {
-            return Filter.ANY_NODE;
+            return FilterPlugin.ANY_NODE;
         }
         return node -> {
             Map<String, Integer> limits = limits(node, cluster);
@@ -144,7 +144,7 @@ public final class VolumeFilters {
         };
     }
 
-    private static Map<String, Integer> limits(NodeState node, ClusterState cluster) {
+    private static Map<String, Integer> limits(NodeInfo node, ClusterSnapshot cluster) {
         Map<String, Integer> limits = new HashMap<>();
         Optional<CSINode> attached = cluster.known().csiNodes().get(new Key(null, node.name()));
         attached.map(CSINode::getSpec).stream()
@@ -156,14 +156,14 @@ public final class VolumeFilters {
         return limits;
     }
 
-    private static Stream<Attached> attached(PodDemand pod, ClusterState cluster) {
+    private static Stream<Attached> attached(PodInfo pod, ClusterSnapshot cluster) {
         return pod.claims().stream()
                 .flatMap(use -> cluster.claim(pod, use.name()).stream())
                 .flatMap(claim -> attached(claim, cluster).stream());
     }
 
-    private static Optional<Attached> attached(PersistentVolumeClaim claim, ClusterState cluster) {
-        if (Claims.isBound(claim)) {
+    private static Optional<Attached> attached(PersistentVolumeClaim claim, ClusterSnapshot cluster) {
+        if (PvcMatcher.isBound(claim)) {
             return cluster.volume(claim.getSpec().getVolumeName())
                     .map(volume -> volume.getSpec().getCsi())
                     .map(csi -> new Attached(csi.getDriver(), csi.getVolumeHandle()));
@@ -174,14 +174,14 @@ public final class VolumeFilters {
     }
 
     /** Checks that the node is in the zone and region of the pod's volumes. */
-    public static Check zones(PodDemand pod, ClusterState cluster) {
+    public static Check zones(PodInfo pod, ClusterSnapshot cluster) {
         List<PersistentVolume> volumes = pod.claims().stream()
                 .flatMap(use -> cluster.claim(pod, use.name()).stream())
-                .filter(Claims::isBound)
+                .filter(PvcMatcher::isBound)
                 .flatMap(claim -> cluster.volume(claim.getSpec().getVolumeName()).stream())
                 .toList();
         if (volumes.isEmpty()) {
-            return Filter.ANY_NODE;
+            return FilterPlugin.ANY_NODE;
         }
         return node -> {
             for (Map.Entry<String, String> place : PLACES.entrySet()) {
@@ -207,7 +207,7 @@ public final class VolumeFilters {
     }
 
     /** Returns whether the node has zone or region labels. Nodes without them pass the check. */
-    private static boolean hasPlace(NodeState node) {
+    private static boolean hasPlace(NodeInfo node) {
         return PLACES.entrySet().stream().anyMatch(place -> place(node.labels(), place) != null);
     }
 }

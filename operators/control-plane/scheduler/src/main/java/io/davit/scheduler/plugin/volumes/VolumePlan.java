@@ -1,11 +1,11 @@
 package io.davit.scheduler.plugin.volumes;
 
-import io.davit.operator.runtime.match.Nodes;
+import io.davit.operator.runtime.match.NodeMatcher;
 import io.davit.operator.runtime.match.Selectors;
 import io.davit.operator.runtime.watch.Key;
-import io.davit.scheduler.cluster.ClusterState;
-import io.davit.scheduler.cluster.NodeState;
-import io.davit.scheduler.plugin.Filter.Reason;
+import io.davit.scheduler.cluster.ClusterSnapshot;
+import io.davit.scheduler.cluster.NodeInfo;
+import io.davit.scheduler.plugin.FilterPlugin.Reason;
 import io.fabric8.kubernetes.api.model.PersistentVolume;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.TopologySelectorTerm;
@@ -43,32 +43,32 @@ public record VolumePlan(List<Match> matches, List<PersistentVolumeClaim> provis
     record Match(PersistentVolumeClaim claim, PersistentVolume volume) {}
 
     /** Returns the volumes that could satisfy any of the PVCs on any node, smallest first. */
-    public static List<PersistentVolume> candidates(List<PersistentVolumeClaim> claims, ClusterState cluster) {
+    public static List<PersistentVolume> candidates(List<PersistentVolumeClaim> claims, ClusterSnapshot cluster) {
         return claims.isEmpty()
                 ? List.of()
                 : cluster.known().volumes().all().stream()
                         .filter(volume -> claims.stream().anyMatch(claim -> mayHave(claim, volume)))
                         .sorted(Comparator.comparing(
-                                volume -> Claims.size(volume.getSpec().getCapacity())))
+                                volume -> PvcMatcher.size(volume.getSpec().getCapacity())))
                         .toList();
     }
 
     private static boolean mayHave(PersistentVolumeClaim claim, PersistentVolume volume) {
-        return Claims.isFor(volume, claim) || Claims.suits(volume, claim);
+        return PvcMatcher.isFor(volume, claim) || PvcMatcher.suits(volume, claim);
     }
 
     public static VolumePlan on(
-            NodeState node,
+            NodeInfo node,
             List<PersistentVolumeClaim> claims,
             List<PersistentVolume> candidates,
-            ClusterState cluster) {
+            ClusterSnapshot cluster) {
         List<PersistentVolume> left = new ArrayList<>(candidates);
         left.removeIf(volume -> !isReachable(volume, node));
         List<Match> matches = new ArrayList<>();
         List<PersistentVolumeClaim> provisioned = new ArrayList<>();
         for (PersistentVolumeClaim claim :
-                claims.stream().sorted(Comparator.comparing(Claims::size)).toList()) {
-            String selected = Claims.annotation(claim, Claims.SELECTED_NODE);
+                claims.stream().sorted(Comparator.comparing(PvcMatcher::size)).toList()) {
+            String selected = PvcMatcher.annotation(claim, PvcMatcher.SELECTED_NODE);
             Optional<PersistentVolume> volume = selected == null ? free(claim, left) : Optional.empty();
             if (volume.isPresent()) {
                 matches.add(new Match(claim, volume.get()));
@@ -88,23 +88,23 @@ public record VolumePlan(List<Match> matches, List<PersistentVolumeClaim> provis
     /** Returns the volume reserved for the PVC, or otherwise the first suitable one. */
     private static Optional<PersistentVolume> free(PersistentVolumeClaim claim, List<PersistentVolume> volumes) {
         return volumes.stream()
-                .filter(volume -> Claims.isFor(volume, claim))
+                .filter(volume -> PvcMatcher.isFor(volume, claim))
                 .findFirst()
                 .or(() -> volumes.stream()
-                        .filter(volume -> Claims.suits(volume, claim))
+                        .filter(volume -> PvcMatcher.suits(volume, claim))
                         .findFirst());
     }
 
     /** Returns whether the node can access the volume. */
-    static boolean isReachable(PersistentVolume volume, NodeState node) {
+    static boolean isReachable(PersistentVolume volume, NodeInfo node) {
         return volume.getSpec().getNodeAffinity() == null
                 || volume.getSpec().getNodeAffinity().getRequired() == null
                 || volume.getSpec().getNodeAffinity().getRequired().getNodeSelectorTerms().stream()
-                        .anyMatch(term -> Nodes.matches(term, node.node()));
+                        .anyMatch(term -> NodeMatcher.matches(term, node.node()));
     }
 
     /** Returns why no volume can be provisioned for the PVC, or an empty string if one can. */
-    private static String problem(PersistentVolumeClaim claim, NodeState node, ClusterState cluster) {
+    private static String problem(PersistentVolumeClaim claim, NodeInfo node, ClusterSnapshot cluster) {
         StorageClass storage = cluster.storageClass(claim).orElse(null);
         if (storage == null
                 || storage.getProvisioner().isEmpty()
@@ -123,7 +123,7 @@ public record VolumePlan(List<Match> matches, List<PersistentVolumeClaim> provis
     }
 
     private static boolean hasRoom(
-            PersistentVolumeClaim claim, StorageClass storage, NodeState node, ClusterState cluster) {
+            PersistentVolumeClaim claim, StorageClass storage, NodeInfo node, ClusterSnapshot cluster) {
         return cluster.known().capacities().all().stream()
                 .filter(each -> storage.getMetadata().getName().equals(each.getStorageClassName()))
                 .filter(each -> Selectors.match(each.getNodeTopology(), node.labels()))
@@ -131,10 +131,10 @@ public record VolumePlan(List<Match> matches, List<PersistentVolumeClaim> provis
                         each -> Optional.ofNullable(each.getMaximumVolumeSize())
                                 .or(() -> Optional.ofNullable(each.getCapacity()))
                                 .stream())
-                .anyMatch(size -> size.getNumericalAmount().compareTo(Claims.size(claim)) >= 0);
+                .anyMatch(size -> size.getNumericalAmount().compareTo(PvcMatcher.size(claim)) >= 0);
     }
 
-    private static boolean matches(TopologySelectorTerm term, NodeState node) {
+    private static boolean matches(TopologySelectorTerm term, NodeInfo node) {
         return term.getMatchLabelExpressions().stream()
                 .allMatch(each -> each.getValues().contains(node.label(each.getKey())));
     }

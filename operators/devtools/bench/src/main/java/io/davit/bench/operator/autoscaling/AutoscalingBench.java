@@ -1,8 +1,8 @@
 package io.davit.bench.operator.autoscaling;
 
 import io.davit.controllers.ControlPlane;
-import io.davit.hpa.Autoscaling;
-import io.davit.hpa.decision.Settings;
+import io.davit.hpa.HpaController;
+import io.davit.hpa.decision.HpaSettings;
 import io.davit.operator.runtime.schedule.OperatorClock;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.ConfigBuilder;
@@ -30,11 +30,12 @@ public final class AutoscalingBench {
      */
     public static String run(int autoscalers, PrintStream progress) throws IOException, InterruptedException {
         OperatorClock clock = new OperatorClock(Clock.systemUTC());
-        try (ApiOfAutoscalers api = new ApiOfAutoscalers(autoscalers)) {
+        try (StubApiServer api = new StubApiServer(autoscalers)) {
             Config config =
                     new ConfigBuilder(Config.empty()).withMasterUrl(api.url()).build();
             long before = used();
-            try (ControlPlane operator = ControlPlane.start(config, List.of(new Autoscaling(Settings.USUAL)), clock)) {
+            try (ControlPlane operator =
+                    ControlPlane.start(config, List.of(new HpaController(HpaSettings.USUAL)), clock)) {
                 await(operator, api, autoscalers);
                 long lists = api.requests("list metrics");
                 double seconds = 0;
@@ -55,7 +56,7 @@ public final class AutoscalingBench {
         }
     }
 
-    private static void await(ControlPlane operator, ApiOfAutoscalers api, long decided) throws InterruptedException {
+    private static void await(ControlPlane operator, StubApiServer api, long decided) throws InterruptedException {
         long began = System.nanoTime();
         while (api.requests("get scale") < decided || !operator.isQuiet()) {
             if (System.nanoTime() - began > PATIENCE) {

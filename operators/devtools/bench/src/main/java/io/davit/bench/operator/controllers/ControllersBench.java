@@ -29,30 +29,30 @@ public final class ControllersBench {
         try (KubernetesClient client =
                 new KubernetesClientBuilder().withConfig(config).build()) {
             progress.println("  warming up controllers");
-            new Dependents(client, "warm-dependents", WARM_UP).deleteOwner();
-            new Crowd(client, "warm-crowd", WARM_UP).deleteNamespace();
-            try (Bystander bystander = new Bystander(client)) {
-                Dependents owned = new Dependents(client, "dependents", dependents);
-                Crowd crowd = new Crowd(client, "crowd", objects);
+            new GarbageCollectionScenario(client, "warm-dependents", WARM_UP).deleteOwner();
+            new NamespaceDeletionScenario(client, "warm-crowd", WARM_UP).deleteNamespace();
+            try (LatencyProbe latencyProbe = new LatencyProbe(client)) {
+                GarbageCollectionScenario owned = new GarbageCollectionScenario(client, "dependents", dependents);
+                NamespaceDeletionScenario scenario = new NamespaceDeletionScenario(client, "crowd", objects);
                 Thread.sleep(ALONE / 2); // discards the JIT warm-up
-                bystander.latency();
+                latencyProbe.latency();
                 Thread.sleep(ALONE);
-                Latency alone = bystander.latency();
+                Latency alone = latencyProbe.latency();
                 progress.println("  deleting an owner with " + dependents + " dependents");
                 double collected = owned.deleteOwner();
-                Latency whileCollecting = bystander.latency();
+                Latency whileCollecting = latencyProbe.latency();
                 progress.println("  deleting a namespace with " + objects + " objects");
-                double emptied = crowd.deleteNamespace();
-                Latency whileEmptying = bystander.latency();
+                double emptied = scenario.deleteNamespace();
+                Latency whileEmptying = latencyProbe.latency();
                 return String.format(Locale.ROOT, "%-45s %8s %8s %7s%n", "", "davit", "limits*", "ratio")
                         + line(
                                 dependents + " dependents garbage collected, s",
                                 collected,
-                                Limits.secondsFor(dependents))
+                                UpstreamLowerBounds.secondsFor(dependents))
                         + line(
                                 "namespace with " + objects + " objects deleted, s",
                                 emptied,
-                                Limits.secondsForNamespace(objects / Crowd.KINDS))
+                                UpstreamLowerBounds.secondsForNamespace(objects / NamespaceDeletionScenario.KINDS))
                         + String.format(
                                 Locale.ROOT, "%n%-45s %8s %8s%n", "GET and PUT by another client, ms", "median", "99 %")
                         + line("alone", alone)

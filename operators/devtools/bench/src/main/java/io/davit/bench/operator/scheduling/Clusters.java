@@ -1,7 +1,7 @@
 package io.davit.bench.operator.scheduling;
 
 import io.davit.scheduler.configuration.SchedulerConfiguration;
-import io.davit.scheduler.decision.Rehearsal;
+import io.davit.scheduler.decision.SchedulingDryRun;
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.NodeBuilder;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -19,8 +19,8 @@ final class Clusters {
 
     private Clusters() {}
 
-    static Rehearsal halfFull(SchedulerConfiguration configuration, int nodes, long seed) {
-        Rehearsal cluster = new Rehearsal(
+    static SchedulingDryRun halfFull(SchedulerConfiguration configuration, int nodes, long seed) {
+        SchedulingDryRun cluster = new SchedulingDryRun(
                 configuration,
                 IntStream.range(0, nodes).mapToObj(Clusters::node).toList(),
                 List.of(),
@@ -34,7 +34,7 @@ final class Clusters {
     }
 
     private static Pod on(String node, int number) {
-        Pod pod = Pods.values()[number % Pods.values().length].pod(number);
+        Pod pod = PodProfile.values()[number % PodProfile.values().length].pod(number);
         return new PodBuilder(pod)
                 .editMetadata()
                 .withUid("there-" + number)

@@ -1,7 +1,7 @@
 package io.davit.bench.operator.scheduling;
 
 import io.davit.scheduler.configuration.SchedulerConfiguration;
-import io.davit.scheduler.decision.Rehearsal;
+import io.davit.scheduler.decision.SchedulingDryRun;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.io.PrintStream;
 import java.time.Duration;
@@ -30,17 +30,17 @@ public final class SchedulingBench {
         SIZES.forEach(nodes -> header.add(String.format(Locale.ROOT, "%,d nodes", nodes)));
         header.add("last to first");
         StringBuilder table = new StringBuilder(line("pods scheduled, per s", header));
-        double[][] figures = new double[Pods.values().length][SIZES.size()];
+        double[][] figures = new double[PodProfile.values().length][SIZES.size()];
         for (int size = 0; size < SIZES.size(); size++) {
             int nodes = SIZES.get(size);
             progress.println("  " + nodes + " nodes");
-            for (Pods pods : Pods.values()) {
-                Rehearsal cluster = Clusters.halfFull(SchedulerConfiguration.usual("bench"), nodes, SEED);
+            for (PodProfile pods : PodProfile.values()) {
+                SchedulingDryRun cluster = Clusters.halfFull(SchedulerConfiguration.usual("bench"), nodes, SEED);
                 perSecond(cluster, pods, turn);
                 figures[pods.ordinal()][size] = perSecond(cluster, pods, turn);
             }
         }
-        for (Pods pods : Pods.values()) {
+        for (PodProfile pods : PodProfile.values()) {
             double[] row = figures[pods.ordinal()];
             List<String> cells = new ArrayList<>();
             Arrays.stream(row).forEach(figure -> cells.add(String.format(Locale.ROOT, "%,.0f", figure)));
@@ -57,7 +57,7 @@ public final class SchedulingBench {
     }
 
     /** Returns the pods scheduled per second. Each pod is removed again, so utilization stays constant. */
-    private static double perSecond(Rehearsal cluster, Pods pods, Duration turn) {
+    private static double perSecond(SchedulingDryRun cluster, PodProfile pods, Duration turn) {
         long began = System.nanoTime();
         int placed = 0;
         do {

@@ -1,11 +1,11 @@
 package io.davit.bench.operator.webhooks;
 
 import io.davit.admission.known.KnownObjects;
-import io.davit.admission.library.ReadyPolicies;
+import io.davit.admission.library.BuiltInPolicies;
 import io.davit.admission.manifest.Manifest;
 import io.davit.admission.manifest.Manifests;
 import io.davit.admission.verdict.Action;
-import io.davit.admission.verdict.NoRights;
+import io.davit.admission.verdict.DenyAllAuthorizer;
 import io.davit.admission.verdict.PolicyFiles;
 import io.davit.admission.verdict.PolicyObjects;
 import io.davit.admission.verdict.PolicySet;
@@ -34,21 +34,22 @@ final class ManyPolicies {
      * @param forPods the number of policies that match pods
      */
     static PolicyWebhook webhook(int count, int forPods) {
-        List<Manifest> manifests = new ArrayList<>(ReadyPolicies.chosen(
-                ReadyPolicies.names().stream().collect(Collectors.toMap(name -> name, name -> Action.Warn)),
+        List<Manifest> manifests = new ArrayList<>(BuiltInPolicies.chosen(
+                BuiltInPolicies.names().stream().collect(Collectors.toMap(name -> name, name -> Action.Warn)),
                 Map.of("registries", "registry.example.com,ghcr.io/acme", "labels", "owner")));
-        for (int team = 0; team < count - ReadyPolicies.names().size(); team++) {
+        for (int team = 0; team < count - BuiltInPolicies.names().size(); team++) {
             String resource = team < forPods - READY_FOR_PODS ? "pods" : "things" + team;
             manifests.addAll(Manifests.read("teams", ofTeam(team, resource).getBytes(StandardCharsets.UTF_8)));
         }
         PolicySet policies = new PolicySet(
-                PolicyFiles.validated(PolicyObjects.allBound(manifests, Action.Warn), ReadyPolicies.JAVA),
-                ReadyPolicies.JAVA,
+                PolicyFiles.validated(PolicyObjects.allBound(manifests, Action.Warn), BuiltInPolicies.JAVA),
+                BuiltInPolicies.JAVA,
                 Clock.systemUTC());
         KnownObjects known = new KnownObjects();
         return PolicyWebhook.validating(
                 policies,
-                new PolicyWebhook.Lookups(known, known::namespace, user -> new NoRights(), version -> Optional.empty()),
+                new PolicyWebhook.Lookups(
+                        known, known::namespace, user -> new DenyAllAuthorizer(), version -> Optional.empty()),
                 FailurePolicy.Ignore,
                 new SimpleMeterRegistry());
     }

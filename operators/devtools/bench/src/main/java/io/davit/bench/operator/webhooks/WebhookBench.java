@@ -6,17 +6,17 @@ import io.davit.operator.runtime.api.KubernetesJson;
 import io.davit.pki.HostNames;
 import io.davit.pki.ServerIdentity;
 import io.davit.pki.ServingKeyManager;
-import io.davit.webhook.Answers;
-import io.davit.webhook.registration.Paths;
+import io.davit.webhook.WebhookDispatcher;
+import io.davit.webhook.registration.WebhookPaths;
 import io.davit.webhook.review.AdmissionReviews;
 import io.davit.webhook.review.AdmissionWebhook;
-import io.davit.webhook.review.Constraints;
-import io.davit.webhook.review.Conversions;
+import io.davit.webhook.review.ConstraintCheck;
+import io.davit.webhook.review.ConversionReviews;
 import io.davit.webhook.review.ReviewEndpoint;
-import io.davit.webhook.server.Question;
-import io.davit.webhook.server.Reply;
 import io.davit.webhook.server.ReviewLimits;
 import io.davit.webhook.server.ReviewServer;
+import io.davit.webhook.server.WebhookRequest;
+import io.davit.webhook.server.WebhookResponse;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.io.IOException;
 import java.io.InputStream;
@@ -52,32 +52,35 @@ public final class WebhookBench {
     public static String run(Duration turn, PrintStream progress) throws IOException {
         List<AdmissionWebhook> webhooks =
                 AdmissionWebhook.of(Map.of(), Map.of(WebhookPlan.of(TaggedImages.class), new TaggedImages()));
-        Map<String, Function<Question, Reply>> asked = new LinkedHashMap<>();
-        asked.put("a @Check method", at(Paths.CHECK + webhooks.getFirst().name(), webhooks, List.of()));
+        Map<String, Function<WebhookRequest, WebhookResponse>> asked = new LinkedHashMap<>();
+        asked.put("a @Check method", at(WebhookPaths.CHECK + webhooks.getFirst().name(), webhooks, List.of()));
         for (Size size : SIZES) {
             ReviewEndpoint policies = ManyPolicies.webhook(size.all(), size.matching());
             asked.put(
                     "%,d policies, %d match".formatted(size.all(), size.matching()),
-                    at(Paths.of(policies), List.of(), List.of(policies)));
+                    at(WebhookPaths.of(policies), List.of(), List.of(policies)));
         }
         return run(List.copyOf(asked.keySet()), List.copyOf(asked.values()), turn, progress);
     }
 
-    private static Function<Question, Reply> at(
+    private static Function<WebhookRequest, WebhookResponse> at(
             String path, List<AdmissionWebhook> webhooks, List<ReviewEndpoint> endpoints) {
         KubernetesJson json = new KubernetesJson();
-        Answers answers = new Answers(
+        WebhookDispatcher dispatcher = new WebhookDispatcher(
                 webhooks,
                 endpoints,
-                new AdmissionReviews(json.mapper(), Constraints.none()),
-                new Conversions(json.mapper()),
+                new AdmissionReviews(json.mapper(), ConstraintCheck.none()),
+                new ConversionReviews(json.mapper()),
                 new SimpleMeterRegistry());
-        return question -> answers.apply(new Question(path, question.body()));
+        return webhookRequest -> dispatcher.apply(new WebhookRequest(path, webhookRequest.body()));
     }
 
     /** Serves all handlers from one server, each at the path of its index, and measures them. */
     private static String run(
-            List<String> titles, List<Function<Question, Reply>> answers, Duration turn, PrintStream progress)
+            List<String> titles,
+            List<Function<WebhookRequest, WebhookResponse>> answers,
+            Duration turn,
+            PrintStream progress)
             throws IOException {
         ServerIdentity identity = ServerIdentity.create("bench", HostNames.of(List.of(HERE)), Clock.systemUTC());
         try (ReviewServer server = ReviewServer.start(
@@ -85,8 +88,9 @@ public final class WebhookBench {
                         0,
                         new ServingKeyManager(identity::serving),
                         ReviewLimits.USUAL,
-                        question -> answers.get(Integer.parseInt(question.path().substring(1)))
-                                .apply(question));
+                        webhookRequest -> answers.get(
+                                        Integer.parseInt(webhookRequest.path().substring(1)))
+                                .apply(webhookRequest));
                 InputStream review = WebhookBench.class.getResourceAsStream("review.json")) {
             Map<String, URI> urls = new LinkedHashMap<>();
             titles.forEach(title ->

@@ -62,7 +62,7 @@ public final class WorkloadsBench {
     private String run(PrintStream progress) throws InterruptedException {
         progress.println("  registering %d nodes".formatted(scale.nodes()));
         awaitNodes();
-        Pods pods = Pods.in(NAMESPACE, client.getConfiguration());
+        PodCreator pods = PodCreator.in(NAMESPACE, client.getConfiguration());
         int few = Math.min(WARM_UP, scale.pods());
         pods.ready("warm", few);
         long empty = weighs() ? server.liveHeap() : 0;
@@ -146,7 +146,7 @@ public final class WorkloadsBench {
                 .withNewMetadata()
                 .withLabels(labels)
                 .endMetadata()
-                .withSpec(Pods.spec())
+                .withSpec(PodCreator.spec())
                 .endTemplate()
                 .endSpec()
                 .build();

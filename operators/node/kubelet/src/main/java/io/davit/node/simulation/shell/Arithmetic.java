@@ -43,8 +43,8 @@ final class Arithmetic {
         return value;
     }
 
-    private static Parser.Unreadable wrong() {
-        return new Parser.Unreadable("arithmetic syntax error");
+    private static ShellParser.SyntaxException wrong() {
+        return new ShellParser.SyntaxException("arithmetic syntax error");
     }
 
     private String peek() {
@@ -70,7 +70,7 @@ final class Arithmetic {
             case "*" -> left * right;
             case "/", "%" -> {
                 if (right == 0) {
-                    throw new Parser.Unreadable("divide by zero");
+                    throw new ShellParser.SyntaxException("divide by zero");
                 }
                 yield operator.equals("/") ? left / right : left % right;
             }

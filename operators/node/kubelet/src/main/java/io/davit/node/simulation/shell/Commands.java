@@ -1,7 +1,7 @@
 package io.davit.node.simulation.shell;
 
-import io.davit.node.access.Streams;
-import io.davit.node.access.Streams.Size;
+import io.davit.node.access.ExecStreams;
+import io.davit.node.access.ExecStreams.Size;
 import io.davit.node.simulation.shell.Shell.Exit;
 import io.davit.node.simulation.shell.Shell.Io;
 import java.io.ByteArrayOutputStream;
@@ -96,10 +96,10 @@ final class Commands {
         ALL.put("read", Commands::read);
         ALL.put("stty", Commands::stty);
         ALL.put("ps", (shell, arguments, io) -> print(io, "PID   USER     TIME  COMMAND\n    1 root      0:00 sh"));
-        ALL.put("tar", Archives::run);
-        ALL.put("wget", Web::wget);
-        ALL.put("curl", Web::curl);
-        ALL.put("nslookup", Web::nslookup);
+        ALL.put("tar", TarCommand::run);
+        ALL.put("wget", NetworkCommands::wget);
+        ALL.put("curl", NetworkCommands::curl);
+        ALL.put("nslookup", NetworkCommands::nslookup);
         for (String shell : List.of("sh", "bash", "ash", "dash")) {
             ALL.put(shell, Commands::sh);
         }
@@ -131,9 +131,9 @@ final class Commands {
         return 0;
     }
 
-    static int number(String text) throws FileProblem {
+    static int number(String text) throws FileException {
         if (!text.matches("-?\\d{1,9}")) {
-            throw new FileProblem("invalid number '" + text + "'");
+            throw new FileException("invalid number '" + text + "'");
         }
         return Integer.parseInt(text);
     }
@@ -144,7 +144,7 @@ final class Commands {
         }
         Program program = find(command.getFirst().replaceAll(".*/", ""));
         if (program == null) {
-            io.complain("sh: exec: " + command.getFirst() + ": not found");
+            io.printError("sh: exec: " + command.getFirst() + ": not found");
             return 127;
         }
         return program.run(shell, command.subList(1, command.size()), io);
@@ -172,14 +172,14 @@ final class Commands {
     /** Runs an interactive shell, which executes each line once it is complete. */
     private static int interactive(Shell shell, Io io) throws IOException, InterruptedException {
         boolean terminal = shell.terminal().terminal();
-        Typed typed = new Typed(shell.terminal());
+        LineReader lineReader = new LineReader(shell.terminal());
         StringBuilder script = new StringBuilder();
         while (true) {
             if (terminal) {
                 String prompt = script.isEmpty() ? shell.directory() + " # " : "> ";
                 io.out().write(prompt.getBytes(StandardCharsets.UTF_8));
             }
-            String line = typed.line();
+            String line = lineReader.line();
             if (line == null) {
                 return script.isEmpty() ? shell.status() : shell.script(script.toString(), io);
             }
@@ -193,9 +193,9 @@ final class Commands {
 
     private static boolean isComplete(String script) {
         try {
-            Parser.parse(script);
+            ShellParser.parse(script);
             return true;
-        } catch (Parser.Unreadable e) {
+        } catch (ShellParser.SyntaxException e) {
             return !String.valueOf(e.getMessage()).matches(".*(end of file|unterminated|missing).*");
         }
     }
@@ -208,8 +208,8 @@ final class Commands {
         for (String file : files) {
             try {
                 all.write(shell.files().read(shell.path(file)));
-            } catch (FileProblem e) {
-                throw new FileProblem(file + ": " + e.text());
+            } catch (FileException e) {
+                throw new FileException(file + ": " + e.text());
             }
         }
         return files.isEmpty() ? io.in().readNBytes(1 << 20) : all.toByteArray();
@@ -219,7 +219,7 @@ final class Commands {
         String typed = arguments.isEmpty() ? shell.variable("HOME") : arguments.getFirst();
         String path = shell.path(typed);
         if (!path.equals("/") && !shell.files().isDirectory(path)) {
-            io.complain("sh: cd: can't cd to " + typed + ": " + FileProblem.MISSING);
+            io.printError("sh: cd: can't cd to " + typed + ": " + FileException.MISSING);
             return 1;
         }
         shell.go(path);
@@ -260,7 +260,7 @@ final class Commands {
             }
             Matcher parts = TIME.matcher(time);
             if (!parts.matches()) {
-                io.complain("sleep: invalid number '" + time + "'");
+                io.printError("sleep: invalid number '" + time + "'");
                 return 1;
             }
             String fraction = parts.group(2) == null ? "" : parts.group(2);
@@ -313,7 +313,7 @@ final class Commands {
     }
 
     private static int read(Shell shell, List<String> arguments, Io io) throws IOException {
-        String line = new Typed(new Streams(
+        String line = new LineReader(new ExecStreams(
                         io.in(),
                         io.out(),
                         io.err(),
@@ -329,7 +329,7 @@ final class Commands {
 
     private static int stty(Shell shell, List<String> arguments, Io io) throws IOException {
         if (!shell.terminal().terminal()) {
-            io.complain("stty: standard input: Not a tty");
+            io.printError("stty: standard input: Not a tty");
             return 1;
         }
         Size size = shell.terminal().size().get();

@@ -81,30 +81,30 @@ public final class Disk {
                 .toList();
     }
 
-    void write(String path, byte[] content, int mode, Instant time) throws FileProblem {
+    void write(String path, byte[] content, int mode, Instant time) throws FileException {
         put(path, new Entry(() -> content, mode, time, content.length + ENTRY));
     }
 
-    void makeDirectory(String path, int mode, Instant time) throws FileProblem {
+    void makeDirectory(String path, int mode, Instant time) throws FileException {
         put(path, new Entry(null, mode, time, ENTRY));
     }
 
-    private void put(String path, Entry entry) throws FileProblem {
+    private void put(String path, Entry entry) throws FileException {
         if (readOnly) {
-            throw new FileProblem(FileProblem.READ_ONLY);
+            throw new FileException(FileException.READ_ONLY);
         }
         if (USED.addAndGet(entry.size()) > MOST) {
             USED.addAndGet(-entry.size());
-            throw new FileProblem(FileProblem.FULL);
+            throw new FileException(FileException.FULL);
         }
         Entry old = entries.put(path, entry);
         USED.addAndGet(old == null ? 0 : -old.size());
     }
 
     /** Removes a path recursively. */
-    void remove(String path) throws FileProblem {
+    void remove(String path) throws FileException {
         if (readOnly) {
-            throw new FileProblem(FileProblem.READ_ONLY);
+            throw new FileException(FileException.READ_ONLY);
         }
         entries.entrySet().removeIf(each -> {
             boolean gone = each.getKey().equals(path) || each.getKey().startsWith(path + "/");

@@ -25,8 +25,8 @@ final class FileCommands {
                 if (!file.startsWith("-")) {
                     io.out().write(shell.files().read(shell.path(file)));
                 }
-            } catch (FileProblem e) {
-                io.complain("cat: can't open '" + file + "': " + e.text());
+            } catch (FileException e) {
+                io.printError("cat: can't open '" + file + "': " + e.text());
                 worst = 1;
             }
         }
@@ -42,7 +42,7 @@ final class FileCommands {
         for (String typed : paths.isEmpty() ? List.of(".") : paths) {
             String path = shell.path(typed);
             if (shell.files().find(path).isEmpty()) {
-                io.complain("ls: " + typed + ": " + FileProblem.MISSING);
+                io.printError("ls: " + typed + ": " + FileException.MISSING);
                 worst = 1;
                 continue;
             }
@@ -54,7 +54,8 @@ final class FileCommands {
                 if (!name.startsWith(".") || options.contains("a") || !directory) {
                     io.print(
                             options.contains("l")
-                                    ? described(shell, directory ? Files.absolute(path, name) : path, name)
+                                    ? described(
+                                            shell, directory ? ContainerFileSystem.absolute(path, name) : path, name)
                                     : name);
                 }
             }
@@ -85,7 +86,7 @@ final class FileCommands {
             }
             String path = shell.path(typed);
             if (shell.files().find(path).isPresent() && !parents) {
-                throw new FileProblem("can't create directory '" + typed + "': File exists");
+                throw new FileException("can't create directory '" + typed + "': File exists");
             }
             if (parents) {
                 makeAll(shell, path);
@@ -97,14 +98,14 @@ final class FileCommands {
     }
 
     /** Creates a directory and any missing parents. */
-    static void makeAll(Shell shell, String path) throws FileProblem {
+    static void makeAll(Shell shell, String path) throws FileException {
         for (int slash = path.indexOf('/', 1); slash > 0; slash = path.indexOf('/', slash + 1)) {
             make(shell, path.substring(0, slash));
         }
         make(shell, path);
     }
 
-    private static void make(Shell shell, String path) throws FileProblem {
+    private static void make(Shell shell, String path) throws FileException {
         if (!path.equals("/") && shell.files().find(path).isEmpty()) {
             shell.files().makeDirectory(path, shell.host().now());
         }
@@ -120,11 +121,11 @@ final class FileCommands {
                 continue;
             }
             if (shell.files().find(path).isEmpty()) {
-                throw new FileProblem("can't remove '" + typed + "': " + FileProblem.MISSING);
+                throw new FileException("can't remove '" + typed + "': " + FileException.MISSING);
             }
             if (shell.files().isDirectory(path)
                     && !options.toLowerCase(Locale.ROOT).contains("r")) {
-                throw new FileProblem("'" + typed + "' is a directory");
+                throw new FileException("'" + typed + "' is a directory");
             }
             shell.files().remove(path);
         }

@@ -1,7 +1,7 @@
 package io.davit.node.simulation.shell;
 
-import io.davit.node.access.Streams;
-import io.davit.node.simulation.shell.Syntax.Redirect;
+import io.davit.node.access.ExecStreams;
+import io.davit.node.simulation.shell.ShellSyntax.Redirect;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -32,9 +32,9 @@ public final class Shell {
     private static final int LARGEST_OUTPUT = 1 << 20;
 
     private final Map<String, String> variables;
-    private final Files files;
-    private final Host host;
-    private final Streams terminal;
+    private final ContainerFileSystem files;
+    private final ShellEnvironment shellEnvironment;
+    private final ExecStreams terminal;
     private String directory;
     private int status;
     private int steps;
@@ -45,12 +45,17 @@ public final class Shell {
      * @param directory the initial working directory
      * @param terminal the user's streams
      */
-    public Shell(Map<String, String> environment, String directory, Files files, Host host, Streams terminal) {
+    public Shell(
+            Map<String, String> environment,
+            String directory,
+            ContainerFileSystem files,
+            ShellEnvironment shellEnvironment,
+            ExecStreams terminal) {
         this.variables = new LinkedHashMap<>(environment);
         this.directory = directory.isEmpty() ? "/" : directory;
         this.files = files;
-        this.host = host;
-        this.terminal = terminal.terminal() ? Typed.atTerminal(terminal) : terminal;
+        this.shellEnvironment = shellEnvironment;
+        this.terminal = terminal.terminal() ? LineReader.atTerminal(terminal) : terminal;
     }
 
     /** The streams of one command. */
@@ -60,7 +65,7 @@ public final class Shell {
             write(out, line);
         }
 
-        void complain(String line) throws IOException {
+        void printError(String line) throws IOException {
             write(err, line);
         }
 
@@ -100,8 +105,8 @@ public final class Shell {
         try {
             return script.isEmpty()
                     ? isKnown(command.getFirst())
-                    : Parser.parse(script).commands().allMatch(Shell::isKnown);
-        } catch (Parser.Unreadable e) {
+                    : ShellParser.parse(script).commands().allMatch(Shell::isKnown);
+        } catch (ShellParser.SyntaxException e) {
             return false;
         }
     }
@@ -122,11 +127,12 @@ public final class Shell {
         String program = command.getFirst();
         if (!isKnown(program) || Commands.isPartOfShell(name(program))) {
             boolean there = program.contains("/")
-                    && files.find(Files.absolute(directory, program)).isPresent();
+                    && files.find(ContainerFileSystem.absolute(directory, program))
+                            .isPresent();
             String why = there
                     ? "permission denied"
                     : program.contains("/") ? "no such file or directory" : "executable file not found in $PATH";
-            io.complain("OCI runtime exec failed: exec failed: unable to start container process: exec: \"" + program
+            io.printError("OCI runtime exec failed: exec failed: unable to start container process: exec: \"" + program
                     + "\": " + (program.contains("/") ? "stat " + program + ": " : "") + why + ": unknown");
             return there ? 126 : 127;
         }
@@ -140,51 +146,51 @@ public final class Shell {
     /** Runs a script until its end or an {@code exit}. */
     int script(String script, Io io) throws IOException, InterruptedException {
         if (++depth > DEEPEST) {
-            io.complain("sh: shells are nested too deeply");
+            io.printError("sh: shells are nested too deeply");
             return 2;
         }
         try {
-            return run(Parser.parse(script), io);
-        } catch (Parser.Unreadable e) {
-            io.complain("sh: " + e.getMessage());
+            return run(ShellParser.parse(script), io);
+        } catch (ShellParser.SyntaxException e) {
+            io.printError("sh: " + e.getMessage());
             return 2;
         } finally {
             depth--;
         }
     }
 
-    private int run(Syntax syntax, Io io) throws IOException, InterruptedException {
+    private int run(ShellSyntax syntax, Io io) throws IOException, InterruptedException {
         step();
         status = switch (syntax) {
-            case Syntax.Command command -> command(command, io);
-            case Syntax.Pipeline pipeline -> pipeline(pipeline, io);
-            case Syntax.Either either -> {
+            case ShellSyntax.Command command -> command(command, io);
+            case ShellSyntax.Pipeline pipeline -> pipeline(pipeline, io);
+            case ShellSyntax.Either either -> {
                 int left = run(either.left(), io);
                 yield (left == 0) == either.and() ? run(either.right(), io) : left;
             }
-            case Syntax.Sequence sequence -> {
+            case ShellSyntax.Sequence sequence -> {
                 int last = 0;
-                for (Syntax part : sequence.parts()) {
+                for (ShellSyntax part : sequence.parts()) {
                     last = run(part, io);
                 }
                 yield last;
             }
-            case Syntax.Loop loop -> {
+            case ShellSyntax.Loop loop -> {
                 int last = 0;
                 while ((run(loop.condition(), io) == 0) != loop.until()) {
                     last = run(loop.body(), io);
                 }
                 yield last;
             }
-            case Syntax.Each each -> {
+            case ShellSyntax.Each each -> {
                 int last = 0;
-                for (String word : Words.expand(this, each.words())) {
+                for (String word : WordExpansion.expand(this, each.words())) {
                     set(each.name(), word);
                     last = run(each.body(), io);
                 }
                 yield last;
             }
-            case Syntax.Choice choice ->
+            case ShellSyntax.Choice choice ->
                 run(choice.condition(), io) == 0 ? run(choice.then(), io) : run(choice.otherwise(), io);
         };
         return status;
@@ -192,12 +198,12 @@ public final class Shell {
 
     private void step() throws InterruptedException {
         if (++steps % STEPS_AT_ONCE == 0) {
-            host.sleep(Duration.ofMillis(10));
+            shellEnvironment.sleep(Duration.ofMillis(10));
         }
     }
 
     /** Runs the commands sequentially, passing each one's output to the next. */
-    private int pipeline(Syntax.Pipeline pipeline, Io io) throws IOException, InterruptedException {
+    private int pipeline(ShellSyntax.Pipeline pipeline, Io io) throws IOException, InterruptedException {
         InputStream in = io.in();
         int last = 0;
         for (int i = 0; i < pipeline.parts().size(); i++) {
@@ -218,15 +224,15 @@ public final class Shell {
         }
     }
 
-    private int command(Syntax.Command command, Io io) throws IOException, InterruptedException {
+    private int command(ShellSyntax.Command command, Io io) throws IOException, InterruptedException {
         List<String> words = command.words();
         int first = 0;
         Map<String, String> own = new LinkedHashMap<>();
         while (first < words.size() && ASSIGNMENT.matcher(words.get(first)).matches()) {
             String[] parts = words.get(first++).split("=", 2);
-            own.put(parts[0], Words.text(this, parts[1]));
+            own.put(parts[0], WordExpansion.text(this, parts[1]));
         }
-        List<String> arguments = Words.expand(this, words.subList(first, words.size()));
+        List<String> arguments = WordExpansion.expand(this, words.subList(first, words.size()));
         if (arguments.isEmpty()) {
             own.forEach(this::set);
         }
@@ -234,8 +240,8 @@ public final class Shell {
         variables.putAll(own);
         try (Redirected redirected = new Redirected(io, command.redirects())) {
             return arguments.isEmpty() ? 0 : run(arguments, redirected.io);
-        } catch (FileProblem e) {
-            io.complain("sh: " + e.text());
+        } catch (FileException e) {
+            io.printError("sh: " + e.text());
             return 1;
         } finally {
             if (!arguments.isEmpty() && !own.isEmpty()) {
@@ -250,13 +256,13 @@ public final class Shell {
     private int run(List<String> arguments, Io io) throws IOException, InterruptedException {
         Commands.Program program = Commands.find(name(arguments.getFirst()));
         if (program == null) {
-            io.complain("sh: " + arguments.getFirst() + ": not found");
+            io.printError("sh: " + arguments.getFirst() + ": not found");
             return 127;
         }
         try {
             return program.run(this, arguments.subList(1, arguments.size()), io);
-        } catch (FileProblem e) {
-            io.complain(name(arguments.getFirst()) + ": " + e.text());
+        } catch (FileException e) {
+            io.printError(name(arguments.getFirst()) + ": " + e.text());
             return 1;
         }
     }
@@ -270,7 +276,7 @@ public final class Shell {
         Redirected(Io usual, List<Redirect> redirects) throws IOException, InterruptedException {
             io = usual;
             for (Redirect redirect : redirects) {
-                String to = Words.text(Shell.this, redirect.to());
+                String to = WordExpansion.text(Shell.this, redirect.to());
                 if (redirect.operator().equals("<")) {
                     io = new Io(new ByteArrayInputStream(files.read(path(to))), io.out(), io.err());
                 } else {
@@ -293,9 +299,9 @@ public final class Shell {
         }
 
         @Override
-        public void close() throws FileProblem {
+        public void close() throws FileException {
             for (Map.Entry<String, ByteArrayOutputStream> file : written.entrySet()) {
-                files.write(file.getKey(), file.getValue().toByteArray(), 0644, host.now());
+                files.write(file.getKey(), file.getValue().toByteArray(), 0644, shellEnvironment.now());
             }
         }
     }
@@ -342,20 +348,20 @@ public final class Shell {
         directory = to;
     }
 
-    Files files() {
+    ContainerFileSystem files() {
         return files;
     }
 
-    Host host() {
-        return host;
+    ShellEnvironment host() {
+        return shellEnvironment;
     }
 
-    Streams terminal() {
+    ExecStreams terminal() {
         return terminal;
     }
 
     String path(String typed) {
-        return Files.absolute(directory, typed);
+        return ContainerFileSystem.absolute(directory, typed);
     }
 
     /** Returns the files that match a glob with wildcards in its last segment. */

@@ -7,7 +7,7 @@ final class TestCommand {
 
     private TestCommand() {}
 
-    static int test(Shell shell, List<String> arguments) throws FileProblem {
+    static int test(Shell shell, List<String> arguments) throws FileException {
         if (!arguments.isEmpty() && arguments.getFirst().equals("!")) {
             return test(shell, arguments.subList(1, arguments.size())) == 0 ? 1 : 0;
         }
@@ -16,11 +16,11 @@ final class TestCommand {
             case 1 -> arguments.getFirst().isEmpty() ? 1 : 0;
             case 2 -> holds(shell, arguments.get(0), arguments.get(1)) ? 0 : 1;
             case 3 -> holds(arguments.get(0), arguments.get(1), arguments.get(2)) ? 0 : 1;
-            default -> throw new FileProblem("too many arguments");
+            default -> throw new FileException("too many arguments");
         };
     }
 
-    private static boolean holds(Shell shell, String operator, String value) throws FileProblem {
+    private static boolean holds(Shell shell, String operator, String value) throws FileException {
         String path = shell.path(value);
         return switch (operator) {
             case "-z" -> value.isEmpty();
@@ -34,11 +34,11 @@ final class TestCommand {
                         .find(path)
                         .filter(entry -> entry.bytes().length > 0)
                         .isPresent();
-            default -> throw new FileProblem(operator + ": unknown operand");
+            default -> throw new FileException(operator + ": unknown operand");
         };
     }
 
-    private static boolean holds(String left, String operator, String right) throws FileProblem {
+    private static boolean holds(String left, String operator, String right) throws FileException {
         return switch (operator) {
             case "=", "==" -> left.equals(right);
             case "!=" -> !left.equals(right);
@@ -48,7 +48,7 @@ final class TestCommand {
             case "-le" -> Commands.number(left) <= Commands.number(right);
             case "-gt" -> Commands.number(left) > Commands.number(right);
             case "-ge" -> Commands.number(left) >= Commands.number(right);
-            default -> throw new FileProblem(operator + ": unknown operand");
+            default -> throw new FileException(operator + ": unknown operand");
         };
     }
 }

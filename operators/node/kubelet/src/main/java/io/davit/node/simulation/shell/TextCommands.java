@@ -40,7 +40,7 @@ final class TextCommands {
 
     static int printf(Shell shell, List<String> arguments, Io io) throws IOException {
         if (arguments.isEmpty()) {
-            io.complain("printf: usage: printf FORMAT [ARGUMENT]...");
+            io.printError("printf: usage: printf FORMAT [ARGUMENT]...");
             return 2;
         }
         Matcher place = PLACE.matcher(unescape(arguments.getFirst()));
@@ -88,7 +88,7 @@ final class TextCommands {
         List<String> words =
                 arguments.stream().filter(each -> !each.startsWith("-")).toList();
         if (words.isEmpty()) {
-            io.complain("grep: usage: grep [-iqvc] TEXT [FILE]...");
+            io.printError("grep: usage: grep [-iqvc] TEXT [FILE]...");
             return 2;
         }
         boolean anyCase = options.contains("i");

@@ -3,8 +3,8 @@ package io.davit.node.simulation.shell;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
-import io.davit.node.access.Streams;
-import io.davit.node.access.Streams.Size;
+import io.davit.node.access.ExecStreams;
+import io.davit.node.access.ExecStreams.Size;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** What people type in containers, and what they see then. */
 class ShellTest {
 
-    private final Files files = new Files(
+    private final ContainerFileSystem files = new ContainerFileSystem(
             Disk.writable()
                     .fill("/etc/hostname", 0644, Instant.EPOCH, () -> bytes("web\n"))
                     .fill("/tmp/.keep", 0644, Instant.EPOCH, () -> bytes("")),
@@ -36,7 +36,7 @@ class ShellTest {
     private final Waiting host = new Waiting();
 
     /** Time passes only while somebody sleeps. */
-    private static final class Waiting implements Host {
+    private static final class Waiting implements ShellEnvironment {
 
         private Instant now = Instant.parse("2026-01-31T10:00:00Z");
 
@@ -69,8 +69,8 @@ class ShellTest {
     }
 
     private int run(String stdin, boolean terminal, String... command) throws IOException, InterruptedException {
-        Streams streams =
-                new Streams(new ByteArrayInputStream(bytes(stdin)), out, err, terminal, () -> new Size(120, 40));
+        ExecStreams streams =
+                new ExecStreams(new ByteArrayInputStream(bytes(stdin)), out, err, terminal, () -> new Size(120, 40));
         return new Shell(Map.of("HOME", "/root", "NAME", "a b"), "/", files, host, streams).exec(List.of(command));
     }
 

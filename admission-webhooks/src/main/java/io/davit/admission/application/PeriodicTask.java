@@ -1,0 +1,76 @@
+package io.davit.admission.application;
+
+import io.davit.operator.runtime.boot.StartFailure;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.context.SmartLifecycle;
+
+/** Runs a task periodically on a dedicated thread. A failure is logged and retried within a minute. */
+final class PeriodicTask implements SmartLifecycle {
+
+    private static final Logger LOG = LoggerFactory.getLogger(PeriodicTask.class);
+    private static final Duration AFTER_FAILURE = Duration.ofMinutes(1);
+
+    private final String name;
+    private final Duration pause;
+    private final Runnable task;
+    private volatile @Nullable Thread thread;
+
+    PeriodicTask(String name, Duration pause, Runnable task) {
+        if (!pause.isPositive()) {
+            throw new StartFailure(
+                    "The interval of the " + name + " is " + pause.toSeconds() + "s.",
+                    "Set a positive interval, such as 10m.");
+        }
+        this.name = name;
+        this.pause = pause;
+        this.task = task;
+    }
+
+    @Override
+    public void start() {
+        Thread started = Thread.ofPlatform().name(name).unstarted(this::repeat);
+        thread = started;
+        started.start();
+    }
+
+    private void repeat() {
+        try {
+            while (isRunning()) {
+                Thread.sleep(runOnce() ? pause : Collections.min(List.of(pause, AFTER_FAILURE)));
+            }
+        } catch (InterruptedException e) {
+            // The application is shutting down.
+        }
+    }
+
+    private boolean runOnce() {
+        try {
+            task.run();
+            return true;
+        } catch (RuntimeException e) {
+            if (isRunning()) {
+                LOG.warn("The {} failed: {}", name, e.getMessage());
+            }
+            return false;
+        }
+    }
+
+    @Override
+    public void stop() {
+        Thread running = thread;
+        thread = null;
+        if (running != null) {
+            running.interrupt();
+        }
+    }
+
+    @Override
+    public boolean isRunning() {
+        return thread != null;
+    }
+}

@@ -1,0 +1,69 @@
+package io.davit.admission.builtin;
+
+import io.davit.builtin.BuiltInKinds;
+import io.davit.builtin.kind.BuiltInKind;
+import io.davit.kinds.Converter;
+import io.davit.kinds.codec.Decoded;
+import io.davit.kinds.codec.KindCodec;
+import io.davit.model.GroupVersionKind;
+import io.davit.model.error.ApiException;
+import io.davit.model.error.FieldErrors;
+import io.davit.model.error.FieldPath;
+import io.davit.model.meta.Meta;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import tools.jackson.databind.node.ObjectNode;
+
+/** A built-in kind, in a version that can be defaulted and validated without conversion. */
+public record CheckableKind(BuiltInKind kind, KindCodec codec) {
+
+    private static final Map<GroupVersionKind, BuiltInKind> KINDS = BuiltInKinds.load().all().stream()
+            .filter(kind -> kind.converter().equals(Converter.IDENTITY))
+            .collect(Collectors.toMap(kind -> kind.definition().kind(), kind -> kind, (first, other) -> first));
+
+    public static Optional<CheckableKind> of(GroupVersionKind kind) {
+        return Optional.ofNullable(KINDS.get(kind))
+                .flatMap(
+                        found -> Optional.ofNullable(KindCodec.of(kind)).map(codec -> new CheckableKind(found, codec)));
+    }
+
+    public boolean isNamespaced() {
+        return kind.definition().namespaced();
+    }
+
+    /**
+     * Returns a copy with defaults applied. Fields of newer Kubernetes releases are preserved.
+     *
+     * @throws ApiException if a field has the wrong type
+     */
+    public ObjectNode withDefaults(ObjectNode object) {
+        codec.decode(object);
+        ObjectNode copy = object.deepCopy();
+        kind.strategy().defaults(copy);
+        return copy;
+    }
+
+    /**
+     * Returns a copy as the API server would create it.
+     *
+     * @throws ApiException if the object has unknown fields or is invalid
+     */
+    public ObjectNode validated(ObjectNode object) {
+        Decoded decoded = codec.decode(object);
+        decoded.requireNoProblems();
+        ObjectNode read = decoded.object();
+        kind.strategy().defaults(read);
+        kind.strategy().prepareForCreate(read);
+        FieldErrors errors = new FieldErrors();
+        String name = Meta.of(read).name();
+        kind.strategy()
+                .checkName(name, false)
+                .forEach(why -> errors.invalid(FieldPath.of("metadata", "name"), name, why));
+        kind.strategy().validate(read, errors);
+        if (!errors.isEmpty()) {
+            throw ApiException.invalid(codec.kind().group(), codec.kind().kind(), name, errors.causes());
+        }
+        return read;
+    }
+}

@@ -1,0 +1,227 @@
+package io.davit.admission.library;
+
+import io.davit.admission.manifest.Manifest;
+import io.davit.admission.manifest.Manifests;
+import io.davit.admission.manifest.UnreadableManifestException;
+import io.davit.admission.verdict.Action;
+import io.davit.admission.verdict.JavaPolicy;
+import io.davit.admission.verdict.PolicyObjects;
+import io.davit.kinds.codec.YamlBody;
+import io.davit.model.meta.Meta;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/** The library of built-in policies. */
+public final class BuiltInPolicies {
+
+    /** The default set, suitable for nearly every cluster. */
+    public static final List<String> USUAL = List.of(
+            "cluster-admin-bindings",
+            "escalating-rights",
+            "external-addresses",
+            "image-tags",
+            "ingress-certificates",
+            "memory-limits",
+            "passwords-in-manifests",
+            "pod-security-baseline",
+            "readiness-probes",
+            "resource-requests",
+            "several-replicas",
+            "wildcard-rights");
+
+    /** The policies implemented in Java. */
+    public static final List<JavaPolicy> JAVA = List.of(new IngressHosts());
+
+    /** The parameter that selects the version of the Pod Security Standards, such as {@code v1.30}. */
+    public static final String POD_SECURITY_VERSION = "podSecurityVersion";
+
+    /** Stricter policies, and those that need parameters. */
+    private static final List<String> MORE = List.of(
+            "host-access",
+            "image-digests",
+            "image-registries",
+            "ingress-hosts",
+            "pod-security-restricted",
+            "priority-classes",
+            "required-labels");
+
+    private static final List<String> SYSTEM = List.of("kube-system", "kube-public", "kube-node-lease");
+    private static final Pattern VERSION = Pattern.compile("v?1\\.(?<minor>2[5-9]|[3-9]\\d)");
+
+    private BuiltInPolicies() {}
+
+    public static List<String> names() {
+        return Stream.concat(USUAL.stream(), MORE.stream()).sorted().toList();
+    }
+
+    /** Returns a policy with its examples and matching parameters. */
+    public static TestedPolicy tested(String name) {
+        List<Manifest> manifests = Stream.concat(bound(name, Action.Deny).stream(), parameters(name).stream())
+                .map(object -> new Manifest(name, 1, object))
+                .toList();
+        return new TestedPolicy(name, manifests, read(name + "/good.yaml"), read(name + "/bad.yaml"));
+    }
+
+    /**
+     * Returns the selected policies, their bindings, and a ConfigMap for each parameter that has a value. A policy
+     * without its parameter has no effect.
+     *
+     * @param actions the action by policy name
+     * @throws UnreadableManifestException if a policy or parameter is unknown
+     */
+    public static List<Manifest> chosen(Map<String, Action> actions, Map<String, String> parameters) {
+        refuseUnknown(parameters.keySet());
+        List<Manifest> all = new ArrayList<>();
+        actions.forEach((name, action) -> {
+            List<ObjectNode> objects = new ArrayList<>(bound(name, action));
+            Optional.ofNullable(parameters.get(POD_SECURITY_VERSION))
+                    .ifPresent(version -> setVersion(objects.getFirst(), version));
+            parameter(name).filter(parameters::containsKey).ifPresent(parameter -> {
+                ObjectNode configMap = parameters(name).orElseThrow();
+                configMap.putObject("data").put(parameter, parameters.get(parameter));
+                objects.add(configMap);
+            });
+            objects.forEach(object -> all.add(new Manifest(name, 1, object)));
+        });
+        return all;
+    }
+
+    private static void refuseUnknown(Set<String> parameters) {
+        if (parameters.isEmpty()) {
+            return;
+        }
+        Set<String> known = new TreeSet<>(Set.of(POD_SECURITY_VERSION));
+        names().forEach(name -> parameter(name).ifPresent(known::add));
+        for (String parameter : parameters) {
+            if (!known.contains(parameter)) {
+                throw new UnreadableManifestException(
+                        parameter,
+                        "is not a parameter of a built-in policy; valid parameters: " + String.join(", ", known));
+            }
+        }
+    }
+
+    private static void setVersion(ObjectNode policy, String version) {
+        Matcher matcher = VERSION.matcher(version);
+        if (!matcher.matches()) {
+            throw new UnreadableManifestException(
+                    POD_SECURITY_VERSION, "must be v1.25 or later, such as v1.30, not '" + version + "'");
+        }
+        for (JsonNode variable : policy.at("/spec/variables")) {
+            if (variable.path("name").asString("").equals("minorVersion")) {
+                ((ObjectNode) variable).put("expression", matcher.group("minor"));
+            }
+        }
+    }
+
+    /**
+     * Returns a policy, unless it is a Java policy, and its binding. System namespaces are excluded so that system
+     * components can always start.
+     */
+    private static List<ObjectNode> bound(String name, Action action) {
+        if (!names().contains(name)) {
+            throw new UnreadableManifestException(name, "is not a known policy: see ./davit policy list");
+        }
+        if (inJava(name).isPresent()) {
+            return List.of(binding(name, action));
+        }
+        ObjectNode policy = read(name + "/policy.yaml").getFirst().object();
+        complete(policy);
+        return List.of(policy, binding(name, action));
+    }
+
+    private static Optional<JavaPolicy> inJava(String name) {
+        return JAVA.stream().filter(each -> each.name().equals(name)).findFirst();
+    }
+
+    private static ObjectNode binding(String name, Action action) {
+        ObjectNode binding = PolicyObjects.binding(PolicyObjects.VALIDATING, name, action);
+        ObjectNode spec = binding.withObjectProperty("spec");
+        ArrayNode system = spec.putObject("matchResources")
+                .putObject("namespaceSelector")
+                .putArray("matchExpressions")
+                .addObject()
+                .put("key", "kubernetes.io/metadata.name")
+                .put("operator", "NotIn")
+                .putArray("values");
+        SYSTEM.forEach(system::add);
+        parameters(name)
+                .map(Meta::of)
+                .ifPresent(params -> spec.putObject("paramRef")
+                        .put("name", params.name())
+                        .put("namespace", params.namespace())
+                        .put("parameterNotFoundAction", "Allow"));
+        return binding;
+    }
+
+    /** Returns the name of the policy's parameter, if it has one. */
+    public static Optional<String> parameter(String name) {
+        return parameters(name)
+                .map(configMap ->
+                        configMap.path("data").propertyNames().iterator().next());
+    }
+
+    /** Returns the ConfigMap with an example of the policy's parameter. */
+    private static Optional<ObjectNode> parameters(String name) {
+        return read(name + "/params.yaml").stream().map(Manifest::object).findFirst();
+    }
+
+    /** Returns the policy's description. */
+    public static String description(String name) {
+        return inJava(name)
+                .map(JavaPolicy::description)
+                .orElseGet(() -> bound(name, Action.Deny)
+                        .getFirst()
+                        .at("/metadata/annotations/kubernetes.io~1description")
+                        .asString(""));
+    }
+
+    /** Adds the common pod match constraints and variables to a policy that has no match constraints. */
+    private static void complete(ObjectNode policy) {
+        if (!(policy.get("spec") instanceof ObjectNode spec) || spec.has("matchConstraints")) {
+            return;
+        }
+        ObjectNode whole = aboutPods();
+        for (Map.Entry<String, JsonNode> own : spec.properties()) {
+            if (whole.get(own.getKey()) instanceof ArrayNode common && own.getValue() instanceof ArrayNode more) {
+                common.addAll(more);
+            } else {
+                whole.set(own.getKey(), own.getValue());
+            }
+        }
+        policy.set("spec", whole);
+    }
+
+    private static ObjectNode aboutPods() {
+        try {
+            return (ObjectNode) YamlBody.read(bytes("pods.yaml")).root();
+        } catch (YamlBody.InvalidYamlException e) {
+            throw new IllegalStateException("pods.yaml: " + e.message(), e);
+        }
+    }
+
+    private static List<Manifest> read(String file) {
+        return Manifests.read(file, bytes(file));
+    }
+
+    private static byte[] bytes(String file) {
+        try (InputStream in = BuiltInPolicies.class.getResourceAsStream(file)) {
+            return in == null ? new byte[0] : in.readAllBytes();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}

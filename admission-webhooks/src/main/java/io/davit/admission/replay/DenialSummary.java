@@ -1,0 +1,132 @@
+package io.davit.admission.replay;
+
+import io.davit.admission.manifest.Manifest;
+import io.davit.admission.verdict.Result;
+import io.davit.model.json.Json;
+import io.davit.model.meta.Meta;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * Aggregates the writes that policies would have denied, regardless of their bindings' actions. Writes that differ only
+ * in time or generated name are grouped.
+ */
+public final class DenialSummary {
+
+    private static final int MOST_CASES = 10_000;
+    private static final int SHOWN = 20;
+
+    private final SortedMap<String, OfPolicy> policies = new TreeMap<>();
+    private long withoutObject;
+    private long withoutEarlierState;
+
+    private record Case(String object, String user, String message) {}
+
+    private static final class OfPolicy {
+
+        private final Map<Case, Long> cases = new LinkedHashMap<>();
+        private long judged;
+        private long refused;
+
+        Stream<Map.Entry<Case, Long>> mostFrequentFirst() {
+            return cases.entrySet().stream()
+                    .sorted(Map.Entry.<Case, Long>comparingByValue().reversed());
+        }
+    }
+
+    DenialSummary(Set<String> names) {
+        names.forEach(name -> policies.put(name, new OfPolicy()));
+    }
+
+    void withoutObject() {
+        withoutObject++;
+    }
+
+    /**
+     * @param guessed whether an update was evaluated as a create
+     */
+    void add(ObjectNode object, String user, List<Result> results, boolean guessed) {
+        withoutEarlierState += guessed && !results.isEmpty() ? 1 : 0;
+        for (Result result : results) {
+            OfPolicy policy = policies.computeIfAbsent(result.policy(), any -> new OfPolicy());
+            policy.judged++;
+            if (!result.counting().isEmpty()) {
+                policy.refused++;
+                Case found = new Case(title(object), user, String.join("; ", result.messages()));
+                if (policy.cases.size() < MOST_CASES || policy.cases.containsKey(found)) {
+                    policy.cases.merge(found, 1L, Long::sum);
+                }
+            }
+        }
+    }
+
+    private static String title(ObjectNode object) {
+        Meta meta = Meta.of(object);
+        return meta.generateName().isEmpty()
+                ? Manifest.titleOf(object)
+                : Manifest.kindOf(object).kind() + " " + (meta.namespace().isEmpty() ? "" : meta.namespace() + "/")
+                        + meta.generateName() + "*";
+    }
+
+    public boolean any() {
+        return policies.values().stream().anyMatch(each -> each.refused > 0);
+    }
+
+    /** Returns whether the log has matching writes, but none of them includes the object. */
+    public boolean lacksObjects() {
+        return withoutObject > 0 && policies.values().stream().allMatch(each -> each.judged == 0);
+    }
+
+    public List<String> lines() {
+        List<String> lines = new ArrayList<>();
+        policies.forEach((name, policy) -> {
+            lines.add("%s would have denied %d of %d writes".formatted(name, policy.refused, policy.judged));
+            policy.mostFrequentFirst()
+                    .limit(SHOWN)
+                    .forEach(each -> lines.add("  %d x %s by %s: %s"
+                            .formatted(
+                                    each.getValue(),
+                                    each.getKey().object(),
+                                    each.getKey().user(),
+                                    each.getKey().message())));
+            if (policy.cases.size() > SHOWN) {
+                lines.add("  %d more cases omitted; -o json shows them".formatted(policy.cases.size() - SHOWN));
+            }
+        });
+        if (withoutEarlierState > 0) {
+            lines.add("Updates evaluated as creates, because the log has no previous state: " + withoutEarlierState);
+        }
+        if (withoutObject > 0) {
+            lines.add("Writes not evaluated, because they are not logged at level RequestResponse: " + withoutObject);
+        }
+        return lines;
+    }
+
+    public ObjectNode toJson() {
+        ObjectNode json =
+                Json.object().put("withoutObject", withoutObject).put("withoutEarlierState", withoutEarlierState);
+        ArrayNode list = json.putArray("policies");
+        policies.forEach((name, policy) -> {
+            ArrayNode cases = list.addObject()
+                    .put("policy", name)
+                    .put("judged", policy.judged)
+                    .put("refused", policy.refused)
+                    .putArray("cases");
+            policy.mostFrequentFirst()
+                    .forEach(each -> cases.addObject()
+                            .put("object", each.getKey().object())
+                            .put("user", each.getKey().user())
+                            .put("message", each.getKey().message())
+                            .put("writes", each.getValue()));
+        });
+        return json;
+    }
+}

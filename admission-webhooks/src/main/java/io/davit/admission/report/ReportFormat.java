@@ -1,0 +1,23 @@
+package io.davit.admission.report;
+
+import io.davit.admission.check.CheckedManifest;
+import java.util.List;
+import java.util.function.Function;
+
+/** The output formats of a report. */
+public enum ReportFormat {
+    TEXT(TextReport::of),
+    JSON(JsonReport::of),
+    JUNIT(JunitReport::of),
+    SARIF(SarifReport::of);
+
+    private final Function<List<CheckedManifest>, String> writer;
+
+    ReportFormat(Function<List<CheckedManifest>, String> writer) {
+        this.writer = writer;
+    }
+
+    public String write(List<CheckedManifest> checked) {
+        return writer.apply(checked);
+    }
+}

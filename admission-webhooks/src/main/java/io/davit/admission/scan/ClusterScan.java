@@ -1,0 +1,69 @@
+package io.davit.admission.scan;
+
+import io.davit.admission.cluster.ClusterReader;
+import io.davit.admission.cluster.ServedResource;
+import io.davit.admission.known.KnownObjects;
+import io.davit.admission.verdict.PolicySet;
+import io.davit.admission.verdict.ReviewedRequest;
+import io.davit.model.GroupResource;
+import io.davit.model.meta.Meta;
+import io.davit.policy.ExemptResources;
+import io.davit.policy.MatchConstraints;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.IdentityHashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** Evaluates each existing object of a cluster as if it were being created. */
+public final class ClusterScan {
+
+    private ClusterScan() {}
+
+    /**
+     * Scans the resources that any policy matches, one at a time. List failures are recorded in the reports.
+     *
+     * @throws ClusterReader.Refused if discovery fails, or the objects that policies read are unavailable
+     */
+    public static void run(PolicySet policies, ClusterReader cluster, ScanReports reports) {
+        List<ServedResource> served = ServedResource.discover(cluster);
+        KnownObjects known = new KnownObjects();
+        policies.needed()
+                .forEach(requiredObjects -> ServedResource.of(requiredObjects.kind(), served)
+                        .ifPresent(resource -> cluster.list(resource, requiredObjects.namespace(), known::put)));
+        plan(policies, served).forEach((resource, chosen) -> {
+            try {
+                cluster.list(resource, "", object -> {
+                    if (!Meta.of(object).isTerminating()) {
+                        ReviewedRequest request =
+                                ReviewedRequest.creating(resource.resource(), object, known::namespace);
+                        reports.add(object, policies.judge(request, known, chosen::contains));
+                    }
+                });
+            } catch (ClusterReader.Refused e) {
+                reports.missed(resource.resource().groupResource(), String.valueOf(e.getMessage()));
+            }
+        });
+    }
+
+    /** Assigns each policy the most preferred version of each resource that it matches. */
+    private static Map<ServedResource, Set<MatchConstraints>> plan(PolicySet policies, List<ServedResource> served) {
+        Map<ServedResource, Set<MatchConstraints>> plan = new LinkedHashMap<>();
+        for (MatchConstraints policy : policies.validating().values()) {
+            Set<GroupResource> seen = new HashSet<>();
+            for (ServedResource each : served) {
+                GroupResource resource = each.resource().groupResource();
+                if (!ExemptResources.contain(resource)
+                        && policy.rules().stream()
+                                .anyMatch(rule -> rule.coversCreating(each.resource(), each.namespaced()))
+                        && seen.add(resource)) {
+                    plan.computeIfAbsent(each, any -> Collections.newSetFromMap(new IdentityHashMap<>()))
+                            .add(policy);
+                }
+            }
+        }
+        return plan;
+    }
+}

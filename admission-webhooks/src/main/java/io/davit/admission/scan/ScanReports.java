@@ -1,0 +1,176 @@
+package io.davit.admission.scan;
+
+import io.davit.admission.verdict.Result;
+import io.davit.model.GroupResource;
+import io.davit.model.json.Json;
+import io.davit.model.meta.Meta;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * The results of one scan. All are counted, and a limited number of non-passing results are listed.
+ *
+ * @see <a href="https://github.com/kubernetes-sigs/wg-policy-prototypes/tree/master/policy-report">PolicyReport</a>
+ */
+public final class ScanReports {
+
+    private static final int LONGEST_MESSAGE = 1_000;
+
+    private final Limits limits;
+    private final Instant time;
+    private final SortedMap<String, Report> byNamespace = new TreeMap<>();
+    private final Map<Tally, Long> tallies = new HashMap<>();
+    private final SortedMap<String, String> missed = new TreeMap<>();
+    private long objects;
+    private int listed;
+
+    /** The maximum numbers of listed results. */
+    public record Limits(int perNamespace, int inAll) {
+
+        public static final Limits NONE = new Limits(Integer.MAX_VALUE, Integer.MAX_VALUE);
+    }
+
+    /** The result values of the PolicyReport API. */
+    public enum Status {
+        pass,
+        fail,
+        warn,
+        skip;
+
+        static Status of(Result.Outcome outcome) {
+            return switch (outcome) {
+                case ALLOW -> pass;
+                case DENY -> fail;
+                case WARN, AUDIT -> warn;
+                case EXCEPTED -> skip;
+            };
+        }
+    }
+
+    /** The key by which results are counted across namespaces. */
+    public record Tally(String policy, Status status) {}
+
+    /**
+     * A non-passing result.
+     *
+     * @param object only the object's kind, namespace, name and UID
+     */
+    public record Listed(ObjectNode object, String policy, Status status, String message) {}
+
+    private record Report(Map<Status, Long> summary, List<Listed> results) {}
+
+    public ScanReports(Limits limits, Instant time) {
+        this.limits = limits;
+        this.time = time;
+    }
+
+    void add(ObjectNode object, List<Result> results) {
+        objects++;
+        for (Result result : results) {
+            Report report = byNamespace.computeIfAbsent(
+                    Meta.of(object).namespace(), any -> new Report(new EnumMap<>(Status.class), new ArrayList<>()));
+            Status status = Status.of(result.outcome());
+            report.summary().merge(status, 1L, Long::sum);
+            tallies.merge(new Tally(result.policy(), status), 1L, Long::sum);
+            if (status != Status.pass && report.results().size() < limits.perNamespace() && listed < limits.inAll()) {
+                listed++;
+                report.results().add(new Listed(identity(object), result.policy(), status, message(result)));
+            }
+        }
+    }
+
+    private static ObjectNode identity(ObjectNode object) {
+        ObjectNode identity = Json.object().setAll(object);
+        identity.retain("apiVersion", "kind");
+        ObjectNode metadata =
+                identity.putObject("metadata").setAll(Meta.of(object).node());
+        metadata.retain("namespace", "name", "uid");
+        return identity;
+    }
+
+    private static String message(Result result) {
+        String all = String.join("; ", result.messages());
+        return (result.exception().isEmpty() ? "" : "exempted by " + result.exception() + ": ")
+                + (all.length() > LONGEST_MESSAGE
+                        ? all.substring(0, all.offsetByCodePoints(LONGEST_MESSAGE, -1)) + "…"
+                        : all);
+    }
+
+    void missed(GroupResource resource, String why) {
+        missed.put(resource.toString(), why);
+    }
+
+    /** Returns the resources that could not be listed completely, with the reasons. */
+    public SortedMap<String, String> missed() {
+        return Collections.unmodifiableSortedMap(missed);
+    }
+
+    public Instant time() {
+        return time;
+    }
+
+    public long objects() {
+        return objects;
+    }
+
+    public Map<Tally, Long> tallies() {
+        return Collections.unmodifiableMap(tallies);
+    }
+
+    /** Returns the listed results, sorted by namespace. */
+    public List<Listed> listed() {
+        return byNamespace.values().stream()
+                .flatMap(report -> report.results().stream())
+                .toList();
+    }
+
+    /**
+     * Returns a {@code List} with a PolicyReport per namespace and a ClusterPolicyReport for cluster-scoped objects.
+     */
+    public ObjectNode toJson() {
+        ObjectNode list = Json.object().put("apiVersion", "v1").put("kind", "List");
+        ArrayNode items = list.putArray("items");
+        byNamespace.forEach((namespace, report) -> write(namespace, report, items.addObject()));
+        return list;
+    }
+
+    private void write(String namespace, Report report, ObjectNode into) {
+        into.put("apiVersion", "wgpolicyk8s.io/v1alpha2")
+                .put("kind", namespace.isEmpty() ? "ClusterPolicyReport" : "PolicyReport");
+        ObjectNode metadata = into.putObject("metadata").put("name", "davit");
+        if (!namespace.isEmpty()) {
+            metadata.put("namespace", namespace);
+        }
+        ObjectNode summary = into.putObject("summary");
+        long omitted = -report.results().size();
+        for (Status status : Status.values()) {
+            long count = report.summary().getOrDefault(status, 0L);
+            summary.put(status.name(), count);
+            omitted += status == Status.pass ? 0 : count;
+        }
+        if (omitted > 0) {
+            metadata.putObject("annotations").put("davit.io/results-omitted", Long.toString(omitted));
+        }
+        ArrayNode results = into.putArray("results");
+        report.results().forEach(each -> write(each, results.addObject()));
+    }
+
+    private void write(Listed result, ObjectNode into) {
+        into.put("source", "davit")
+                .put("policy", result.policy())
+                .put("result", result.status().name())
+                .put("message", result.message());
+        into.putObject("timestamp").put("seconds", time.getEpochSecond()).put("nanos", 0);
+        ObjectNode reference = into.putArray("resources").addObject().setAll(result.object());
+        reference.setAll((ObjectNode) reference.remove("metadata"));
+    }
+}

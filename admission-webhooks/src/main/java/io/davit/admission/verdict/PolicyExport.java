@@ -1,0 +1,51 @@
+package io.davit.admission.verdict;
+
+import io.davit.admission.manifest.Manifest;
+import io.davit.admission.manifest.UnreadableManifestException;
+import io.davit.model.meta.Meta;
+import java.time.Clock;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import tools.jackson.databind.node.ObjectNode;
+
+/** Exports policies as native admission policies that a cluster evaluates itself. */
+public final class PolicyExport {
+
+    private PolicyExport() {}
+
+    /**
+     * Returns the objects to apply. Exceptions become match conditions of their policies; expired ones are omitted.
+     *
+     * @throws io.davit.admission.manifest.UnreadableManifestException if a binding refers to a Java policy
+     */
+    public static List<ObjectNode> of(List<Manifest> manifests, Collection<? extends JavaPolicy> java, Clock clock) {
+        List<PolicyException> exceptions = manifests.stream()
+                .filter(each -> each.kind().equals(PolicyException.KIND))
+                .map(PolicyException::of)
+                .filter(each -> clock.instant().isBefore(each.end()))
+                .toList();
+        List<ObjectNode> objects = new ArrayList<>();
+        for (Manifest each : manifests) {
+            ObjectNode object = each.object().deepCopy();
+            String bound = object.at("/spec/policyName").asString("");
+            if (java.stream().anyMatch(policy -> policy.name().equals(bound))) {
+                throw new UnreadableManifestException(
+                        bound, "is written in Java, so only the webhook service can evaluate it");
+            }
+            if (PolicyObjects.is(object, PolicyObjects.VALIDATING)) {
+                exceptions.stream()
+                        .filter(exception ->
+                                exception.policies().contains(Meta.of(object).name()))
+                        .forEach(exception -> object.withArray("/spec/matchConditions")
+                                .addObject()
+                                .put("name", "exception.davit.io/" + exception.name())
+                                .put("expression", exception.condition()));
+            }
+            if (!each.kind().equals(PolicyException.KIND)) {
+                objects.add(object);
+            }
+        }
+        return objects;
+    }
+}

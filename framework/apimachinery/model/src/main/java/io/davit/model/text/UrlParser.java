@@ -1,0 +1,169 @@
+package io.davit.model.text;
+
+import io.davit.model.error.Quoted;
+import io.davit.model.name.Ip;
+import io.davit.model.name.IpFault;
+import io.davit.model.text.UrlEscapes.Part;
+import java.util.Locale;
+
+/** Parses one URL from left to right. */
+final class UrlParser {
+
+    private final String whole;
+
+    UrlParser(String whole) {
+        this.whole = whole;
+    }
+
+    static UnreadableException fault(String text, String what) {
+        return new UnreadableException("parse " + Quoted.of(text) + ": " + what);
+    }
+
+    /**
+     * @param request whether only a request URI is accepted
+     */
+    Url read(boolean request) throws UnreadableException {
+        try {
+            return url(request);
+        } catch (UnreadableException e) {
+            throw fault(whole, e.message());
+        }
+    }
+
+    private Url url(boolean request) throws UnreadableException {
+        if (whole.chars().anyMatch(c -> c < ' ' || c == 0x7f)) {
+            throw new UnreadableException("net/url: invalid control character in URL");
+        }
+        if (whole.isEmpty() && request) {
+            throw new UnreadableException("empty url");
+        }
+        if (whole.equals("*")) {
+            return new Url("", "", null, false, "", "*", "*", null, "", "");
+        }
+        int colon = schemeEnd(whole);
+        if (colon == 0) {
+            throw new UnreadableException("missing protocol scheme");
+        }
+        String scheme = colon < 0 ? "" : whole.substring(0, colon).toLowerCase(Locale.ROOT);
+        String rest = whole.substring(colon + 1);
+        int mark = rest.indexOf('?');
+        String query = mark < 0 ? null : rest.substring(mark + 1);
+        rest = mark < 0 ? rest : rest.substring(0, mark);
+        if (!rest.startsWith("/")) {
+            if (!scheme.isEmpty()) {
+                return new Url(scheme, rest, null, false, "", "", "", query, "", "");
+            }
+            requireRelative(rest, request);
+        }
+        String user = null;
+        String host = "";
+        boolean omitsHost = false;
+        if (rest.startsWith("//") && (!scheme.isEmpty() || !(request || rest.startsWith("///")))) {
+            int slash = rest.indexOf('/', 2);
+            String authority = slash < 0 ? rest.substring(2) : rest.substring(2, slash);
+            rest = slash < 0 ? "" : rest.substring(slash);
+            int at = authority.lastIndexOf('@');
+            host = host(scheme, authority.substring(at + 1));
+            user = at < 0 ? null : user(authority.substring(0, at));
+        } else {
+            omitsHost = !scheme.isEmpty() && rest.startsWith("/");
+        }
+        return new Url(scheme, "", user, omitsHost, host, UrlEscapes.unescape(rest, Part.PATH), rest, query, "", "");
+    }
+
+    private static void requireRelative(String path, boolean request) throws UnreadableException {
+        if (request) {
+            throw new UnreadableException("invalid URI for request");
+        }
+        int slash = path.indexOf('/');
+        if ((slash < 0 ? path : path.substring(0, slash)).indexOf(':') >= 0) {
+            throw new UnreadableException("first path segment in URL cannot contain colon");
+        }
+    }
+
+    /** Returns the index of the colon after the scheme; negative if there is no scheme. */
+    private static int schemeEnd(String text) {
+        for (int i = 0; i < text.length(); i++) {
+            char c = text.charAt(i);
+            boolean other = UrlEscapes.isLetterOrDigit(c) || c == '+' || c == '-' || c == '.';
+            if (!UrlEscapes.isLetter(c) && (!other || i == 0)) {
+                return c == ':' ? i : -1;
+            }
+        }
+        return -1;
+    }
+
+    private static String user(String written) throws UnreadableException {
+        boolean fine =
+                written.chars().allMatch(c -> UrlEscapes.isLetterOrDigit(c) || "-._:~!$&'()*+,;=%@".indexOf(c) >= 0);
+        if (!fine) {
+            throw new UnreadableException("net/url: invalid userinfo");
+        }
+        int colon = written.indexOf(':');
+        String name = again(colon < 0 ? written : written.substring(0, colon));
+        return colon < 0 ? name : name + ":" + again(written.substring(colon + 1));
+    }
+
+    private static String again(String written) throws UnreadableException {
+        return UrlEscapes.escape(UrlEscapes.unescape(written, Part.USER), Part.USER);
+    }
+
+    private static String host(String scheme, String written) throws UnreadableException {
+        int bracket = written.lastIndexOf('[');
+        if (bracket > 0) {
+            throw new UnreadableException("invalid IP-literal");
+        }
+        if (bracket == 0) {
+            return literal(written);
+        }
+        int colon = written.indexOf(':');
+        if (colon >= 0) {
+            boolean strict = scheme.equals("http") || scheme.equals("https");
+            requirePort(written.substring(strict ? colon : written.lastIndexOf(':')));
+        }
+        return UrlEscapes.unescape(written, Part.HOST);
+    }
+
+    /** Parses a bracketed IPv6 address with an optional zone. */
+    private static String literal(String written) throws UnreadableException {
+        int end = written.lastIndexOf(']');
+        if (end < 0) {
+            throw new UnreadableException("missing ']' in host");
+        }
+        String port = written.substring(end + 1);
+        requirePort(port);
+        String name = written.substring(1, end);
+        int zone = name.indexOf("%25");
+        String address = zone < 0
+                ? UrlEscapes.unescape(name, Part.HOST)
+                : UrlEscapes.unescape(name.substring(0, zone), Part.HOST)
+                        + UrlEscapes.unescape(name.substring(zone), Part.ZONE);
+        requireV6(address);
+        return "[" + address + "]" + port;
+    }
+
+    private static void requireV6(String address) throws UnreadableException {
+        int zone = address.indexOf('%');
+        String bare = zone < 0 ? address : address.substring(0, zone);
+        Ip ip = Ip.standard(bare);
+        boolean emptyZone = zone >= 0 && zone == address.length() - 1;
+        if (ip == null || emptyZone) {
+            String why = emptyZone && ip != null ? "zone must be a non-empty string" : IpFault.of(bare);
+            throw new UnreadableException("invalid host: ParseAddr(" + Quoted.of(address) + "): " + why);
+        }
+        if (bare.indexOf(':') < 0) {
+            throw new UnreadableException("invalid IP-literal");
+        }
+    }
+
+    private static void requirePort(String port) throws UnreadableException {
+        if (!isPort(port)) {
+            throw new UnreadableException("invalid port " + Quoted.of(port) + " after host");
+        }
+    }
+
+    /** Returns whether the string is empty, or a colon followed by optional digits. */
+    static boolean isPort(String text) {
+        return text.isEmpty() || (text.charAt(0) == ':' && text.chars().skip(1).allMatch(c -> c >= '0' && c <= '9'));
+    }
+}

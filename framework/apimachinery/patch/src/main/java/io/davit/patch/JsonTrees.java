@@ -1,0 +1,63 @@
+package io.davit.patch;
+
+import io.davit.model.json.Json;
+import java.util.Map;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/** Comparable keys, size and depth of JSON trees. */
+final class JsonTrees {
+
+    private JsonTrees() {}
+
+    /** Converts a scalar to a map key, which is equal only for scalars of the same type and text. */
+    static Object scalar(JsonNode node) {
+        return node.isNumber() ? node.numberValue().toString() : node;
+    }
+
+    /**
+     * Returns {@code so} plus the approximate JSON size of a tree. Rejects a total above {@code max} and excessive
+     * nesting.
+     */
+    static int measure(JsonNode node, int so, int max) {
+        return measure(node, so, max, 0);
+    }
+
+    /** Returns the tree, or rejects it if it exceeds the maximum nesting depth. */
+    static ObjectNode withinDepth(ObjectNode tree) {
+        measure(tree, 0, Integer.MAX_VALUE, 0);
+        return tree;
+    }
+
+    private static int measure(JsonNode node, int so, int max, int depth) {
+        if (depth > Json.MAX_DEPTH) {
+            throw PatchErrors.unfit();
+        }
+        long bytes = so;
+        switch (node) {
+            case ObjectNode object -> {
+                bytes += 2;
+                for (Map.Entry<String, JsonNode> member : object.properties()) {
+                    bytes += member.getKey().length() + 4L;
+                    bytes = measure(member.getValue(), checked(bytes, max), max, depth + 1);
+                }
+            }
+            case ArrayNode array -> {
+                bytes += 2;
+                for (JsonNode element : array) {
+                    bytes = measure(element, checked(bytes + 1, max), max, depth + 1);
+                }
+            }
+            default -> bytes += node.isString() ? node.stringValue().length() + 2L : 5;
+        }
+        return checked(bytes, max);
+    }
+
+    private static int checked(long bytes, int max) {
+        if (bytes > max) {
+            throw PatchErrors.unfit();
+        }
+        return (int) bytes;
+    }
+}

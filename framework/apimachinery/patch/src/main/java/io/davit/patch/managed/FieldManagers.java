@@ -1,0 +1,94 @@
+package io.davit.patch.managed;
+
+import io.davit.model.json.Json;
+import io.davit.patch.fields.FieldSet;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.TreeMap;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+
+/** All field managers of an object. Immutable. */
+final class FieldManagers {
+
+    static final FieldManagers NONE = new FieldManagers(new TreeMap<>());
+
+    private final TreeMap<Manager.Id, Manager> all;
+
+    private FieldManagers(TreeMap<Manager.Id, Manager> all) {
+        this.all = all;
+    }
+
+    /** Parses {@code managedFields}; returns null if any entry is malformed. */
+    static @Nullable FieldManagers parse(JsonNode entries) {
+        TreeMap<Manager.Id, Manager> all = new TreeMap<>();
+        for (JsonNode entry : entries) {
+            Manager manager = Manager.parse(entry);
+            if (manager == null) {
+                return null;
+            }
+            all.put(manager.id(), manager);
+        }
+        return new FieldManagers(all);
+    }
+
+    /** Serializes the managers as {@code managedFields}. */
+    ArrayNode json() {
+        List<Manager> shown = new ArrayList<>(all.values());
+        shown.sort(Manager.SHOWN);
+        ArrayNode list = Json.array();
+        shown.forEach(manager -> list.add(manager.json()));
+        return list;
+    }
+
+    boolean isEmpty() {
+        return all.isEmpty();
+    }
+
+    Collection<Manager> all() {
+        return all.values();
+    }
+
+    @Nullable
+    Manager get(Manager.Id id) {
+        return all.get(id);
+    }
+
+    /** Returns a copy with the manager added, replacing one with the same identity. */
+    FieldManagers with(Manager manager) {
+        TreeMap<Manager.Id, Manager> next = new TreeMap<>(all);
+        next.put(manager.id(), manager);
+        return new FieldManagers(next);
+    }
+
+    FieldManagers without(Manager.Id id) {
+        TreeMap<Manager.Id, Manager> next = new TreeMap<>(all);
+        next.remove(id);
+        return new FieldManagers(next);
+    }
+
+    /** Changes the fields of every manager, and removes managers that have none left. */
+    FieldManagers map(Function<Manager, @Nullable FieldSet> change) {
+        TreeMap<Manager.Id, Manager> next = new TreeMap<>();
+        for (Manager manager : all.values()) {
+            FieldSet fields = change.apply(manager);
+            if (fields != null && !fields.isEmpty()) {
+                next.put(manager.id(), manager.owning(fields));
+            }
+        }
+        return new FieldManagers(next);
+    }
+
+    /** Changes the fields of one manager, and removes it if none remain. */
+    FieldManagers mapOne(Manager.Id id, Function<FieldSet, FieldSet> change) {
+        Manager manager = all.get(id);
+        if (manager == null) {
+            return this;
+        }
+        FieldSet fields = change.apply(manager.fields());
+        return fields.isEmpty() ? without(id) : with(manager.owning(fields));
+    }
+}

@@ -1,8 +1,0 @@
-package io.davit.patch.typed;
-
-/** How a value is merged: by field, by element, or atomically. */
-enum Form {
-    MAP,
-    LIST,
-    SCALAR
-}

@@ -1,0 +1,52 @@
+package io.davit.policy;
+
+import io.davit.model.GroupVersionKind;
+import io.davit.patch.typed.Type;
+import io.davit.patch.typed.Typed;
+import java.util.List;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * Merges an apply configuration into an object as server-side apply does, but without field ownership.
+ *
+ * @see <a
+ *     href="https://kubernetes.io/docs/reference/access-authn-authz/mutating-admission-policy/#patch-type-applyconfiguration">Apply
+ *     configuration</a>
+ */
+public final class ApplyConfigurationMerger {
+
+    private ApplyConfigurationMerger() {}
+
+    /** Returns the merged object. The input object is not modified, but the configuration may be. */
+    public static ObjectNode merge(Type type, GroupVersionKind kind, ObjectNode object, ObjectNode configuration)
+            throws MutationException {
+        String apiVersion = kind.apiVersion();
+        configuration.set("apiVersion", object.get("apiVersion"));
+        configuration.set("kind", object.get("kind"));
+        Typed patch = new Typed(configuration, type, apiVersion);
+        List<String> complaints = patch.complaintsAlsoOfNulls();
+        if (!complaints.isEmpty()) {
+            throw failed("failed to convert patch object to typed object: " + joined(complaints));
+        }
+        List<String> atomics = patch.atomics();
+        if (!atomics.isEmpty()) {
+            throw failed("invalid ApplyConfiguration: may not mutate atomic arrays, maps or structs: "
+                    + String.join(", ", atomics));
+        }
+        return new Typed(object, type, apiVersion).merge(patch).object().deepCopy();
+    }
+
+    private static String joined(List<String> complaints) {
+        return complaints.size() == 1 ? complaints.getFirst() : "errors:\n  " + String.join("\n  ", complaints);
+    }
+
+    /** Creates the exception for a kind whose schema is unknown. */
+    public static MutationException unknownType(GroupVersionKind kind) {
+        return failed("failed to convert patch object to typed object: no corresponding type for " + kind.group() + "/"
+                + kind.version() + ", Kind=" + kind.kind());
+    }
+
+    private static MutationException failed(String why) {
+        return new MutationException("error applying patch: " + why);
+    }
+}

@@ -1,0 +1,48 @@
+package io.davit.policy;
+
+import io.davit.cel.Budget;
+import io.davit.cel.Outcome;
+import java.util.Map;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** Evaluates expressions of a policy that share one cost budget. */
+final class ExpressionEvaluator {
+
+    private final PolicyVariables names;
+    private final Budget budget;
+
+    /**
+     * @param names resolves the CEL variables, other than the policy's own
+     */
+    ExpressionEvaluator(
+            Function<String, @Nullable Object> names, Map<String, PolicyExpression> variables, Budget budget) {
+        this.names = new PolicyVariables(variables, names, budget);
+        this.budget = budget;
+    }
+
+    /** Evaluates an expression to a value or an error. */
+    ExpressionResult evaluate(PolicyExpression expression) throws BudgetExceededException {
+        return switch (expression) {
+            case PolicyExpression.Refused refused -> new ExpressionResult.Failed("compilation error: " + refused.why());
+            case PolicyExpression.Compiled compiled -> evaluate(compiled);
+        };
+    }
+
+    private ExpressionResult evaluate(PolicyExpression.Compiled expression) throws BudgetExceededException {
+        return switch (expression.program().evaluate(names::inScope, budget)) {
+            case Outcome.Result result -> new ExpressionResult.Is(result.value());
+            case Outcome.Failed failed -> failed(expression, failed.message());
+            case Outcome.OverBudget over -> {
+                if (over.limit() == Outcome.Limit.TOTAL) {
+                    throw new BudgetExceededException();
+                }
+                yield failed(expression, Outcome.OverBudget.STOPPED);
+            }
+        };
+    }
+
+    private static ExpressionResult failed(PolicyExpression.Compiled expression, String why) {
+        return new ExpressionResult.Failed("expression '" + expression.text() + "' resulted in error: " + why);
+    }
+}

@@ -1,0 +1,60 @@
+package io.davit.policy;
+
+import io.davit.cel.Budget;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The result of evaluating a policy's match conditions.
+ *
+ * @see <a href="https://kubernetes.io/docs/reference/access-authn-authz/extensible-admission-controllers/#matching-requests-matchconditions">Match conditions</a>
+ */
+public sealed interface MatchConditionResult {
+
+    /** All conditions are true, or there are none. */
+    record Hold() implements MatchConditionResult {}
+
+    /** A condition is false, so the policy is skipped. */
+    record DoNotHold() implements MatchConditionResult {}
+
+    /** No condition is false, but some failed to evaluate. */
+    record Fail(String why) implements MatchConditionResult {}
+
+    static MatchConditionResult of(
+            List<PolicyExpression> conditions,
+            Map<String, PolicyExpression> variables,
+            Function<String, @Nullable Object> names) {
+        if (conditions.isEmpty()) {
+            return new Hold();
+        }
+        ExpressionEvaluator evaluator = new ExpressionEvaluator(names, variables, Budget.matchConditions());
+        List<ExpressionResult> outcomes = new ArrayList<>();
+        try {
+            for (PolicyExpression condition : conditions) {
+                outcomes.add(evaluator.evaluate(condition));
+            }
+        } catch (BudgetExceededException e) {
+            return new Fail(BudgetExceededException.WHY);
+        }
+        List<String> failures = new ArrayList<>();
+        for (ExpressionResult outcome : outcomes) {
+            switch (outcome) {
+                case ExpressionResult.Failed failed -> failures.add(failed.why());
+                case ExpressionResult.Is is -> {
+                    if (!is.value().isTrue()) {
+                        return new DoNotHold();
+                    }
+                }
+            }
+        }
+        return failures.isEmpty() ? new Hold() : new Fail(joined(failures));
+    }
+
+    private static String joined(List<String> failures) {
+        List<String> different = failures.stream().distinct().toList();
+        return different.size() == 1 ? different.getFirst() : "[" + String.join(", ", different) + "]";
+    }
+}

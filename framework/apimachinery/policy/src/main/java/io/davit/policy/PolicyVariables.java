@@ -1,0 +1,66 @@
+package io.davit.policy;
+
+import io.davit.cel.Budget;
+import io.davit.cel.Fields;
+import io.davit.cel.Outcome;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The {@code variables} of a policy during one evaluation. Each is computed at its first use, and its cost counts for the expression that uses it.
+ */
+final class PolicyVariables implements Fields {
+
+    private final Map<String, PolicyExpression> expressions;
+    private final Function<String, @Nullable Object> names;
+    private final Budget budget;
+    private final Map<String, Outcome> outcomes = new HashMap<>();
+
+    /**
+     * @param names resolves the other CEL variables that the expressions can use
+     */
+    PolicyVariables(
+            Map<String, PolicyExpression> expressions, Function<String, @Nullable Object> names, Budget budget) {
+        this.expressions = expressions;
+        this.names = names;
+        this.budget = budget;
+    }
+
+    /** Resolves a name in the policy's expressions; returns null if it is unknown. */
+    @Nullable
+    Object inScope(String name) {
+        return name.equals("variables") ? this : names.apply(name);
+    }
+
+    @Override
+    public @Nullable Object field(String name) {
+        PolicyExpression expression = expressions.get(name);
+        if (expression == null) {
+            return null;
+        }
+        Outcome known = outcomes.get(name);
+        if (known == null) {
+            known = compute(name, expression);
+            outcomes.put(name, known);
+        }
+        return known;
+    }
+
+    private Outcome compute(String name, PolicyExpression expression) {
+        return switch (expression) {
+            case PolicyExpression.Refused refused -> failed(name, "compile", refused.why());
+            case PolicyExpression.Compiled compiled ->
+                switch (compiled.program().evaluate(this::inScope, budget)) {
+                    case Outcome.Result result -> result;
+                    case Outcome.Failed failed -> failed(name, "evaluate", failed.message());
+                    case Outcome.OverBudget over -> failed(name, "evaluate", Outcome.OverBudget.STOPPED);
+                };
+        };
+    }
+
+    private static Outcome failed(String name, String doing, String why) {
+        return new Outcome.Failed("composited variable \"" + name + "\" fails to " + doing + ": " + why);
+    }
+}

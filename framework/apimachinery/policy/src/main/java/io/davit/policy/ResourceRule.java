@@ -1,0 +1,92 @@
+package io.davit.policy;
+
+import io.davit.model.GroupVersionResource;
+import java.util.ArrayList;
+import java.util.List;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * Matches operations on resources, with {@code *} as a wildcard. {@code pods/*} matches a resource and all its
+ * subresources, and {@code *} matches all resources but no subresources.
+ *
+ * @param names the object names; empty to match all
+ */
+public record ResourceRule(
+        List<String> operations,
+        List<String> groups,
+        List<String> versions,
+        List<String> resources,
+        String scope,
+        List<String> names) {
+
+    private static final String ALL = "*";
+
+    static ResourceRule of(JsonNode rule) {
+        return new ResourceRule(
+                texts(rule.path("operations")),
+                texts(rule.path("apiGroups")),
+                texts(rule.path("apiVersions")),
+                texts(rule.path("resources")),
+                rule.path("scope").asString(ALL),
+                texts(rule.path("resourceNames")));
+    }
+
+    /** Returns whether the rule matches this operation and resource, regardless of the object's name. */
+    boolean covers(String operation, GroupVersionResource resource, String subresource, String namespace) {
+        return has(operations, operation)
+                && has(groups, resource.group())
+                && has(versions, resource.version())
+                && coversScope(resource, namespace)
+                && coversResource(resource.resource(), subresource);
+    }
+
+    private boolean coversResource(String resource, String subresource) {
+        for (String each : resources) {
+            if (covers(each, resource, subresource)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Returns whether the rule can match the creation of a resource's objects. */
+    public boolean coversCreating(GroupVersionResource resource, boolean namespaced) {
+        return covers("CREATE", resource, "", namespaced ? "any" : "");
+    }
+
+    boolean covers(String name) {
+        return names.isEmpty() || names.contains(name);
+    }
+
+    /**
+     * Returns whether the scope matches. A Namespace is cluster-scoped, although its requests carry its name as the
+     * namespace.
+     */
+    private boolean coversScope(GroupVersionResource resource, String namespace) {
+        boolean cluster = namespace.isEmpty()
+                || (resource.group().isEmpty() && resource.resource().equals("namespaces"));
+        return switch (scope) {
+            case "Namespaced" -> !cluster;
+            case "Cluster" -> cluster;
+            default -> scope.equals(ALL);
+        };
+    }
+
+    private static boolean covers(String rule, String resource, String subresource) {
+        int slash = rule.indexOf('/');
+        String ruleResource = slash < 0 ? rule : rule.substring(0, slash);
+        String ruleSubresource = slash < 0 ? "" : rule.substring(slash + 1);
+        return (ruleResource.equals(ALL) || ruleResource.equals(resource))
+                && (ruleSubresource.equals(ALL) || ruleSubresource.equals(subresource));
+    }
+
+    private static boolean has(List<String> items, String wanted) {
+        return items.contains(ALL) || items.contains(wanted);
+    }
+
+    private static List<String> texts(JsonNode list) {
+        List<String> texts = new ArrayList<>();
+        list.forEach(each -> texts.add(each.asString("")));
+        return List.copyOf(texts);
+    }
+}

@@ -1,0 +1,46 @@
+package io.davit.quota;
+
+import io.davit.model.GroupResource;
+import java.util.Set;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/** Computes the quota usage of objects of one kind, like a Kubernetes quota evaluator. */
+public interface QuotaEvaluator {
+
+    /** Returns the meter for a resource, which by default counts objects. */
+    static QuotaEvaluator of(GroupResource resource) {
+        QuotaEvaluator special = QuotaEvaluators.SPECIAL.get(resource);
+        return special == null ? new ObjectCountEvaluator(resource) : special;
+    }
+
+    /** Returns the name of a resource's object count quota: {@code count/<plural>.<group>}. */
+    static String count(GroupResource resource) {
+        return "count/"
+                + (resource.group().isEmpty() ? resource.resource() : resource.resource() + "." + resource.group());
+    }
+
+    /** Returns whether objects of this kind consume the quota resource. */
+    boolean counts(String resource);
+
+    /** Returns whether an object matches a scope requirement with scopeName, operator and values. */
+    default boolean inScope(JsonNode scope, ObjectNode object) {
+        return false;
+    }
+
+    /**
+     * Returns the requests and limits that a quota requires but the object omits, such as {@code cpu for: a,b; memory
+     * for: a}, or an empty string.
+     */
+    default String missing(Set<String> counted, ObjectNode object) {
+        return "";
+    }
+
+    /** Returns an object's usage. */
+    ResourceList usage(ObjectNode object);
+
+    /** Returns whether all objects have the same usage, so that their metadata is enough to count them. */
+    default boolean countsOnly() {
+        return false;
+    }
+}

@@ -1,0 +1,34 @@
+package io.davit.quota;
+
+import io.davit.model.GroupResource;
+import java.util.Map;
+import tools.jackson.databind.node.ObjectNode;
+
+/** The evaluators for kinds whose quota covers more than the number of objects. */
+final class QuotaEvaluators {
+
+    /** A no-op meter for Events and for resources that are never stored. */
+    private static final QuotaEvaluator NONE = new QuotaEvaluator() {
+        @Override
+        public boolean counts(String resource) {
+            return false;
+        }
+
+        @Override
+        public ResourceList usage(ObjectNode object) {
+            return ResourceList.none();
+        }
+    };
+
+    static final Map<GroupResource, QuotaEvaluator> SPECIAL = Map.ofEntries(
+            Map.entry(new GroupResource("", "pods"), new PodEvaluator()),
+            Map.entry(new GroupResource("", "services"), new ServiceEvaluator()),
+            Map.entry(new GroupResource("", "persistentvolumeclaims"), new PvcEvaluator()),
+            Map.entry(new GroupResource("resource.k8s.io", "resourceclaims"), new ResourceClaimEvaluator()),
+            Map.entry(new GroupResource("", "bindings"), NONE),
+            Map.entry(new GroupResource("", "events"), NONE),
+            Map.entry(new GroupResource("events.k8s.io", "events"), NONE),
+            Map.entry(new GroupResource("authorization.k8s.io", "localsubjectaccessreviews"), NONE));
+
+    private QuotaEvaluators() {}
+}

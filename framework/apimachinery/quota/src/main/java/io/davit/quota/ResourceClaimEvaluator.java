@@ -1,0 +1,50 @@
+package io.davit.quota;
+
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/** Counts ResourceClaims and the maximum number of devices of each class that they can be allocated. */
+final class ResourceClaimEvaluator implements QuotaEvaluator {
+
+    private static final String COUNT = "count/resourceclaims.resource.k8s.io";
+    private static final String BY_CLASS = ".deviceclass.resource.k8s.io/devices";
+
+    /** The maximum number of devices that one ResourceClaim can be allocated. */
+    private static final long MOST = 32;
+
+    @Override
+    public boolean counts(String resource) {
+        return resource.equals(COUNT) || resource.endsWith(BY_CLASS);
+    }
+
+    /** For alternative subrequests, each device class is charged the maximum that any of them requests. */
+    @Override
+    public ResourceList usage(ObjectNode claim) {
+        ResourceList usage = ResourceList.ofEach(List.of(COUNT), 1);
+        for (JsonNode request : claim.path("spec").path("devices").path("requests")) {
+            Map<String, Long> most = new TreeMap<>();
+            for (JsonNode alternative : request.path("firstAvailable")) {
+                most.merge(alternative.path("deviceClassName").asString(""), devices(alternative), Math::max);
+            }
+            if (most.isEmpty() && request.has("exactly")) {
+                JsonNode exactly = request.path("exactly");
+                most.put(exactly.path("deviceClassName").asString(""), devices(exactly));
+            }
+            for (Map.Entry<String, Long> each : most.entrySet()) {
+                usage = usage.plus(ResourceList.ofEach(List.of(each.getKey() + BY_CLASS), each.getValue()));
+            }
+        }
+        return usage;
+    }
+
+    private static long devices(JsonNode request) {
+        return switch (request.path("allocationMode").asString("")) {
+            case "ExactCount" -> request.path("count").asLong(0);
+            case "All" -> MOST;
+            default -> 0;
+        };
+    }
+}

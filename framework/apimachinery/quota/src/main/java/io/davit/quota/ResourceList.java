@@ -1,0 +1,175 @@
+package io.davit.quota;
+
+import io.davit.model.json.Json;
+import io.davit.model.quantity.Quantity;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.BiConsumer;
+import java.util.function.BiPredicate;
+import java.util.stream.Collectors;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/** A {@code ResourceList}: quantities by resource name, sorted by name. */
+public final class ResourceList {
+
+    private static final List<String> OF_WHOLE_PODS = List.of("cpu", "memory", "hugepages-");
+
+    private final Map<String, Quantity> byResource = new TreeMap<>();
+
+    private ResourceList() {}
+
+    public static ResourceList none() {
+        return new ResourceList();
+    }
+
+    /** Parses a {@code ResourceList}. */
+    public static ResourceList of(JsonNode list) {
+        ResourceList resourceList = new ResourceList();
+        list.properties()
+                .forEach(e -> resourceList.byResource.put(
+                        e.getKey(), Quantity.parse(e.getValue().asString("0"))));
+        return resourceList;
+    }
+
+    public static ResourceList of(Map<String, Quantity> byResource) {
+        ResourceList resourceList = new ResourceList();
+        resourceList.byResource.putAll(byResource);
+        return resourceList;
+    }
+
+    public static ResourceList of(String resource, Quantity amount) {
+        return of(Map.of(resource, amount));
+    }
+
+    /** Returns the same amount for each of the resources. */
+    public static ResourceList ofEach(List<String> resources, long amount) {
+        ResourceList resourceList = new ResourceList();
+        resources.forEach(resource -> resourceList.byResource.put(resource, Quantity.of(amount)));
+        return resourceList;
+    }
+
+    /**
+     * Returns a pod's effective requests or limits. Containers and sidecars are summed, and each other init container
+     * counts together with the sidecars started before it. Pod-level resources take precedence.
+     *
+     * @param field {@code requests} or {@code limits}
+     */
+    public static ResourceList ofPod(JsonNode spec, String field) {
+        ResourceList together = new ResourceList();
+        for (JsonNode container : spec.path("containers")) {
+            together.add(of(container.path("resources").path(field)));
+        }
+        ResourceList sidecars = new ResourceList();
+        ResourceList before = new ResourceList();
+        for (JsonNode container : spec.path("initContainers")) {
+            ResourceList own = of(container.path("resources").path(field));
+            if (container.path("restartPolicy").asString("").equals("Always")) {
+                together.add(own);
+                sidecars.add(own);
+                before.raise(sidecars);
+            } else {
+                own.add(sidecars);
+                before.raise(own);
+            }
+        }
+        together.raise(before);
+        of(spec.path("resources").path(field)).byResource.forEach((resource, amount) -> {
+            if (OF_WHOLE_PODS.stream().anyMatch(resource::startsWith)) {
+                together.byResource.put(resource, amount);
+            }
+        });
+        return together;
+    }
+
+    public boolean has(String resource) {
+        return byResource.containsKey(resource);
+    }
+
+    /** Returns the quantity of a resource; zero if absent. */
+    public Quantity of(String resource) {
+        return byResource.getOrDefault(resource, Quantity.ZERO);
+    }
+
+    public void each(BiConsumer<String, Quantity> action) {
+        byResource.forEach(action);
+    }
+
+    public Set<String> names() {
+        return Collections.unmodifiableSet(byResource.keySet());
+    }
+
+    public boolean isEmpty() {
+        return byResource.isEmpty();
+    }
+
+    public ResourceList plus(ResourceList others) {
+        ResourceList sum = of(byResource);
+        sum.add(others);
+        return sum;
+    }
+
+    public ResourceList minus(ResourceList others) {
+        ResourceList difference = of(byResource);
+        others.each((resource, amount) ->
+                difference.byResource.put(resource, of(resource).minus(amount)));
+        return difference;
+    }
+
+    /** Returns the increase over the earlier quantities; zero for those that did not increase. */
+    public ResourceList growthFrom(ResourceList before) {
+        ResourceList growth = minus(before);
+        growth.byResource.replaceAll((resource, amount) -> amount.max(Quantity.ZERO));
+        return growth;
+    }
+
+    /** Returns the amounts of the given resources only. */
+    public ResourceList only(Set<String> resources) {
+        return filtered((resource, amount) -> resources.contains(resource));
+    }
+
+    public ResourceList withoutZeros() {
+        return filtered((resource, amount) -> !amount.isZero());
+    }
+
+    /** Returns the resources with negative amounts. */
+    public Set<String> negative() {
+        return filtered((resource, amount) -> amount.signum() < 0).names();
+    }
+
+    /** Serializes the quantities as a {@code ResourceList}. */
+    public ObjectNode toJson() {
+        ObjectNode list = Json.object();
+        byResource.forEach((resource, amount) -> list.put(resource, amount.toString()));
+        return list;
+    }
+
+    /** Returns the form used in messages, such as {@code cpu=1,memory=1Gi}. */
+    @Override
+    public String toString() {
+        return byResource.entrySet().stream()
+                .map(each -> each.getKey() + "=" + each.getValue())
+                .collect(Collectors.joining(","));
+    }
+
+    private ResourceList filtered(BiPredicate<String, Quantity> wanted) {
+        ResourceList kept = new ResourceList();
+        byResource.forEach((resource, amount) -> {
+            if (wanted.test(resource, amount)) {
+                kept.byResource.put(resource, amount);
+            }
+        });
+        return kept;
+    }
+
+    private void add(ResourceList others) {
+        others.byResource.forEach((resource, amount) -> byResource.merge(resource, amount, Quantity::plus));
+    }
+
+    private void raise(ResourceList others) {
+        others.byResource.forEach((resource, amount) -> byResource.merge(resource, amount, Quantity::max));
+    }
+}

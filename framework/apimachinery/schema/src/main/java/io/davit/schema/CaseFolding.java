@@ -1,0 +1,169 @@
+package io.davit.schema;
+
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.TreeSet;
+
+/**
+ * Expands case-insensitive patterns with explicit case variants, because the regex library has the case tables of 2010,
+ * up to Deseret, while Kubernetes uses Unicode 15.
+ */
+final class CaseFolding {
+
+    /** Case-folding groups with more than two letters. */
+    private static final List<String> MORE_THAN_PAIRS =
+            List.of("ßẞ", "Ввᲀ", "Ддᲁ", "Ооᲂ", "Ссᲃ", "Ттᲄᲅ", "Ъъᲆ", "Ѣѣᲇ", "Ꙋꙋᲈ");
+
+    /**
+     * The cased scripts that the regex library lacks: Osage, Vithkuqi, Old Hungarian, Warang Citi, Medefaidrin and
+     * Adlam.
+     */
+    private static final int[][] LATER_SCRIPTS = {
+        {0x104B0, 0x104FB},
+        {0x10570, 0x105BC},
+        {0x10C80, 0x10CF2},
+        {0x118A0, 0x118DF},
+        {0x16E40, 0x16E7F},
+        {0x1E900, 0x1E943}
+    };
+
+    private static final int NONE = -1;
+
+    private final String pattern;
+    private final StringBuilder out = new StringBuilder();
+    private final Deque<Boolean> groups = new ArrayDeque<>();
+    private int at;
+    private boolean ignoresCase;
+
+    private CaseFolding(String pattern) {
+        this.pattern = pattern;
+    }
+
+    static String writtenOut(String pattern) {
+        boolean mayIgnoreCase = pattern.contains("(?") && pattern.indexOf('i') >= 0;
+        boolean hasSuchLetters = pattern.contains("\\x") || pattern.codePoints().anyMatch(c -> c >= 'ß');
+        return mayIgnoreCase && hasSuchLetters ? new CaseFolding(pattern).write() : pattern;
+    }
+
+    private String write() {
+        while (at < pattern.length()) {
+            switch (pattern.charAt(at)) {
+                case '(' -> open();
+                case ')' -> {
+                    ignoresCase = groups.isEmpty() ? ignoresCase : groups.pop();
+                    copy(at + 1);
+                }
+                case '[' -> brackets();
+                default -> {
+                    int start = at;
+                    int letter = character();
+                    String others = letter == NONE ? "" : others(letter, letter);
+                    if (!others.isEmpty()) {
+                        out.insert(out.length() - (at - start), '[')
+                                .append(others)
+                                .append(']');
+                    }
+                }
+            }
+        }
+        return out.toString();
+    }
+
+    /** Opens a group, which may set the case flag. {@code (?i)} sets it for the rest of the enclosing group. */
+    private void open() {
+        int end = at + 1;
+        boolean ignores = ignoresCase;
+        if (pattern.startsWith("(?", at)) {
+            boolean on = true;
+            for (end = at + 2; end < pattern.length() && "imsU-".indexOf(pattern.charAt(end)) >= 0; end++) {
+                char flag = pattern.charAt(end);
+                on &= flag != '-';
+                ignores = flag == 'i' ? on : ignores;
+            }
+        }
+        if (!pattern.startsWith(")", end) || end == at + 1) {
+            groups.push(ignoresCase);
+        } else {
+            end++;
+        }
+        ignoresCase = ignores;
+        copy(end);
+    }
+
+    private void brackets() {
+        StringBuilder others = new StringBuilder();
+        copy(pattern.startsWith("[^", at) ? at + 2 : at + 1);
+        boolean first = true;
+        while (at < pattern.length() && (first || pattern.charAt(at) != ']')) {
+            first = false;
+            int named = pattern.startsWith("[:", at) ? pattern.indexOf(":]", at) : NONE;
+            if (named != NONE) {
+                copy(named + 2);
+                continue;
+            }
+            int from = character();
+            int to = from;
+            if (from != NONE && pattern.startsWith("-", at) && !pattern.startsWith("-]", at)) {
+                copy(at + 1);
+                to = character();
+            }
+            others.append(from == NONE || to == NONE ? "" : others(from, to));
+        }
+        out.append(others);
+        copy(at + 1);
+    }
+
+    /**
+     * Copies a character or an escape, and returns the character that it matches, or {@link #NONE} for a class or
+     * similar.
+     */
+    private int character() {
+        int start = at;
+        if (at >= pattern.length()) {
+            return NONE;
+        }
+        if (pattern.charAt(at) != '\\') {
+            int letter = pattern.codePointAt(at);
+            copy(at + Character.charCount(letter));
+            return letter;
+        }
+        int quoted = pattern.startsWith("\\Q", at) ? pattern.indexOf("\\E", at) : NONE;
+        int end = pattern.startsWith("\\x{", at) ? pattern.indexOf('}', at) : NONE;
+        copy(quoted != NONE ? quoted + 2 : end != NONE ? end + 1 : at + 2);
+        try {
+            return end == NONE ? NONE : Integer.parseInt(pattern, start + 3, end, 16);
+        } catch (NumberFormatException e) {
+            return NONE;
+        }
+    }
+
+    /** Returns the case variants of a range's letters, in character class syntax. */
+    private String others(int from, int to) {
+        if (!ignoresCase || to < 'ß') {
+            return "";
+        }
+        TreeSet<Integer> others = new TreeSet<>();
+        for (String same : MORE_THAN_PAIRS) {
+            if (same.codePoints().anyMatch(letter -> from <= letter && letter <= to)) {
+                same.codePoints().forEach(others::add);
+            }
+        }
+        for (int[] script : LATER_SCRIPTS) {
+            for (int letter = Math.max(from, script[0]); letter <= Math.min(to, script[1]); letter++) {
+                others.add(Character.toLowerCase(letter));
+                others.add(Character.toUpperCase(letter));
+            }
+        }
+        others.removeIf(letter -> from <= letter && letter <= to);
+        StringBuilder written = new StringBuilder();
+        others.forEach(written::appendCodePoint);
+        return written.toString();
+    }
+
+    private void copy(int end) {
+        int last = Math.min(end, pattern.length());
+        out.append(pattern, at, last);
+        at = last;
+    }
+}

@@ -1,0 +1,553 @@
+package io.davit.schema;
+
+import io.davit.model.error.ApiException;
+import io.davit.model.error.Cause;
+import io.davit.model.error.FieldPath;
+import io.davit.model.error.Quoted;
+import io.davit.model.error.Reason;
+import io.davit.model.json.Json;
+import java.math.BigDecimal;
+import java.math.BigInteger;
+import java.util.ArrayList;
+import java.util.IdentityHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * Validates one value against a schema, with Kubernetes' messages and order.
+ *
+ * <p>Checks are counted, so that if all alternatives fail, the one with the most checks is reported.
+ */
+final class ValueValidator {
+
+    /** The maximum number of value checks, which take seconds. A typical object needs thousands. */
+    private static final long MOST_VALUES = 5_000_000;
+
+    /** No integer format holds a larger value. Checked first, to avoid counting digits. */
+    private static final BigDecimal MOST_WHOLE =
+            BigDecimal.valueOf(Long.MAX_VALUE).multiply(BigDecimal.TWO);
+
+    private static final int MOST_CAUSES = 1_000;
+
+    /** The total number of characters of long enums that are printed in full. Later ones are truncated. */
+    private static final int MOST_TEXT = 4_000_000;
+
+    private static final int LONG_TEXT = 10_000;
+
+    private final FieldPath at;
+    private final boolean typesIntOrString;
+    private final Map<Schema, String> enumerations = new IdentityHashMap<>();
+    private long values;
+    private long told;
+
+    private ValueValidator(FieldPath at, boolean typesIntOrString) {
+        this.at = at;
+        this.typesIntOrString = typesIntOrString;
+    }
+
+    static List<Cause> check(FieldPath at, JsonNode value, @Nullable Correlation old, Schema schema) {
+        return new ValueValidator(at, true).value("", value, old, schema).told();
+    }
+
+    /** Validates a default value. As in Kubernetes, int-or-string accepts any type here. */
+    static List<Cause> checkDefault(FieldPath at, JsonNode value, Schema schema) {
+        return new ValueValidator(at, false).value("", value, null, schema).told();
+    }
+
+    /** The errors found, without duplicates and limited in number, and how many checks were made. */
+    private static final class Outcome {
+
+        private final Set<Cause> causes = new LinkedHashSet<>();
+        private int checks;
+        private long more;
+
+        boolean fine() {
+            return causes.isEmpty();
+        }
+
+        List<Cause> told() {
+            if (more == 0) {
+                return List.copyOf(causes);
+            }
+            List<Cause> told = new ArrayList<>(causes);
+            told.add(new Cause("FieldValueInvalid", more + " more errors were omitted", ""));
+            return told;
+        }
+
+        void add(Cause cause) {
+            if (causes.size() < MOST_CAUSES) {
+                causes.add(cause);
+            } else if (!causes.contains(cause)) {
+                more++;
+            }
+        }
+
+        void clear() {
+            causes.clear();
+            more = 0;
+        }
+    }
+
+    /** Adds the errors of another outcome. Copying them counts as work. */
+    private void join(Outcome outcome, Outcome other) {
+        other.causes.forEach(outcome::add);
+        outcome.more += other.more;
+        outcome.checks += other.checks;
+        spend(other.causes.size());
+    }
+
+    private void spend(long work) {
+        values += work;
+        if (values > MOST_VALUES) {
+            throw new ApiException(
+                    Reason.REQUEST_ENTITY_TOO_LARGE,
+                    "the object is too large to be validated: the number of its values and their schema alternatives exceeds "
+                            + MOST_VALUES);
+        }
+    }
+
+    private Outcome value(String name, JsonNode value, @Nullable Correlation old, Schema schema) {
+        spend(1);
+        Outcome outcome = new Outcome();
+        if (value.isNull()) {
+            outcome.checks++;
+            if (hasType(schema) && !schema.nullable()) {
+                wrongType(outcome, name, types(schema), "null");
+            }
+            enumeration(outcome, name, value, schema);
+        } else {
+            if (hasType(schema) || !schema.format().isEmpty()) {
+                type(outcome, name, value, schema);
+                outcome.checks += 2;
+            }
+            logic(outcome, name, value, schema);
+            outcome.checks += 2;
+            if (value.isString()) {
+                text(outcome, name, value.stringValue(), schema.constraints());
+                outcome.checks++;
+                if (Formats.known(schema.format())) {
+                    format(outcome, name, value, schema);
+                    outcome.checks++;
+                }
+            }
+            if (value.isNumber()) {
+                number(outcome, name, value, schema);
+                outcome.checks += 2;
+            }
+            if (value instanceof ArrayNode list) {
+                list(outcome, name, list, old, schema);
+                outcome.checks += 2;
+            }
+            enumeration(outcome, name, value, schema);
+            outcome.checks++;
+            if (value instanceof ObjectNode map) {
+                map(outcome, name, map, old, schema);
+                outcome.checks += 2;
+            }
+            outcome.checks++;
+        }
+        if (old != null && !outcome.fine() && old.isUnchanged()) {
+            outcome.clear();
+        }
+        return outcome;
+    }
+
+    private boolean hasType(Schema schema) {
+        return !schema.type().isEmpty() || isIntOrString(schema);
+    }
+
+    private boolean isIntOrString(Schema schema) {
+        return typesIntOrString && schema.intOrString();
+    }
+
+    private String types(Schema schema) {
+        return isIntOrString(schema) ? "integer,string" : schema.type();
+    }
+
+    private void type(Outcome outcome, String name, JsonNode value, Schema schema) {
+        String actual = typeWord(value);
+        String format = formatWord(value);
+        String wanted = Formats.supported(schema.format(), schema.type()) ? schema.format() : "";
+        boolean wantsInteger = isIntOrString(schema) || schema.type().equals("integer");
+        boolean wantsNumber = schema.type().equals("number");
+        boolean is = isIntOrString(schema)
+                ? actual.equals("integer") || actual.equals("string")
+                : schema.type().equals(actual);
+        boolean wholeFraction = actual.equals("number") && GoNumber.isWhole(value.doubleValue()) && wantsInteger;
+        boolean integerForNumber = actual.equals("integer") && wantsNumber;
+        boolean list = value.isArray();
+        if (!value.isString() && !list && !wanted.isEmpty()) {
+            if (!is && !format.equals(wanted) && !wholeFraction && !integerForNumber) {
+                wrongType(outcome, name, wanted, format);
+                return;
+            }
+        }
+        if (!wantsInteger && !wantsNumber && !wanted.isEmpty() && (value.isString() || list)) {
+            return;
+        }
+        if (hasType(schema) && !is && !wholeFraction && !integerForNumber) {
+            wrongType(outcome, name, types(schema), actual);
+        }
+    }
+
+    private static String typeWord(JsonNode value) {
+        return switch (value.getNodeType()) {
+            case OBJECT -> "object";
+            case ARRAY -> "array";
+            case STRING -> "string";
+            case BOOLEAN -> "boolean";
+            case NUMBER -> value.isIntegralNumber() ? "integer" : "number";
+            default -> "null";
+        };
+    }
+
+    private static String formatWord(JsonNode value) {
+        return value.isNumber() ? value.isIntegralNumber() ? "int64" : "float64" : "";
+    }
+
+    /**
+     * Checks {@code allOf}, {@code anyOf}, {@code oneOf} and {@code not} without the old value, because ratcheting
+     * applies only to the entire value.
+     */
+    private void logic(Outcome outcome, String name, JsonNode value, Schema schema) {
+        if (!schema.anyOf().isEmpty()) {
+            anyOf(outcome, name, value, schema.anyOf());
+        }
+        if (!schema.oneOf().isEmpty()) {
+            oneOf(outcome, name, value, schema.oneOf());
+        }
+        if (!schema.allOf().isEmpty()) {
+            allOf(outcome, name, value, schema.allOf());
+        }
+        Schema not = schema.not();
+        if (not != null && value(name, value, null, not).fine()) {
+            composite(outcome, Json.quote(name) + " must not validate the schema (not)");
+        }
+    }
+
+    private void anyOf(Outcome outcome, String name, JsonNode value, List<Schema> schemas) {
+        Outcome best = null;
+        for (Schema each : schemas) {
+            Outcome result = value(name, value, null, each);
+            if (result.fine()) {
+                join(outcome, result);
+                return;
+            }
+            if (best == null || result.checks > best.checks) {
+                best = result;
+            }
+        }
+        composite(outcome, Json.quote(name) + " must validate at least one schema (anyOf)");
+        if (best != null) {
+            join(outcome, best);
+        }
+    }
+
+    private void oneOf(Outcome outcome, String name, JsonNode value, List<Schema> schemas) {
+        Outcome best = null;
+        Outcome success = null;
+        int fine = 0;
+        for (Schema each : schemas) {
+            Outcome result = value(name, value, null, each);
+            if (result.fine()) {
+                fine++;
+                best = null;
+                success = success == null ? result : success;
+            } else if (fine == 0 && (best == null || result.checks > best.checks)) {
+                best = result;
+            }
+        }
+        if (fine == 1 && success != null) {
+            join(outcome, success);
+            return;
+        }
+        String found = fine == 0 ? "Found none valid" : "Found " + fine + " valid alternatives";
+        composite(outcome, Json.quote(name) + " must validate one and only one schema (oneOf). " + found);
+        if (best != null) {
+            join(outcome, best);
+        }
+    }
+
+    private void allOf(Outcome outcome, String name, JsonNode value, List<Schema> schemas) {
+        int fine = 0;
+        for (Schema each : schemas) {
+            Outcome result = value(name, value, null, each);
+            fine += result.fine() ? 1 : 0;
+            join(outcome, result);
+        }
+        if (fine < schemas.size()) {
+            composite(
+                    outcome,
+                    Json.quote(name) + " must validate all the schemas (allOf)"
+                            + (fine == 0 ? ". None validated" : ""));
+        }
+    }
+
+    private void text(Outcome outcome, String name, String value, Constraints limits) {
+        int length = value.codePointCount(0, value.length());
+        if (limits.maxLength() != null && length > limits.maxLength()) {
+            add(
+                    outcome,
+                    "FieldValueTooLong",
+                    name,
+                    "Too long: may not be more than " + limits.maxLength()
+                            + (limits.maxLength() == 1 ? " byte" : " bytes"));
+        } else if (limits.minLength() != null && length < limits.minLength()) {
+            invalid(outcome, name, Quoted.of(value), "should be at least " + limits.minLength() + " chars long");
+        } else if (limits.pattern() != null && !found(limits.pattern(), value)) {
+            invalid(outcome, name, Quoted.of(value), "should match '" + limits.pattern() + "'");
+        }
+    }
+
+    /** Searches for the pattern, at a cost proportional to the string's length. */
+    private boolean found(TextPattern pattern, String value) {
+        spend(value.length() / 16);
+        return pattern.foundIn(value);
+    }
+
+    private void format(Outcome outcome, String name, JsonNode value, Schema schema) {
+        if (!Formats.matches(schema.format(), value.stringValue())) {
+            String shown = Quoted.of(value.stringValue());
+            add(
+                    outcome,
+                    "FieldValueTypeInvalid",
+                    name,
+                    "Invalid value: " + shown + ": " + name + " in body must be of type " + schema.format() + ": "
+                            + shown);
+        }
+    }
+
+    /**
+     * A bound outside the range of the type or format is an error for every value, and is still compared, as a
+     * floating-point number.
+     */
+    private void number(Outcome outcome, String name, JsonNode value, Schema schema) {
+        requireFit(outcome, name, value.decimalValue(), schema, "Checked");
+        Constraints limits = schema.constraints();
+        Double factor = limits.multipleOf();
+        if (factor != null) {
+            boolean fits = requireFit(outcome, name, limit(factor), schema, "MultipleOf");
+            boolean integer = fits && areIntegers(value, factor);
+            multipleOf(outcome, name, value, factor, integer);
+        }
+        Double minimum = limits.minimum();
+        if (minimum != null) {
+            boolean fits = requireFit(outcome, name, limit(minimum), schema, "Minimum boundary");
+            boolean integer = fits && areIntegers(value, minimum);
+            int order = compare(value, minimum, integer);
+            if (limits.exclusiveMinimum() ? order <= 0 : order < 0) {
+                String words =
+                        limits.exclusiveMinimum() ? "should be greater than " : "should be greater than or equal to ";
+                invalid(outcome, name, shown(value, integer), words + text(minimum, integer));
+            }
+        }
+        Double maximum = limits.maximum();
+        if (maximum != null) {
+            boolean fits = requireFit(outcome, name, limit(maximum), schema, "Maximum boundary");
+            boolean integer = fits && areIntegers(value, maximum);
+            int order = compare(value, maximum, integer);
+            if (limits.exclusiveMaximum() ? order >= 0 : order > 0) {
+                String words = limits.exclusiveMaximum() ? "should be less than " : "should be less than or equal to ";
+                invalid(outcome, name, shown(value, integer), words + text(maximum, integer));
+            }
+        }
+    }
+
+    private void multipleOf(Outcome outcome, String name, JsonNode value, double factor, boolean integer) {
+        String shown = text(factor, integer);
+        if (integer ? (long) factor <= 0 : factor <= 0) {
+            String words = "factor MultipleOf declared for " + name + " must be positive: " + shown;
+            add(outcome, "FieldValueInvalid", name, "Invalid value: " + shown + ": " + words);
+        } else if (!isMultiple(value, factor, integer)) {
+            invalid(outcome, name, shown(value, integer), "should be a multiple of " + shown);
+        }
+    }
+
+    /** Returns whether the type and format can represent a number exactly, and reports an error if not. */
+    private boolean requireFit(Outcome outcome, String name, BigDecimal number, Schema schema, String what) {
+        boolean fits = fits(number, schema);
+        if (!fits) {
+            String format = schema.format().isEmpty() ? " (default format)" : " with format " + schema.format();
+            composite(outcome, what + " value must be of type " + schema.type() + format + " in " + name);
+        }
+        return fits;
+    }
+
+    private static boolean fits(BigDecimal number, Schema schema) {
+        if (schema.type().equals("integer")) {
+            boolean whole = number.signum() == 0 || number.stripTrailingZeros().scale() <= 0;
+            return whole
+                    && number.abs().compareTo(MOST_WHOLE) <= 0
+                    && number.toBigInteger().bitLength() < (schema.format().equals("int32") ? 32 : 64);
+        }
+        return !schema.format().startsWith("float") || Math.abs(number.doubleValue()) <= Float.MAX_VALUE;
+    }
+
+    private static boolean isMultiple(JsonNode value, double factor, boolean integer) {
+        if (integer) {
+            BigInteger whole = value.bigIntegerValue();
+            return whole.mod(BigInteger.valueOf((long) factor)).signum() == 0;
+        }
+        double number = value.doubleValue();
+        return GoNumber.isWhole(factor < 1 ? 1 / factor * number : number / factor);
+    }
+
+    private static int compare(JsonNode value, double limit, boolean integer) {
+        return integer
+                ? value.bigIntegerValue().compareTo(BigInteger.valueOf((long) limit))
+                : Double.compare(value.doubleValue() + 0.0, limit + 0.0);
+    }
+
+    /** Returns whether to compare as integers, which truncates a fractional limit. */
+    private static boolean areIntegers(JsonNode value, double limit) {
+        return value.isIntegralNumber() && Math.abs(limit) < 0x1p63;
+    }
+
+    private static BigDecimal limit(double limit) {
+        return BigDecimal.valueOf(limit);
+    }
+
+    private static String text(double limit, boolean integer) {
+        return integer ? Long.toString((long) limit) : GoNumber.text(limit);
+    }
+
+    private static String shown(JsonNode value, boolean integer) {
+        return integer ? GoNumber.text(value) : GoNumber.text(value.doubleValue());
+    }
+
+    private void list(Outcome outcome, String name, ArrayNode list, @Nullable Correlation old, Schema schema) {
+        Schema items = schema.items();
+        if (items != null) {
+            for (int i = 0; i < list.size(); i++) {
+                Correlation was = old == null ? null : old.index(i);
+                join(outcome, value(name + "[" + i + "]", list.get(i), was, items));
+            }
+        }
+        Constraints limits = schema.constraints();
+        if (limits.minItems() != null && list.size() < limits.minItems()) {
+            invalid(outcome, name, list.size(), "should have at least " + limits.minItems() + " items");
+        }
+        if (limits.maxItems() != null && list.size() > limits.maxItems()) {
+            tooMany(outcome, name, list.size(), limits.maxItems());
+        }
+    }
+
+    private void map(Outcome outcome, String name, ObjectNode map, @Nullable Correlation old, Schema schema) {
+        Constraints limits = schema.constraints();
+        if (limits.minProperties() != null && map.size() < limits.minProperties()) {
+            invalid(outcome, name, map.size(), "should have at least " + limits.minProperties() + " properties");
+        }
+        if (limits.maxProperties() != null && map.size() > limits.maxProperties()) {
+            tooMany(outcome, name, map.size(), limits.maxProperties());
+        }
+        Schema others = schema.additionalProperties();
+        boolean closed = Boolean.FALSE.equals(schema.additionalPropertiesAllowed());
+        for (Map.Entry<String, JsonNode> member : map.properties()) {
+            String key = member.getKey();
+            if (schema.property(key) != null) {
+                continue;
+            }
+            if (closed) {
+                String words = name + "." + key + " in body is a forbidden property";
+                add(outcome, "FieldValueInvalid", name, "Invalid value: " + Quoted.of(key) + ": " + words);
+            } else if (others != null) {
+                join(outcome, value(name + "." + key, member.getValue(), member(old, name, key), others));
+            }
+        }
+        schema.properties().forEach((key, property) -> {
+            JsonNode value = map.get(key);
+            if (value != null) {
+                String below = name.isEmpty() ? key : name + "." + key;
+                join(outcome, value(below, value, member(old, name, key), property));
+            }
+        });
+        for (String key : schema.required()) {
+            if (!map.has(key)) {
+                add(outcome, "FieldValueRequired", name + "." + key, "Required value");
+            }
+        }
+    }
+
+    /**
+     * Returns a field's correlation. {@code apiVersion} and {@code kind} have none, because both objects were converted
+     * to the same values.
+     */
+    private @Nullable Correlation member(@Nullable Correlation old, String name, String key) {
+        boolean type = name.isEmpty() && (key.equals("apiVersion") || key.equals("kind"));
+        return old == null || type ? null : old.key(key);
+    }
+
+    private void enumeration(Outcome outcome, String name, JsonNode value, Schema schema) {
+        if (schema.enumeration().isEmpty() || schema.enumerates(value)) {
+            return;
+        }
+        spend(schema.enumeration().size() / 16);
+        String shown = value.isNumber() ? GoNumber.text(value) : Quoted.value(Json.sorted(value));
+        add(
+                outcome,
+                "FieldValueNotSupported",
+                name,
+                "Unsupported value: " + shown + ": supported values: " + enumerationText(schema));
+    }
+
+    /** Formats an enum for an error, truncating it once the total output is too long. */
+    private String enumerationText(Schema schema) {
+        String all = enumerations.computeIfAbsent(
+                schema,
+                each -> each.enumeration().stream()
+                        .map(value -> Json.quote(allowed(value)))
+                        .collect(Collectors.joining(", ")));
+        if (all.length() <= LONG_TEXT) {
+            return all;
+        }
+        told += all.length();
+        return told > MOST_TEXT && told > all.length() ? all.substring(0, LONG_TEXT) + "..." : all;
+    }
+
+    private static String allowed(JsonNode value) {
+        if (value.isString()) {
+            return value.stringValue();
+        }
+        String text = Json.text(value);
+        return value.isNumber() ? text.toLowerCase(Locale.ROOT) : text;
+    }
+
+    private void wrongType(Outcome outcome, String name, String wanted, String actual) {
+        String shown = Json.quote(actual);
+        add(
+                outcome,
+                "FieldValueTypeInvalid",
+                name,
+                "Invalid value: " + shown + ": " + name + " in body must be of type " + wanted + ": " + shown);
+    }
+
+    private void invalid(Outcome outcome, String name, Object shown, String words) {
+        add(outcome, "FieldValueInvalid", name, "Invalid value: " + shown + ": " + name + " in body " + words);
+    }
+
+    private void tooMany(Outcome outcome, String name, int actual, long max) {
+        String items = max == 1 ? " item" : " items";
+        add(outcome, "FieldValueTooMany", name, "Too many: " + actual + ": must have at most " + max + items);
+    }
+
+    /** Reports an error about the value as a whole, at the path where validation began. */
+    private void composite(Outcome outcome, String words) {
+        outcome.add(new Cause("FieldValueInvalid", "Invalid value: \"\": " + words, at.toString()));
+    }
+
+    private void add(Outcome outcome, String reason, String name, String message) {
+        String below = name.startsWith(".") ? name.substring(1) : name;
+        String field = at.isRoot()
+                ? below.isEmpty() ? at.toString() : below
+                : below.isEmpty() ? at.toString() : at + "." + below;
+        outcome.add(new Cause(reason, message, field));
+    }
+}

@@ -1,0 +1,58 @@
+package io.davit.generator.build;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.davit.generator.yaml.Yaml;
+import io.davit.model.text.YamlTabs;
+import io.fabric8.kubernetes.api.model.apiextensions.v1.CustomResourceDefinition;
+import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** Reads and writes CRD files, named as fabric8 and java-operator-sdk expect: {@code webpages.example.com-v1.yml}. */
+final class CrdFiles {
+
+    private static final String MADE = "# Made from classes by Davit: change those.\n";
+    private static final String END = "-v1.yml";
+
+    private CrdFiles() {}
+
+    static Map<String, String> of(Collection<CustomResourceDefinition> definitions) {
+        Map<String, String> files = new TreeMap<>();
+        definitions.forEach(
+                definition -> files.put(definition.getMetadata().getName() + END, MADE + Yaml.of(definition)));
+        return files;
+    }
+
+    /** Returns whether a file was written by an earlier run of the generator. */
+    static boolean isMade(String name, String text) {
+        return name.endsWith(END) && text.startsWith(MADE);
+    }
+
+    /**
+     * @param files file contents by name; files that are not YAML are skipped
+     */
+    static List<CustomResourceDefinition> read(Map<String, String> files) {
+        KubernetesSerialization yaml = new KubernetesSerialization(new ObjectMapper(), false);
+        return files.entrySet().stream()
+                .filter(file -> file.getKey().endsWith(".yml") || file.getKey().endsWith(".yaml"))
+                .map(file -> read(file.getKey(), file.getValue(), yaml))
+                .toList();
+    }
+
+    private static CustomResourceDefinition read(String name, String text, KubernetesSerialization yaml) {
+        try {
+            CustomResourceDefinition definition =
+                    yaml.unmarshal(YamlTabs.toSpaces(text), CustomResourceDefinition.class);
+            if (definition.getKind().equals("CustomResourceDefinition") && definition.getSpec() != null) {
+                return definition;
+            }
+        } catch (RuntimeException e) {
+            // Not a CRD; reported below.
+        }
+        throw new IllegalArgumentException(
+                "%s: not a CustomResourceDefinition; a baseline must contain the CRDs of the last release, one per file"
+                        .formatted(name));
+    }
+}

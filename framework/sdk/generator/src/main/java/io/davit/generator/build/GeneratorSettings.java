@@ -1,0 +1,97 @@
+package io.davit.generator.build;
+
+import io.davit.generator.chart.Application;
+import io.davit.generator.chart.KubeVersion;
+import java.io.File;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The generator's inputs and outputs, passed as named strings so that any build tool can supply them.
+ *
+ * @param classes class directories and JARs to scan
+ * @param libraries additional ones, scanned only for operators; kinds that none of those reconciles do not belong to
+ *     the application
+ * @param definitions the output directory for CRDs, one file each
+ * @param chart the output directory for the Helm chart
+ * @param additions the project's own chart files, which may replace generated ones
+ * @param rights the file of permissions recorded by tests
+ * @param baseline the CRDs of the previous release
+ * @param update whether to rewrite the baseline
+ */
+record GeneratorSettings(
+        List<Path> classes,
+        List<Path> libraries,
+        @Nullable Path definitions,
+        @Nullable Path chart,
+        @Nullable Path additions,
+        @Nullable Path rights,
+        @Nullable Path baseline,
+        boolean update,
+        Application application) {
+
+    private static final Set<String> KNOWN = Set.of(
+            "classes",
+            "libraries",
+            "definitions",
+            "chart",
+            "additions",
+            "rights",
+            "baseline",
+            "update",
+            "name",
+            "version",
+            "description",
+            "image",
+            "kubeVersion");
+
+    static GeneratorSettings of(Map<String, String> given, ClassLoader loader) {
+        refuseUnknown(given);
+        String name = given.getOrDefault("name", "operator");
+        return new GeneratorSettings(
+                paths(given, "classes"),
+                paths(given, "libraries"),
+                path(given, "definitions"),
+                path(given, "chart"),
+                path(given, "additions"),
+                path(given, "rights"),
+                path(given, "baseline"),
+                Boolean.parseBoolean(given.get("update")),
+                new Application(
+                        name,
+                        given.getOrDefault("version", "0.0.0"),
+                        given.getOrDefault("description", ""),
+                        given.getOrDefault("image", name),
+                        WebServer.isIn(loader),
+                        WebServer.servesMetrics(loader),
+                        given.containsKey("kubeVersion")
+                                ? KubeVersion.parse(given.get("kubeVersion"))
+                                : KubeVersion.OLDEST));
+    }
+
+    private static void refuseUnknown(Map<String, String> given) {
+        Set<String> unknown = new TreeSet<>(given.keySet());
+        unknown.removeAll(KNOWN);
+        if (!unknown.isEmpty()) {
+            throw new IllegalArgumentException("unknown setting %s; known settings are %s"
+                    .formatted(String.join(", ", unknown), String.join(", ", new TreeSet<>(KNOWN))));
+        }
+    }
+
+    private static List<Path> paths(Map<String, String> given, String name) {
+        return Arrays.stream(given.getOrDefault(name, "").split(File.pathSeparator))
+                .filter(path -> !path.isEmpty())
+                .map(Path::of)
+                .toList();
+    }
+
+    private static @Nullable Path path(Map<String, String> given, String name) {
+        String value = given.get(name);
+        return value == null ? null : Path.of(value);
+    }
+}

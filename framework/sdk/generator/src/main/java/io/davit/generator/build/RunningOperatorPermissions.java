@@ -1,0 +1,65 @@
+package io.davit.generator.build;
+
+import io.davit.generator.josdk.Reconcilers;
+import io.davit.generator.rbac.Permission;
+import io.davit.generator.rbac.RbacGenerator;
+import io.davit.operator.Operator;
+import java.net.URISyntaxException;
+import java.net.URL;
+import java.nio.file.Path;
+import java.security.CodeSource;
+import java.util.Collection;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
+
+/**
+ * Computes the permissions of an application when only some of its operators run, as in a test: those that its chart
+ * grants, minus those that only the other operators need.
+ */
+public final class RunningOperatorPermissions {
+
+    private static final Map<Path, List<Class<?>>> FOUND = new ConcurrentHashMap<>();
+
+    private RunningOperatorPermissions() {}
+
+    /**
+     * Returns the permissions unmerged, each with a single reason.
+     *
+     * @param running the operators and reconcilers; other classes in the same directories and JARs may add permissions
+     *     with {@code @RbacRule}
+     */
+    public static List<Permission> of(Collection<? extends Class<?>> running) {
+        Set<Class<?>> classes = new LinkedHashSet<>(running);
+        running.stream()
+                .flatMap(type -> home(type).stream().flatMap(home -> classesIn(home, type.getClassLoader())))
+                .filter(type -> !isOperator(type))
+                .forEach(classes::add);
+        return RbacGenerator.each(classes, warning -> {});
+    }
+
+    private static boolean isOperator(Class<?> type) {
+        return type.isAnnotationPresent(Operator.class)
+                || Reconcilers.resourceOf(type).isPresent();
+    }
+
+    private static Stream<Class<?>> classesIn(Path home, ClassLoader loader) {
+        return FOUND.computeIfAbsent(home, any -> ClassFinder.inLibraries(List.of(home), loader)).stream();
+    }
+
+    private static Optional<Path> home(Class<?> type) {
+        CodeSource source = type.getProtectionDomain().getCodeSource();
+        URL place = source == null ? null : source.getLocation();
+        try {
+            return place == null || !place.getProtocol().equals("file")
+                    ? Optional.empty()
+                    : Optional.of(Path.of(place.toURI()));
+        } catch (URISyntaxException e) {
+            return Optional.empty();
+        }
+    }
+}

@@ -1,0 +1,64 @@
+package io.davit.generator.build;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.CharacterCodingException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.BiPredicate;
+import java.util.stream.Stream;
+
+/** A directory of text files. */
+record TextFileDirectory(Path path) {
+
+    /** Returns all files by slash-separated path, or none if the directory does not exist. */
+    Map<String, String> read() {
+        Map<String, String> texts = new TreeMap<>();
+        if (!Files.isDirectory(path)) {
+            return texts;
+        }
+        try (Stream<Path> files = Files.walk(path)) {
+            for (Path file : files.filter(Files::isRegularFile).toList()) {
+                texts.put(path.relativize(file).toString().replace('\\', '/'), text(file));
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot read " + path, e);
+        }
+        return texts;
+    }
+
+    private static String text(Path file) throws IOException {
+        try {
+            return Files.readString(file);
+        } catch (CharacterCodingException e) {
+            throw new IllegalArgumentException(file + " is not valid UTF-8 text", e);
+        }
+    }
+
+    /**
+     * Updates the files. Unchanged files are not rewritten, so that later build steps see no change.
+     *
+     * @param ours selects, by path and content, the files to delete if they are not among the new ones
+     */
+    void write(Map<String, String> texts, BiPredicate<String, String> ours) {
+        Map<String, String> present = read();
+        try {
+            for (Map.Entry<String, String> text : texts.entrySet()) {
+                if (!text.getValue().equals(present.remove(text.getKey()))) {
+                    Path file = path.resolve(text.getKey());
+                    Files.createDirectories(file.getParent());
+                    Files.writeString(file, text.getValue());
+                }
+            }
+            for (Map.Entry<String, String> left : present.entrySet()) {
+                if (ours.test(left.getKey(), left.getValue())) {
+                    Files.delete(path.resolve(left.getKey()));
+                }
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot write to " + path, e);
+        }
+    }
+}

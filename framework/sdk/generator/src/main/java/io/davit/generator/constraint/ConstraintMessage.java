@@ -1,0 +1,43 @@
+package io.davit.generator.constraint;
+
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/** Resolves the violation message of a constraint. */
+final class ConstraintMessage {
+
+    private static final Pattern PARAMETER = Pattern.compile("\\$?\\{([^{}]*)}");
+
+    /** Default messages for constraints whose regular expression would not explain the problem. */
+    private static final Map<String, String> USUAL =
+            Map.of("NotBlank", "must not be blank", "Email", "must be an e-mail address");
+
+    private ConstraintMessage() {}
+
+    /**
+     * Returns the interpolated custom message, such as {@code at most {max} ports}, or null for the API server's
+     * default message.
+     */
+    static @Nullable String of(AnnotationAttributes constraint) {
+        String own = own(constraint);
+        return own == null ? USUAL.get(constraint.type().getSimpleName()) : own;
+    }
+
+    private static @Nullable String own(AnnotationAttributes constraint) {
+        if (!(constraint.values().get("message") instanceof String text) || text.isBlank()) {
+            return null;
+        }
+        StringBuilder filled = new StringBuilder();
+        Matcher parameter = PARAMETER.matcher(text);
+        while (parameter.find()) {
+            Object value = constraint.values().get(parameter.group(1));
+            if (value == null || parameter.group().startsWith("$")) {
+                return null;
+            }
+            parameter.appendReplacement(filled, Matcher.quoteReplacement(value.toString()));
+        }
+        return parameter.appendTail(filled).toString().replaceAll("\\s+", " ").strip();
+    }
+}

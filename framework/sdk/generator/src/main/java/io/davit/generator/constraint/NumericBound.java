@@ -1,0 +1,56 @@
+package io.davit.generator.constraint;
+
+import io.fabric8.kubernetes.api.model.apiextensions.v1.JSONSchemaProps;
+import java.math.BigDecimal;
+import java.math.RoundingMode;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A lower or upper bound of a number. For integers the bound is an inclusive integer.
+ *
+ * @param exclusive whether the value itself is out of range
+ */
+record NumericBound(BigDecimal value, boolean exclusive, boolean integer) {
+
+    static NumericBound from(BigDecimal value, boolean inclusive, boolean integer) {
+        if (!integer) {
+            return new NumericBound(value, !inclusive, false);
+        }
+        BigDecimal whole = value.setScale(0, RoundingMode.CEILING);
+        boolean next = !inclusive && whole.compareTo(value) == 0;
+        return new NumericBound(next ? whole.add(BigDecimal.ONE) : whole, false, true);
+    }
+
+    static NumericBound to(BigDecimal value, boolean inclusive, boolean integer) {
+        NumericBound mirrored = from(value.negate(), inclusive, integer);
+        return new NumericBound(mirrored.value().negate(), mirrored.exclusive(), integer);
+    }
+
+    void asMinimum(JSONSchemaProps schema) {
+        double rounded = value.doubleValue();
+        double least = new BigDecimal(rounded).compareTo(value) > 0 ? Math.nextDown(rounded) : rounded;
+        if (isNarrower(schema.getMinimum(), schema.getMinimum() == null ? 0 : least - schema.getMinimum())) {
+            schema.setMinimum(least);
+            schema.setExclusiveMinimum(exclusive ? true : null);
+        }
+    }
+
+    void asMaximum(JSONSchemaProps schema) {
+        double rounded = value.doubleValue();
+        double most = new BigDecimal(rounded).compareTo(value) < 0 ? Math.nextUp(rounded) : rounded;
+        if (isNarrower(schema.getMaximum(), schema.getMaximum() == null ? 0 : schema.getMaximum() - most)) {
+            schema.setMaximum(most);
+            schema.setExclusiveMaximum(exclusive ? true : null);
+        }
+    }
+
+    private boolean isNarrower(@Nullable Double present, double by) {
+        return present == null || by > 0 || (by == 0 && exclusive);
+    }
+
+    /** Returns the bound as a CEL literal, in which a double needs a decimal point. */
+    String literal() {
+        String plain = value.stripTrailingZeros().toPlainString();
+        return integer || plain.contains(".") ? plain : plain + ".0";
+    }
+}

@@ -1,0 +1,143 @@
+package io.davit.generator.constraint;
+
+import com.fasterxml.jackson.databind.node.BooleanNode;
+import io.fabric8.kubernetes.api.model.apiextensions.v1.JSONSchemaProps;
+import io.fabric8.kubernetes.api.model.apiextensions.v1.ValidationRule;
+import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.BinaryOperator;
+import org.jspecify.annotations.Nullable;
+
+/** Writes limits into a schema. If several apply to one value, the strictest wins. */
+final class SchemaKeywords {
+
+    /** A rule with a longer regular expression could exceed the API server's cost limit. */
+    private static final int LONGEST_IN_RULE = 100;
+
+    private final JSONSchemaProps schema;
+    private final String type;
+    private final boolean rules;
+
+    /**
+     * @param rules whether a constraint with a message may become a CEL rule
+     */
+    SchemaKeywords(JSONSchemaProps schema, boolean rules) {
+        this.schema = schema;
+        this.type = Objects.requireNonNullElse(schema.getType(), "");
+        this.rules = rules;
+    }
+
+    /** Adds the constraint, or returns the reason why the API server cannot enforce it. */
+    Optional<String> add(Constraint constraint) {
+        String message = rules ? constraint.message() : null;
+        return switch (constraint.limit()) {
+            case Limit.Present() -> Optional.empty();
+            case Limit.Size(long min, long max) -> size(min > 0 ? min : null, max < Long.MAX_VALUE ? max : null);
+            case Limit.AtLeast(BigDecimal value, boolean inclusive) -> atLeast(value, inclusive, message);
+            case Limit.AtMost(BigDecimal value, boolean inclusive) -> atMost(value, inclusive, message);
+            case Limit.Equal(boolean value) -> equal(value);
+            case Limit.Matches(String expression) -> matches(expression, message);
+            case Limit.Unchecked(String why) -> Optional.of(why);
+        };
+    }
+
+    private Optional<String> size(@Nullable Long min, @Nullable Long max) {
+        switch (type) {
+            case "string" -> {
+                schema.setMinLength(narrower(schema.getMinLength(), min, Math::max));
+                schema.setMaxLength(narrower(schema.getMaxLength(), max, Math::min));
+            }
+            case "array" -> {
+                schema.setMinItems(narrower(schema.getMinItems(), min, Math::max));
+                schema.setMaxItems(narrower(schema.getMaxItems(), max, Math::min));
+            }
+            case "object" -> {
+                schema.setMinProperties(narrower(schema.getMinProperties(), min, Math::max));
+                schema.setMaxProperties(narrower(schema.getMaxProperties(), max, Math::min));
+            }
+            default -> {
+                return Optional.of("the value is not a string, list or map");
+            }
+        }
+        return Optional.empty();
+    }
+
+    private static @Nullable Long narrower(@Nullable Long one, @Nullable Long other, BinaryOperator<Long> choice) {
+        if (one == null || other == null) {
+            return one == null ? other : one;
+        }
+        return choice.apply(one, other);
+    }
+
+    private Optional<String> atLeast(BigDecimal value, boolean inclusive, @Nullable String message) {
+        if (isNoNumber()) {
+            return Optional.of("the value is not a number");
+        }
+        NumericBound numericBound = NumericBound.from(value, inclusive, type.equals("integer"));
+        if (message == null) {
+            numericBound.asMinimum(schema);
+        } else {
+            rule("self %s %s".formatted(numericBound.exclusive() ? ">" : ">=", numericBound.literal()), message);
+        }
+        return Optional.empty();
+    }
+
+    private Optional<String> atMost(BigDecimal value, boolean inclusive, @Nullable String message) {
+        if (isNoNumber()) {
+            return Optional.of("the value is not a number");
+        }
+        NumericBound numericBound = NumericBound.to(value, inclusive, type.equals("integer"));
+        if (message == null) {
+            numericBound.asMaximum(schema);
+        } else {
+            rule("self %s %s".formatted(numericBound.exclusive() ? "<" : "<=", numericBound.literal()), message);
+        }
+        return Optional.empty();
+    }
+
+    private boolean isNoNumber() {
+        return !type.equals("integer") && !type.equals("number");
+    }
+
+    private Optional<String> equal(boolean value) {
+        if (!type.equals("boolean")) {
+            return Optional.of("the value is not a boolean");
+        }
+        schema.setEnum(List.of(BooleanNode.valueOf(value)));
+        return Optional.empty();
+    }
+
+    private Optional<String> matches(String expression, @Nullable String message) {
+        if (!type.equals("string") || schema.getFormat() != null) {
+            return Optional.of("the value is not a plain string");
+        }
+        if (message != null && expression.length() <= LONGEST_IN_RULE) {
+            rule("self.matches(" + quoted(expression) + ")", message);
+        } else if (schema.getPattern() == null) {
+            schema.setPattern(expression);
+        } else if (!schema.getPattern().equals(expression)) {
+            JSONSchemaProps further = new JSONSchemaProps();
+            further.setPattern(expression);
+            List<JSONSchemaProps> all = new ArrayList<>(schema.getAllOf());
+            all.add(further);
+            schema.setAllOf(all);
+        }
+        return Optional.empty();
+    }
+
+    private static String quoted(String text) {
+        return "'" + text.replace("\\", "\\\\").replace("'", "\\'") + "'";
+    }
+
+    private void rule(String expression, String message) {
+        ValidationRule rule = new ValidationRule();
+        rule.setRule(expression);
+        rule.setMessage(message);
+        List<ValidationRule> all = new ArrayList<>(schema.getXKubernetesValidations());
+        all.add(rule);
+        schema.setXKubernetesValidations(all);
+    }
+}

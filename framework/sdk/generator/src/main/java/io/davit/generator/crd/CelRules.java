@@ -1,0 +1,35 @@
+package io.davit.generator.crd;
+
+import io.fabric8.generator.annotation.ValidationRule;
+import io.fabric8.kubernetes.api.model.apiextensions.v1.JSONSchemaProps;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Reads the CEL validation rules that a class declares. */
+final class CelRules {
+
+    private CelRules() {}
+
+    static void add(JSONSchemaProps schema, Stream<ValidationRule> written) {
+        List<io.fabric8.kubernetes.api.model.apiextensions.v1.ValidationRule> all =
+                new ArrayList<>(schema.getXKubernetesValidations());
+        written.map(CelRules::rule).filter(rule -> !all.contains(rule)).forEach(all::add);
+        schema.setXKubernetesValidations(all);
+    }
+
+    private static io.fabric8.kubernetes.api.model.apiextensions.v1.ValidationRule rule(ValidationRule written) {
+        return new io.fabric8.kubernetes.api.model.apiextensions.v1.ValidationRule(
+                given(written.fieldPath()),
+                given(written.message()),
+                given(written.messageExpression()),
+                written.optionalOldSelf() ? true : null,
+                given(written.reason()),
+                written.value());
+    }
+
+    private static @Nullable String given(String text) {
+        return text.isEmpty() ? null : text;
+    }
+}

@@ -1,0 +1,137 @@
+package io.davit.generator.crd;
+
+import io.fabric8.crd.generator.annotation.Annotations;
+import io.fabric8.crd.generator.annotation.Labels;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.Namespaced;
+import io.fabric8.kubernetes.api.model.apiextensions.v1.CustomResourceDefinition;
+import io.fabric8.kubernetes.api.model.apiextensions.v1.CustomResourceDefinitionBuilder;
+import io.fabric8.kubernetes.api.model.apiextensions.v1.CustomResourceDefinitionVersion;
+import io.fabric8.kubernetes.client.CustomResource;
+import io.fabric8.kubernetes.client.utils.KubernetesVersionPriority;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/** Builds one CRD from the classes that are versions of the same kind. */
+final class CrdReader {
+
+    private final List<String> mistakes = new ArrayList<>();
+    private final VersionReader versions;
+
+    CrdReader(Consumer<String> warnings) {
+        versions = new VersionReader(new Diagnostics(mistakes, warnings));
+    }
+
+    List<CustomResourceDefinition> read(List<Class<?>> kinds) {
+        kinds.forEach(this::checkName);
+        if (!mistakes.isEmpty()) {
+            throw new CrdGenerationException(mistakes);
+        }
+        Map<String, List<Class<?>>> byName = new TreeMap<>();
+        kinds.forEach(kind -> byName.computeIfAbsent(CustomResource.getCRDName(kind), name -> new ArrayList<>())
+                .add(kind));
+        byName.forEach(this::check);
+        List<CustomResourceDefinition> made =
+                byName.values().stream().map(this::definition).toList();
+        if (!mistakes.isEmpty()) {
+            throw new CrdGenerationException(mistakes);
+        }
+        return made;
+    }
+
+    private void checkName(Class<?> kind) {
+        if (HasMetadata.getGroup(kind) == null || HasMetadata.getVersion(kind) == null) {
+            mistakes.add(
+                    "%s has no group or version; add @Group(\"example.com\") with a domain that you own, and @Version(\"v1\")"
+                            .formatted(kind.getSimpleName()));
+        }
+    }
+
+    private void check(String name, List<Class<?>> kinds) {
+        same(name, kinds, "kind", HasMetadata::getKind);
+        same(name, kinds, "singular", HasMetadata::getSingular);
+        same(name, kinds, "scope", CrdReader::scope);
+        Map<String, List<Class<?>>> named = kinds.stream().collect(Collectors.groupingBy(HasMetadata::getVersion));
+        named.forEach((version, classes) -> {
+            if (classes.size() > 1) {
+                mistakes.add("%s: %s are all %s; give each its own @Version".formatted(name, simple(classes), version));
+            }
+        });
+        List<Class<?>> stored =
+                kinds.stream().filter(CustomResource::getStorage).toList();
+        if (stored.size() != 1) {
+            mistakes.add(
+                    stored.isEmpty()
+                            ? "%s: no storage version; set @Version(storage = true) on one of %s"
+                                    .formatted(name, simple(kinds))
+                            : "%s: %s are all storage versions; set @Version(storage = false) on all but one"
+                                    .formatted(name, simple(stored)));
+        }
+    }
+
+    private void same(String name, List<Class<?>> kinds, String what, Function<Class<?>, String> of) {
+        Map<String, List<Class<?>>> values =
+                kinds.stream().collect(Collectors.groupingBy(of, TreeMap::new, Collectors.toList()));
+        if (values.size() > 1) {
+            mistakes.add("%s: its versions differ in their %s: %s"
+                    .formatted(
+                            name,
+                            what,
+                            values.entrySet().stream()
+                                    .map(each -> each.getKey() + " (" + simple(each.getValue()) + ")")
+                                    .collect(Collectors.joining(", "))));
+        }
+    }
+
+    private static String simple(List<Class<?>> classes) {
+        return classes.stream().map(Class::getSimpleName).sorted().collect(Collectors.joining(" and "));
+    }
+
+    private static String scope(Class<?> kind) {
+        return Namespaced.class.isAssignableFrom(kind) ? "Namespaced" : "Cluster";
+    }
+
+    private CustomResourceDefinition definition(List<Class<?>> kinds) {
+        Class<?> main =
+                kinds.stream().filter(CustomResource::getStorage).findFirst().orElse(kinds.getFirst());
+        List<CustomResourceDefinitionVersion> read =
+                kinds.stream().map(versions::read).toList();
+        return new CustomResourceDefinitionBuilder()
+                .withNewMetadata()
+                .withName(CustomResource.getCRDName(main))
+                .withAnnotations(pairs(main.getAnnotation(Annotations.class), Annotations::value))
+                .withLabels(pairs(main.getAnnotation(Labels.class), Labels::value))
+                .endMetadata()
+                .withNewSpec()
+                .withScope(scope(main))
+                .withGroup(HasMetadata.getGroup(main))
+                .withNewNames()
+                .withKind(HasMetadata.getKind(main))
+                .withPlural(HasMetadata.getPlural(main))
+                .withSingular(HasMetadata.getSingular(main))
+                .withShortNames(CustomResource.getShortNames(main))
+                .withCategories(CustomResource.getCategories(main))
+                .endNames()
+                .withVersions(KubernetesVersionPriority.sortByPriority(read, CustomResourceDefinitionVersion::getName))
+                .endSpec()
+                .build();
+    }
+
+    private static <A> Map<String, String> pairs(
+            @org.jspecify.annotations.Nullable A annotation, Function<A, String[]> values) {
+        Map<String, String> pairs = new LinkedHashMap<>();
+        if (annotation != null) {
+            Arrays.stream(values.apply(annotation))
+                    .map(each -> each.split("=", 2))
+                    .forEach(pair -> pairs.put(pair[0].trim(), pair.length == 1 ? "" : pair[1].trim()));
+        }
+        return pairs;
+    }
+}

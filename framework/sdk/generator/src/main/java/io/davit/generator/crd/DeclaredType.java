@@ -1,0 +1,62 @@
+package io.davit.generator.crd;
+
+import com.fasterxml.jackson.databind.BeanProperty;
+import com.fasterxml.jackson.databind.JavaType;
+import java.lang.annotation.Annotation;
+import java.lang.reflect.AnnotatedElement;
+import java.lang.reflect.AnnotatedParameterizedType;
+import java.lang.reflect.AnnotatedType;
+import java.lang.reflect.Field;
+import java.lang.reflect.Method;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A type with the annotations on its type arguments, as in {@code List<@NotBlank String>}.
+ *
+ * @param source the declared type, or null if it is unknown
+ */
+record DeclaredType(JavaType type, @Nullable AnnotatedType source) {
+
+    static DeclaredType of(BeanProperty property) {
+        AnnotatedElement member = property.getMember().getAnnotated();
+        return new DeclaredType(
+                property.getType(),
+                switch (member) {
+                    case Field field -> field.getAnnotatedType();
+                    case Method method -> method.getAnnotatedReturnType();
+                    default -> null;
+                });
+    }
+
+    Class<?> raw() {
+        return type.getRawClass();
+    }
+
+    /** Returns the element type, or the value type of a map. */
+    DeclaredType content() {
+        JavaType content = type.isContainerType() || type.isReferenceType()
+                ? type.getContentType()
+                : type.containedTypeOrUnknown(0);
+        return new DeclaredType(content, argument(type.isMapLikeType() ? 1 : 0));
+    }
+
+    /** Returns the key type of a map. */
+    DeclaredType key() {
+        return new DeclaredType(type.getKeyType(), argument(0));
+    }
+
+    private @Nullable AnnotatedType argument(int index) {
+        if (source instanceof java.lang.reflect.AnnotatedArrayType array) {
+            return array.getAnnotatedGenericComponentType();
+        }
+        return source instanceof AnnotatedParameterizedType generic
+                        && generic.getAnnotatedActualTypeArguments().length > index
+                ? generic.getAnnotatedActualTypeArguments()[index]
+                : null;
+    }
+
+    List<Annotation> annotations() {
+        return source == null ? List.of() : List.of(source.getAnnotations());
+    }
+}

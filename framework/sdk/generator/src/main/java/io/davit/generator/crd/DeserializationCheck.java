@@ -1,0 +1,161 @@
+package io.davit.generator.crd;
+
+import com.fasterxml.jackson.annotation.JsonTypeInfo;
+import com.fasterxml.jackson.databind.BeanDescription;
+import com.fasterxml.jackson.databind.BeanProperty;
+import com.fasterxml.jackson.databind.DeserializationConfig;
+import com.fasterxml.jackson.databind.DeserializationContext;
+import com.fasterxml.jackson.databind.JavaType;
+import com.fasterxml.jackson.databind.JsonDeserializer;
+import com.fasterxml.jackson.databind.JsonMappingException;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.annotation.JsonDeserialize;
+import com.fasterxml.jackson.databind.deser.BeanDeserializerFactory;
+import com.fasterxml.jackson.databind.deser.DefaultDeserializationContext;
+import com.fasterxml.jackson.databind.deser.ValueInstantiator;
+import com.fasterxml.jackson.databind.introspect.AnnotatedMember;
+import com.fasterxml.jackson.databind.introspect.AnnotatedMethod;
+import com.fasterxml.jackson.databind.introspect.BeanPropertyDefinition;
+import com.fasterxml.jackson.databind.util.Converter;
+import io.fabric8.kubernetes.api.model.apiextensions.v1.JSONSchemaProps;
+import io.fabric8.kubernetes.internal.KubernetesDeserializer;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Checks that Jackson can deserialize every value that the schema accepts, since the schema is derived from the
+ * serializers. The status is exempt because its values come from the class.
+ */
+final class DeserializationCheck {
+
+    private final DeserializationConfig config;
+    private final DeserializationContext context;
+    private final Diagnostics diagnostics;
+
+    DeserializationCheck(ObjectMapper json, Diagnostics diagnostics) {
+        this.config = json.getDeserializationConfig();
+        this.context = ((DefaultDeserializationContext) json.getDeserializationContext()).createDummyInstance(config);
+        this.diagnostics = diagnostics;
+    }
+
+    /** Rejects a class that Jackson cannot instantiate. */
+    void checkCreation(JavaType type, SchemaPath schemaPath) {
+        if (!schemaPath.isInput() || type.isEnumType() || type.isPrimitive() || isJdkValue(type.getRawClass())) {
+            return;
+        }
+        String name = type.getRawClass().getSimpleName();
+        try {
+            BeanDescription bean = config.introspect(type);
+            if (isCustom(bean.getClassAnnotations().get(JsonDeserialize.class))
+                    || instantiator(bean).canInstantiate()) {
+                return;
+            }
+            diagnostics.mistake(
+                    type.isAbstract()
+                            ? "%s: Jackson cannot tell which %s to create; add @JsonTypeInfo(use = NAME, property = \"type\") and @JsonSubTypes to it"
+                            : "%s: Jackson cannot create a %s; make it a record, or add a no-argument constructor or a @JsonCreator",
+                    schemaPath,
+                    name);
+        } catch (JsonMappingException | IllegalArgumentException e) {
+            diagnostics.mistake("%s: Jackson cannot read a %s: %s", schemaPath, name, String.valueOf(e.getMessage()));
+        }
+    }
+
+    /** Rejects a field whose value would be dropped, and warns of one that the schema cannot describe. */
+    void checkField(BeanProperty field, JavaType owner, JSONSchemaProps schema, SchemaPath schemaPath) {
+        if (!schemaPath.isInput()) {
+            return;
+        }
+        JsonTypeInfo polymorphic = field.getAnnotation(JsonTypeInfo.class);
+        if (polymorphic != null && polymorphic.use() != JsonTypeInfo.Id.NONE) {
+            diagnostics.mistake("%s: move @JsonTypeInfo from the field to its type", schemaPath);
+        }
+        if (isReadOnly(field, owner)) {
+            diagnostics.mistake(
+                    "%s: %s has a getter but no way to set it, so a value would be dropped; add @JsonIgnore or a setter",
+                    schemaPath, owner.getRawClass().getSimpleName());
+        }
+        JavaType value = field.getType();
+        while (value.getContentType() != null || value.hasRawClass(Optional.class)) {
+            value = new DeclaredType(value, null).content().type();
+        }
+        boolean parsed =
+                KnownTypes.isParsed(value.getRawClass()) || hasDeserializer(field.getAnnotation(JsonDeserialize.class));
+        if (parsed && !isConstrained(schema)) {
+            diagnostics.warning(
+                    "%s: the API server cannot tell whether a value is a valid %s, so an invalid one stalls its resource; a @Pattern rejects it earlier",
+                    schemaPath, value.getRawClass().getSimpleName());
+        }
+    }
+
+    /** Returns the value type of unknown fields if the class accepts them with {@code @JsonAnySetter}. */
+    Optional<JavaType> anySetter(JavaType type) {
+        try {
+            AnnotatedMember setter = config.introspect(type).findAnySetterAccessor();
+            if (setter instanceof AnnotatedMethod method) {
+                return Optional.of(method.getParameterType(1));
+            }
+            return Optional.ofNullable(setter)
+                    .map(field -> field.getType().isMapLikeType()
+                            ? field.getType().getContentType()
+                            : config.constructType(Object.class));
+        } catch (IllegalArgumentException e) {
+            return Optional.empty(); // checkCreation reports it
+        }
+    }
+
+    private boolean isReadOnly(BeanProperty field, JavaType owner) {
+        try {
+            BeanDescription bean = config.introspect(owner);
+            JsonTypeInfo polymorphic = bean.getClassAnnotations().get(JsonTypeInfo.class);
+            if ((polymorphic != null && polymorphic.property().equals(field.getName()))
+                    || !field.getMember().getDeclaringClass().isAssignableFrom(owner.getRawClass())
+                    || isCustom(bean.getClassAnnotations().get(JsonDeserialize.class))
+                    || instantiator(bean).canCreateUsingDelegate()) {
+                return false;
+            }
+            // Jackson fills a collection through its getter.
+            boolean filled = !owner.isRecordType()
+                    && (field.getType().isCollectionLikeType()
+                            || field.getType().isMapLikeType());
+            return !filled
+                    && bean.findProperties().stream()
+                            .filter(property -> property.getName().equals(field.getName()))
+                            .noneMatch(BeanPropertyDefinition::couldDeserialize);
+        } catch (JsonMappingException | IllegalArgumentException e) {
+            return false; // checkCreation reports it
+        }
+    }
+
+    private ValueInstantiator instantiator(BeanDescription bean) throws JsonMappingException {
+        return BeanDeserializerFactory.instance.findValueInstantiator(context, bean);
+    }
+
+    private static boolean isConstrained(JSONSchemaProps schema) {
+        if (schema.getPattern() != null || !schema.getXKubernetesValidations().isEmpty()) {
+            return true;
+        }
+        if (schema.getItems() != null) {
+            return isConstrained(schema.getItems().getSchema());
+        }
+        return schema.getAdditionalProperties() != null
+                && isConstrained(schema.getAdditionalProperties().getSchema());
+    }
+
+    /** Jackson has built-in deserializers for these types. */
+    private static boolean isJdkValue(Class<?> type) {
+        return type.getName().startsWith("java.") && !type.isInterface();
+    }
+
+    private static boolean isCustom(@Nullable JsonDeserialize how) {
+        return how != null
+                && (hasDeserializer(how)
+                        || how.builder() != Void.class
+                        || how.as() != Void.class
+                        || how.converter() != Converter.None.class);
+    }
+
+    private static boolean hasDeserializer(@Nullable JsonDeserialize how) {
+        return how != null && how.using() != JsonDeserializer.None.class && how.using() != KubernetesDeserializer.class;
+    }
+}

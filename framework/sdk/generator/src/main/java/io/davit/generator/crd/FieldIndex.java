@@ -1,0 +1,45 @@
+package io.davit.generator.crd;
+
+import com.fasterxml.jackson.databind.BeanProperty;
+import io.fabric8.kubernetes.api.model.apiextensions.v1.JSONSchemaProps;
+import java.lang.annotation.Annotation;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+
+/** Indexes the fields of a version by path, to look up printer columns, scale paths and selectable fields. */
+final class FieldIndex {
+
+    private record Field(BeanProperty property, JSONSchemaProps schema) {}
+
+    private final Map<String, Field> fields = new LinkedHashMap<>();
+
+    void add(String path, BeanProperty property, JSONSchemaProps schema) {
+        fields.put(path, new Field(property, schema));
+    }
+
+    /** Returns the path of the first field that has the annotation. */
+    Optional<String> path(Class<? extends Annotation> annotation) {
+        return fields.entrySet().stream()
+                .filter(field -> field.getValue().property().getAnnotation(annotation) != null)
+                .map(Map.Entry::getKey)
+                .min(Comparator.naturalOrder());
+    }
+
+    /** Returns all fields that have the annotation, sorted by path. */
+    <A extends Annotation> Map<String, A> all(Class<A> annotation) {
+        Map<String, A> found = new java.util.TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+        fields.forEach((path, field) -> {
+            A present = field.property().getAnnotation(annotation);
+            if (present != null) {
+                found.put(path, present);
+            }
+        });
+        return found;
+    }
+
+    JSONSchemaProps schema(String path) {
+        return java.util.Objects.requireNonNull(fields.get(path)).schema();
+    }
+}

@@ -1,0 +1,80 @@
+package io.davit.generator.crd;
+
+import io.fabric8.crd.generator.annotation.AdditionalPrinterColumn;
+import io.fabric8.crd.generator.annotation.PrinterColumn;
+import io.fabric8.crd.generator.annotation.PrinterColumnFormat;
+import io.fabric8.kubernetes.api.model.apiextensions.v1.CustomResourceColumnDefinition;
+import io.fabric8.kubernetes.api.model.apiextensions.v1.JSONSchemaProps;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Builds the printer columns for {@code kubectl get}: {@code Ready}, the declared columns sorted by path, and {@code
+ * Age}.
+ */
+final class PrinterColumns {
+
+    private static final Set<String> TYPES = Set.of("string", "integer", "number", "boolean");
+
+    private PrinterColumns() {}
+
+    static List<CustomResourceColumnDefinition> of(Class<?> kind, FieldIndex fieldIndex) {
+        Map<String, CustomResourceColumnDefinition> own = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+        for (AdditionalPrinterColumn column : kind.getAnnotationsByType(AdditionalPrinterColumn.class)) {
+            own.put(column.jsonPath(), additional(column));
+        }
+        fieldIndex
+                .all(PrinterColumn.class)
+                .forEach((path, column) -> own.put(path, column(path, column, fieldIndex.schema(path))));
+
+        List<CustomResourceColumnDefinition> all = new ArrayList<>(own.values());
+        if (all.stream().noneMatch(column -> column.getName().equalsIgnoreCase("Ready"))) {
+            all.addFirst(column("Ready", ".status.conditions[?(@.type==\"Ready\")].status", "string"));
+        }
+        if (all.stream().noneMatch(column -> column.getName().equalsIgnoreCase("Age"))) {
+            all.add(column("Age", ".metadata.creationTimestamp", "date"));
+        }
+        return all;
+    }
+
+    private static CustomResourceColumnDefinition column(String name, String path, String type) {
+        return new CustomResourceColumnDefinition(null, null, path, name, null, type);
+    }
+
+    private static CustomResourceColumnDefinition additional(AdditionalPrinterColumn column) {
+        return new CustomResourceColumnDefinition(
+                given(column.getDescription()),
+                format(column.format()),
+                column.jsonPath(),
+                column.name().isEmpty() ? name(column.jsonPath()) : column.name(),
+                column.priority(),
+                column.type().getValue());
+    }
+
+    private static CustomResourceColumnDefinition column(String path, PrinterColumn column, JSONSchemaProps schema) {
+        return new CustomResourceColumnDefinition(
+                schema.getDescription(),
+                format(column.format()),
+                path,
+                column.name().isEmpty() ? name(path) : column.name(),
+                column.priority(),
+                schema.getType() != null && TYPES.contains(schema.getType()) ? schema.getType() : "string");
+    }
+
+    private static String name(String path) {
+        return path.substring(path.lastIndexOf('.') + 1).toUpperCase(Locale.ROOT);
+    }
+
+    private static @Nullable String format(PrinterColumnFormat format) {
+        return given(format.getValue());
+    }
+
+    private static @Nullable String given(@Nullable String text) {
+        return text == null || text.isEmpty() ? null : text;
+    }
+}

@@ -1,0 +1,64 @@
+package io.davit.generator.crd;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * The location of a type within a resource's schema.
+ *
+ * @param kind the resource class
+ * @param path such as {@code .spec.parts[*].name}; empty for the resource itself
+ * @param around the enclosing classes
+ * @param swaps the schema swaps in effect
+ * @param marks collects the visited fields
+ */
+record SchemaPath(Class<?> kind, String path, List<Class<?>> around, SchemaSwaps swaps, FieldIndex marks) {
+
+    static SchemaPath root(Class<?> kind, FieldIndex marks) {
+        return new SchemaPath(kind, "", List.of(), SchemaSwaps.NONE, marks);
+    }
+
+    boolean isRoot() {
+        return path.isEmpty();
+    }
+
+    /** Returns whether users write the value and the operator reads it. */
+    boolean isInput() {
+        return !isRoot() && !path.equals(".status") && !path.startsWith(".status.");
+    }
+
+    /** Returns the last segment of the path. */
+    String name() {
+        return path.substring(path.lastIndexOf('.') + 1).replace("[*]", "");
+    }
+
+    /** Returns whether the value can occur more than once in a resource. */
+    boolean isRepeated() {
+        return path.contains("[");
+    }
+
+    SchemaPath inside(Class<?> type) {
+        List<Class<?>> all = new ArrayList<>(around);
+        all.add(type);
+        return new SchemaPath(kind, path, List.copyOf(all), swaps.within(type), marks);
+    }
+
+    SchemaPath field(String name) {
+        return new SchemaPath(kind, path + "." + name, around, swaps, marks);
+    }
+
+    SchemaPath elements() {
+        return new SchemaPath(kind, path + "[*]", around, swaps, marks);
+    }
+
+    /** Steps through a field that is swapped at a greater depth. Until that depth, its type may be recursive. */
+    SchemaPath past(Class<?> type, String name) {
+        return new SchemaPath(kind, path, List.of(), swaps.after(type, name), marks);
+    }
+
+    /** Returns the path for messages, such as {@code WebPage.spec.html}. */
+    @Override
+    public String toString() {
+        return kind.getSimpleName() + path;
+    }
+}

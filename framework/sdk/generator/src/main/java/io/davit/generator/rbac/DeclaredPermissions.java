@@ -1,0 +1,79 @@
+package io.davit.generator.rbac;
+
+import io.davit.operator.RbacRule;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Reads the {@code @RbacRule} declarations of beans that use a client directly. */
+final class DeclaredPermissions {
+
+    /** The built-in cluster-scoped resources. */
+    private static final Set<String> OF_THE_CLUSTER = Set.of(
+            "apiservices",
+            "certificatesigningrequests",
+            "clusterrolebindings",
+            "clusterroles",
+            "clustertrustbundles",
+            "componentstatuses",
+            "csidrivers",
+            "csinodes",
+            "customresourcedefinitions",
+            "deviceclasses",
+            "flowschemas",
+            "gatewayclasses",
+            "ingressclasses",
+            "ipaddresses",
+            "mutatingadmissionpolicies",
+            "mutatingadmissionpolicybindings",
+            "mutatingwebhookconfigurations",
+            "namespaces",
+            "nodes",
+            "persistentvolumes",
+            "priorityclasses",
+            "prioritylevelconfigurations",
+            "resourceslices",
+            "runtimeclasses",
+            "selfsubjectaccessreviews",
+            "selfsubjectreviews",
+            "selfsubjectrulesreviews",
+            "servicecidrs",
+            "storageclasses",
+            "subjectaccessreviews",
+            "tokenreviews",
+            "validatingadmissionpolicies",
+            "validatingadmissionpolicybindings",
+            "validatingwebhookconfigurations",
+            "volumeattachments",
+            "volumeattributesclasses");
+
+    private static final String ANNOTATION = ", @RbacRule";
+
+    private DeclaredPermissions() {}
+
+    /** Returns whether the reason denotes a declared rule rather than one derived from a method signature. */
+    static boolean isReason(String reason) {
+        return reason.endsWith(ANNOTATION);
+    }
+
+    static Stream<Permission> of(Class<?> type) {
+        return Arrays.stream(type.getAnnotationsByType(RbacRule.class))
+                .flatMap(rule -> Arrays.stream(rule.apiGroups())
+                        .flatMap(group -> Arrays.stream(rule.resources())
+                                .map(resource -> new Permission(
+                                        rule.allNamespaces() || isOfTheCluster(resource)
+                                                ? PermissionScope.CLUSTER
+                                                : PermissionScope.WATCHED,
+                                        group,
+                                        resource,
+                                        List.of(rule.resourceNames()),
+                                        List.of(rule.verbs()),
+                                        Set.of(type.getSimpleName() + ANNOTATION)))));
+    }
+
+    /** Returns whether a resource or subresource is built in and cluster-scoped. */
+    static boolean isOfTheCluster(String resource) {
+        return OF_THE_CLUSTER.contains(resource.split("/", 2)[0]);
+    }
+}

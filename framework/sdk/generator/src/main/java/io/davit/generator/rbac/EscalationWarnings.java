@@ -1,0 +1,54 @@
+package io.davit.generator.rbac;
+
+import io.davit.operator.RbacRule;
+import io.davit.operator.plan.OperatorPlan;
+import io.davit.operator.plan.Role;
+import io.davit.operator.plan.Step;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import java.util.Arrays;
+import java.util.Map;
+import java.util.function.Consumer;
+
+/**
+ * Warns about privilege escalation: an operator that grants permissions must hold them, or be allowed to escalate or
+ * bind.
+ *
+ * @see <a
+ *     href="https://kubernetes.io/docs/reference/access-authn-authz/rbac/#privilege-escalation-prevention-and-bootstrapping">Privilege
+ *     escalation prevention</a>
+ */
+final class EscalationWarnings {
+
+    private static final String GROUP = "rbac.authorization.k8s.io";
+    private static final Map<String, String> VERBS = Map.of(
+            "rolebindings", "bind",
+            "clusterrolebindings", "bind",
+            "roles", "escalate",
+            "clusterroles", "escalate");
+
+    private EscalationWarnings() {}
+
+    static void warn(OperatorPlan plan, Consumer<String> warnings) {
+        plan.steps(Role.DESIRED)
+                .filter(step -> HasMetadata.getGroup(step.gives().type()).equals(GROUP))
+                .forEach(step -> warn(plan, step, warnings));
+    }
+
+    private static void warn(OperatorPlan plan, Step step, Consumer<String> warnings) {
+        String resource = HasMetadata.getPlural(step.gives().type());
+        String verb = VERBS.getOrDefault(resource, "bind");
+        boolean isSaid = Arrays.stream(plan.type().getAnnotationsByType(RbacRule.class))
+                .flatMap(rule -> Arrays.stream(rule.verbs()))
+                .anyMatch(each -> each.equals(verb) || each.equals("*"));
+        if (!isSaid) {
+            warnings.accept("""
+                    %s.%s grants permissions, which the API server denies unless the operator holds them; add \
+                    @RbacRule(apiGroups = "%s", resources = "%s", resourceNames = …, verbs = "%s")""".formatted(
+                            plan.type().getSimpleName(),
+                            step.name(),
+                            GROUP,
+                            verb.equals("bind") ? "clusterroles" : resource,
+                            verb));
+        }
+    }
+}

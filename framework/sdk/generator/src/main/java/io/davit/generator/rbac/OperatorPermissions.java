@@ -1,0 +1,94 @@
+package io.davit.generator.rbac;
+
+import io.davit.operator.plan.OperatorPlan;
+import io.davit.operator.plan.Role;
+import io.davit.operator.plan.Step;
+import io.fabric8.kubernetes.api.model.Event;
+import io.fabric8.kubernetes.client.CustomResource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Derives an operator's permissions from the kinds that its methods use. */
+final class OperatorPermissions {
+
+    private static final String[] WATCH = {"list", "watch"};
+
+    private final OperatorPlan plan;
+    private final List<Permission> rights = new ArrayList<>();
+
+    private OperatorPermissions(OperatorPlan plan) {
+        this.plan = plan;
+    }
+
+    static Stream<Permission> of(OperatorPlan plan) {
+        OperatorPermissions rights = new OperatorPermissions(plan);
+        rights.onResource();
+        plan.steps(Role.DESIRED).forEach(rights::onDesired);
+        plan.steps(Role.RELATED).forEach(rights::onRelated);
+        plan.retired().forEach(rights::onRetired);
+        return rights.rights.stream();
+    }
+
+    private void onResource() {
+        Class<?> resource = plan.resource();
+        add(Permission.on(resource, "", name(), WATCH));
+        if (!plan.selector().isEmpty()) {
+            // A watch does not distinguish a deleted resource from one that no longer matches the selector.
+            add(Permission.on(resource, "", name() + ", selector", "get"));
+        }
+        if (plan.needsFinalizer()) {
+            add(Permission.on(resource, "", name() + ", finalizer", "patch"));
+        }
+        if (CustomResource.class.isAssignableFrom(resource)) {
+            add(Permission.on(resource, "/status", name(), "patch"));
+        }
+        if (plan.steps(Role.DESIRED).anyMatch(plan::isOwned)) {
+            // Required for owner references on clusters with OwnerReferencesPermissionEnforcement, such as OpenShift.
+            add(Permission.on(resource, "/finalizers", name() + ", owner references", "update"));
+        }
+        add(Permission.on(Event.class, "", name(), "create", "patch"));
+    }
+
+    private void onDesired(Step step) {
+        boolean anywhere = step.desired().anyNamespace();
+        Class<?> kind = step.gives().type();
+        add(Permission.on(kind, "", name(step), WATCH), anywhere);
+        add(Permission.on(kind, "", name(step), "get", "create", "patch"), anywhere);
+        if (!step.desired().keep() || step.desired().recreate()) {
+            add(Permission.on(kind, "", name(step), "delete"), anywhere);
+        }
+    }
+
+    private void onRelated(Step step) {
+        add(
+                Permission.on(step.gives().type(), "", name(step), WATCH),
+                step.related().anyNamespace());
+    }
+
+    private void onRetired(Class<?> kind) {
+        add(Permission.on(kind, "", name() + ", retired", "list", "watch", "delete"));
+    }
+
+    private void add(Permission permission) {
+        add(permission, false);
+    }
+
+    /**
+     * Adds a permission.
+     *
+     * @param anywhere whether the objects may be outside the watched namespaces, which is always the case for a
+     *     cluster-scoped resource
+     */
+    private void add(Permission permission, boolean anywhere) {
+        rights.add(anywhere || !plan.namespaced() ? permission.in(PermissionScope.CLUSTER) : permission);
+    }
+
+    private String name() {
+        return plan.type().getSimpleName();
+    }
+
+    private String name(Step step) {
+        return name() + "." + step.name();
+    }
+}

@@ -1,0 +1,106 @@
+package io.davit.generator.rbac;
+
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.Namespaced;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * An RBAC rule that an operator needs for one resource.
+ *
+ * @param group the API group, empty for the core group
+ * @param resource a resource or subresource, such as {@code pods/log}
+ * @param names the resource names, or empty for all objects
+ * @param verbs the verbs in conventional order
+ * @param reasons what needs the rule, such as {@code WebPages.html}
+ */
+public record Permission(
+        PermissionScope scope,
+        String group,
+        String resource,
+        List<String> names,
+        List<String> verbs,
+        Set<String> reasons) {
+
+    private static final List<String> ORDER =
+            List.of("get", "list", "watch", "create", "update", "patch", "delete", "deletecollection");
+
+    public Permission {
+        verbs = verbs.stream()
+                .distinct()
+                .sorted(Comparator.comparingInt(Permission::position).thenComparing(Comparator.naturalOrder()))
+                .toList();
+        reasons = Collections.unmodifiableSet(new TreeSet<>(reasons));
+    }
+
+    private static int position(String verb) {
+        return ORDER.contains(verb) ? ORDER.indexOf(verb) : ORDER.size();
+    }
+
+    /** Creates a rule for a kind, or for a subresource given with its leading slash. */
+    static Permission on(Class<?> kind, String subresource, String reason, String... verbs) {
+        return new Permission(
+                Namespaced.class.isAssignableFrom(kind) ? PermissionScope.WATCHED : PermissionScope.CLUSTER,
+                HasMetadata.getGroup(kind),
+                HasMetadata.getPlural(kind) + subresource,
+                List.of(),
+                List.of(verbs),
+                Set.of(reason));
+    }
+
+    /** Returns whether the rule is declared with {@code @RbacRule} rather than derived from a method. */
+    public boolean isWritten() {
+        return reasons.stream().allMatch(DeclaredPermissions::isReason);
+    }
+
+    Permission in(PermissionScope other) {
+        return new Permission(other, group, resource, names, verbs, reasons);
+    }
+
+    /** Returns whether the two rules can be merged. */
+    boolean isLike(Permission other) {
+        return scope == other.scope
+                && group.equals(other.group)
+                && resource.equals(other.resource)
+                && names.equals(other.names);
+    }
+
+    /** Returns whether both rules have the same resource and reason, regardless of their verbs. */
+    public boolean isSameRule(Permission other) {
+        return isLike(other) && reasons.equals(other.reasons);
+    }
+
+    /** Returns a copy without the given verbs, which may leave none. */
+    public Permission without(Collection<String> others) {
+        return withVerbs(verbs.stream().filter(verb -> !others.contains(verb)).toList());
+    }
+
+    /** Returns a copy restricted to the given verbs. */
+    public Permission only(Collection<String> some) {
+        return withVerbs(verbs.stream().filter(some::contains).toList());
+    }
+
+    private Permission withVerbs(List<String> some) {
+        return new Permission(scope, group, resource, names, some, reasons);
+    }
+
+    Permission because(Set<String> others) {
+        return new Permission(scope, group, resource, names, verbs, others);
+    }
+
+    Permission with(Permission other) {
+        return new Permission(
+                scope,
+                group,
+                resource,
+                names,
+                Stream.concat(verbs.stream(), other.verbs.stream()).toList(),
+                Stream.concat(reasons.stream(), other.reasons.stream()).collect(Collectors.toSet()));
+    }
+}

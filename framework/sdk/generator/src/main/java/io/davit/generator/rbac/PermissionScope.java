@@ -1,0 +1,10 @@
+package io.davit.generator.rbac;
+
+/** The scope in which a permission is needed. */
+public enum PermissionScope {
+    /** Cluster-wide: for cluster-scoped objects and for objects in any namespace. */
+    CLUSTER,
+
+    /** In the namespaces that the operator watches. */
+    WATCHED
+}

@@ -1,0 +1,162 @@
+package io.davit.generator.rbac;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.exc.UnrecognizedPropertyException;
+import io.davit.generator.rbac.RecordedPermissions.Unneeded;
+import io.davit.generator.yaml.Yaml;
+import io.davit.model.text.YamlTabs;
+import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Reads and writes {@link RecordedPermissions} as a file that authors review, edit and commit. */
+public final class PermissionsFile {
+
+    /** The default location in a project. */
+    public static final Path USUAL = Path.of("src/main/rights.yaml");
+
+    private static final String TITLE = """
+            # RBAC permissions of this application's operators, as recorded by tests. Run the tests with -Ddavit.rights=update to update this file.
+            """;
+    private static final String NEEDED = """
+
+            # Used by requests, but not declared by any class. The chart grants them.
+            """;
+    private static final String UNNEEDED = """
+
+            # Declared by classes, but not used by any test. The chart grants them unless you set "granted: false".
+            """;
+
+    private static final String BETWEEN_REASONS = "; ";
+
+    private static final ObjectMapper JSON = new ObjectMapper();
+
+    private PermissionsFile() {}
+
+    private record Content(
+            @Nullable List<Entry> needed, @Nullable List<Entry> unneeded) {}
+
+    @JsonInclude(JsonInclude.Include.NON_NULL)
+    private record Entry(
+            @Nullable List<String> apiGroups,
+            @Nullable List<String> resources,
+            @Nullable List<String> resourceNames,
+            @Nullable List<String> verbs,
+            @Nullable Boolean allNamespaces,
+            @Nullable String reason,
+            @Nullable Boolean granted) {
+
+        static Entry of(Permission permission, @Nullable Boolean granted) {
+            return new Entry(
+                    List.of(permission.group()),
+                    List.of(permission.resource()),
+                    permission.names().isEmpty() ? null : permission.names(),
+                    permission.verbs(),
+                    permission.scope() == PermissionScope.CLUSTER ? true : null,
+                    String.join(BETWEEN_REASONS, permission.reasons()),
+                    granted);
+        }
+
+        Stream<Permission> rights() {
+            if (resources == null || resources.isEmpty() || verbs == null || verbs.isEmpty()) {
+                throw new IllegalArgumentException("each rule needs resources and verbs");
+            }
+            PermissionScope scope =
+                    Boolean.TRUE.equals(allNamespaces) ? PermissionScope.CLUSTER : PermissionScope.WATCHED;
+            return Objects.requireNonNullElse(apiGroups, List.of("")).stream()
+                    .flatMap(group -> resources.stream()
+                            .map(resource -> new Permission(
+                                    scope,
+                                    group,
+                                    resource,
+                                    Objects.requireNonNullElse(resourceNames, List.of()),
+                                    verbs,
+                                    reasons())));
+        }
+
+        private Set<String> reasons() {
+            return reason == null ? Set.of(USUAL.toString()) : Set.copyOf(List.of(reason.split(BETWEEN_REASONS, -1)));
+        }
+    }
+
+    /**
+     * Reads the file. A missing file has no entries.
+     *
+     * @throws IllegalArgumentException if the file is malformed
+     */
+    public static RecordedPermissions read(Path file) {
+        if (!Files.exists(file)) {
+            return RecordedPermissions.NONE;
+        }
+        try {
+            JsonNode tree = new KubernetesSerialization(new ObjectMapper(), false)
+                    .unmarshal(YamlTabs.toSpaces(Files.readString(file)), JsonNode.class);
+            Content content = tree == null ? new Content(null, null) : JSON.treeToValue(tree, Content.class);
+            return new RecordedPermissions(
+                    entries(content.needed()).flatMap(Entry::rights).toList(),
+                    entries(content.unneeded())
+                            .flatMap(entry -> entry.rights()
+                                    .map(permission ->
+                                            new Unneeded(permission, !Boolean.FALSE.equals(entry.granted()))))
+                            .toList());
+        } catch (UnrecognizedPropertyException e) {
+            throw new IllegalArgumentException(
+                    "%s: unknown field '%s'; known fields are %s"
+                            .formatted(file, e.getPropertyName(), e.getKnownPropertyIds()),
+                    e);
+        } catch (JsonProcessingException e) {
+            throw new IllegalArgumentException(file + ": " + e.getOriginalMessage(), e);
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot read " + file, e);
+        } catch (RuntimeException e) {
+            throw new IllegalArgumentException(file + ": " + e.getMessage(), e);
+        }
+    }
+
+    private static Stream<Entry> entries(@Nullable List<Entry> entries) {
+        return Objects.requireNonNullElse(entries, List.<Entry>of()).stream();
+    }
+
+    /** Writes the file, or deletes it if there are no entries. */
+    public static void write(Path file, RecordedPermissions found) {
+        try {
+            if (found.equals(RecordedPermissions.NONE)) {
+                Files.deleteIfExists(file);
+                return;
+            }
+            Path folder = file.toAbsolutePath().getParent();
+            if (folder != null) {
+                Files.createDirectories(folder);
+            }
+            Files.writeString(
+                    file,
+                    TITLE
+                            + section(
+                                    NEEDED,
+                                    "needed",
+                                    found.needed().stream().map(permission -> Entry.of(permission, null)))
+                            + section(
+                                    UNNEEDED,
+                                    "unneeded",
+                                    found.unneeded().stream().map(each -> Entry.of(each.right(), each.granted()))));
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot write " + file, e);
+        }
+    }
+
+    private static String section(String comment, String name, Stream<Entry> entries) {
+        List<Entry> all = entries.toList();
+        return all.isEmpty() ? "" : comment + Yaml.of(Map.of(name, all));
+    }
+}

@@ -1,0 +1,67 @@
+package io.davit.generator.rbac;
+
+import io.davit.generator.josdk.Reconcilers;
+import io.davit.operator.Operator;
+import io.davit.operator.RbacRule;
+import io.davit.operator.plan.OperatorPlan;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/** Computes the least-privilege RBAC rules for an application's operators. */
+public final class RbacGenerator {
+
+    private static final Comparator<Permission> ORDER = Comparator.comparing(Permission::scope)
+            .thenComparing(Permission::group)
+            .thenComparing(Permission::resource)
+            .thenComparing(permission -> permission.names().toString());
+
+    private RbacGenerator() {}
+
+    /**
+     * Returns one rule per resource and scope, sorted. The leader election Lease is not included, because its name is
+     * known only at installation.
+     *
+     * @param classes operators, java-operator-sdk reconcilers and other classes with an {@link RbacRule}; the rest are
+     *     ignored
+     * @param warnings receives requests that will be denied despite these rules
+     */
+    public static List<Permission> of(Collection<? extends Class<?>> classes, Consumer<String> warnings) {
+        return merged(each(classes, warnings));
+    }
+
+    /** Returns the rules unmerged, each with a single reason. */
+    public static List<Permission> each(Collection<? extends Class<?>> classes, Consumer<String> warnings) {
+        return classes.stream()
+                .sorted(Comparator.comparing(Class::getName))
+                .flatMap(type -> of(type, warnings))
+                .toList();
+    }
+
+    /** Merges the rules into one per resource and scope, sorted. */
+    public static List<Permission> merged(Collection<Permission> rights) {
+        List<Permission> merged = new ArrayList<>();
+        rights.stream().sorted(ORDER).forEach(permission -> {
+            if (!merged.isEmpty() && merged.getLast().isLike(permission)) {
+                merged.add(merged.removeLast().with(permission));
+            } else {
+                merged.add(permission);
+            }
+        });
+        return merged;
+    }
+
+    private static Stream<Permission> of(Class<?> type, Consumer<String> warnings) {
+        Stream<Permission> told =
+                Reconcilers.resourceOf(type).stream().flatMap(resource -> ReconcilerPermissions.of(type, resource));
+        if (type.isAnnotationPresent(Operator.class)) {
+            OperatorPlan plan = OperatorPlan.of(type);
+            EscalationWarnings.warn(plan, warnings);
+            told = OperatorPermissions.of(plan);
+        }
+        return Stream.concat(told, DeclaredPermissions.of(type));
+    }
+}

@@ -1,0 +1,47 @@
+package io.davit.generator.rbac;
+
+import io.davit.generator.josdk.Reconcilers;
+import io.davit.generator.josdk.Reconcilers.Dependent;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.client.CustomResource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * Derives the permissions of a java-operator-sdk reconciler for its resource and the dependents in its {@code
+ * @Workflow}. Other requests are visible only in its code and need an {@code @RbacRule}.
+ */
+final class ReconcilerPermissions {
+
+    private ReconcilerPermissions() {}
+
+    static Stream<Permission> of(Class<?> reconciler, Class<?> resource) {
+        String name = reconciler.getSimpleName();
+        Stream<Permission> status = CustomResource.class.isAssignableFrom(resource)
+                ? Stream.of(Permission.on(resource, "/status", name, "patch"))
+                : Stream.empty();
+        return Stream.of(
+                        Stream.of(Permission.on(resource, "", name, "get", "list", "watch", "patch")),
+                        status,
+                        Reconcilers.dependentsOf(reconciler)
+                                .filter(dependent -> HasMetadata.class.isAssignableFrom(dependent.kind()))
+                                .map(dependent -> Permission.on(
+                                        dependent.kind(), "", name + ", " + dependent.name(), verbs(dependent))))
+                .flatMap(each -> each);
+    }
+
+    private static String[] verbs(Dependent dependent) {
+        List<String> verbs = new ArrayList<>(List.of("get", "list", "watch"));
+        if (dependent.creates()) {
+            verbs.addAll(List.of("create", "patch"));
+        }
+        if (dependent.updates()) {
+            verbs.addAll(List.of("patch", "update"));
+        }
+        if (dependent.deletes()) {
+            verbs.add("delete");
+        }
+        return verbs.toArray(String[]::new);
+    }
+}

@@ -1,0 +1,128 @@
+package io.davit.generator.rbac;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.davit.generator.Samples;
+import io.davit.generator.samples.webpage.WebPage;
+import io.davit.operator.Desired;
+import io.davit.operator.Operator;
+import io.davit.operator.RbacRule;
+import io.fabric8.kubernetes.api.model.ConfigMap;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.Secret;
+import io.fabric8.kubernetes.api.model.Service;
+import io.fabric8.kubernetes.api.model.apps.Deployment;
+import io.fabric8.kubernetes.api.model.batch.v1.Job;
+import io.javaoperatorsdk.operator.api.reconciler.Context;
+import io.javaoperatorsdk.operator.api.reconciler.Reconciler;
+import io.javaoperatorsdk.operator.api.reconciler.UpdateControl;
+import io.javaoperatorsdk.operator.api.reconciler.Workflow;
+import io.javaoperatorsdk.operator.api.reconciler.dependent.Dependent;
+import io.javaoperatorsdk.operator.processing.dependent.kubernetes.CRUDKubernetesDependentResource;
+import io.javaoperatorsdk.operator.processing.dependent.kubernetes.KubernetesDependentResource;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class RbacGeneratorTest {
+
+    @Operator(retired = Service.class)
+    static class Pages {
+        @Desired(keep = true)
+        Secret kept(WebPage page) {
+            return new Secret();
+        }
+
+        @Desired(keep = true, recreate = true)
+        Job recreated(WebPage page) {
+            return new Job();
+        }
+    }
+
+    @Test
+    void onlyWhatIsDeletedMayBeDeleted() {
+        assertThat(verbs(Pages.class))
+                .contains(
+                        "secrets [get, list, watch, create, patch]",
+                        "jobs [get, list, watch, create, patch, delete]",
+                        "services [list, watch, delete]");
+    }
+
+    @RbacRule(
+            resources = {"pods", "pods/log"},
+            verbs = "get")
+    @RbacRule(
+            resources = "nodes",
+            verbs = {"watch", "list"})
+    @RbacRule(resources = "secrets", resourceNames = "root", verbs = "get", allNamespaces = true)
+    static class Logs {}
+
+    @Test
+    void writtenRulesHoldWhereTheirResourcesAre() {
+        assertThat(RbacGenerator.of(List.of(Logs.class, String.class), warning -> {}))
+                .map(permission -> permission.scope() + " " + permission.resource() + " " + permission.names() + " "
+                        + permission.verbs())
+                .containsExactly(
+                        "CLUSTER nodes [] [list, watch]",
+                        "CLUSTER secrets [root] [get]",
+                        "WATCHED pods [] [get]",
+                        "WATCHED pods/log [] [get]");
+    }
+
+    static class Config extends CRUDKubernetesDependentResource<ConfigMap, WebPage> {}
+
+    static class Existing extends KubernetesDependentResource<Deployment, WebPage> {}
+
+    @Workflow(dependents = {@Dependent(type = Config.class), @Dependent(type = Existing.class)})
+    static class Plain implements Reconciler<WebPage> {
+        @Override
+        public UpdateControl<WebPage> reconcile(WebPage page, Context<WebPage> context) {
+            return UpdateControl.noUpdate();
+        }
+    }
+
+    @Test
+    void reconcilersTellOfTheirDependents() {
+        assertThat(verbs(Plain.class))
+                .containsExactly(
+                        "configmaps [get, list, watch, create, update, patch, delete]",
+                        "deployments [get, list, watch]",
+                        "webpages [get, list, watch, patch]",
+                        "webpages/status [patch]");
+    }
+
+    static class Any<P extends HasMetadata> implements Reconciler<P> {
+        @Override
+        public UpdateControl<P> reconcile(P resource, Context<P> context) {
+            return UpdateControl.noUpdate();
+        }
+    }
+
+    static class Pods extends Any<Pod> {}
+
+    @Test
+    void reconcilersOfAnyKindNeedNothingBeforeTheyHaveOne() {
+        assertThat(verbs(Any.class)).isEmpty();
+        assertThat(verbs(Pods.class)).containsExactly("pods [get, list, watch, patch]");
+    }
+
+    @Test
+    void warnsOfRightsThatAreHandedOut() {
+        List<String> warnings = new ArrayList<>();
+
+        RbacGenerator.of(Samples.TENANT.classes(), warnings::add);
+
+        assertThat(warnings)
+                .singleElement()
+                .asString()
+                .startsWith(
+                        "Tenants.admins grants permissions, which the API server denies unless the operator holds them");
+    }
+
+    private static List<String> verbs(Class<?> type) {
+        return RbacGenerator.of(List.of(type), warning -> {}).stream()
+                .map(permission -> permission.resource() + " " + permission.verbs())
+                .toList();
+    }
+}

@@ -1,0 +1,134 @@
+package io.davit.generator.rbac;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.davit.generator.rbac.RecordedPermissions.Unneeded;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class RecordedPermissionsTest {
+
+    private static final Permission SECRETS = right("secrets", "Logs, @RbacRule", "get", "list");
+    private static final Permission LOG = right("pods/log", "Logs.read", "get");
+
+    private static Permission right(String resource, String reason, String... verbs) {
+        return new Permission(PermissionScope.WATCHED, "", resource, List.of(), List.of(verbs), Set.of(reason));
+    }
+
+    @Test
+    void silenceTakesNothingAway() {
+        RecordedPermissions found =
+                RecordedPermissions.NONE.after(List.of(SECRETS), List.of(SECRETS.only(Set.of("list"))), List.of(LOG));
+
+        assertThat(found.unneeded()).containsExactly(new Unneeded(SECRETS.only(Set.of("list")), true));
+        assertThat(found.applyTo(List.of(SECRETS))).containsExactly(SECRETS, LOG);
+    }
+
+    @Test
+    void peopleTakeRightsAwayUntilATestNeedsThem() {
+        RecordedPermissions decided =
+                new RecordedPermissions(List.of(), List.of(new Unneeded(SECRETS.only(Set.of("list")), false)));
+        assertThat(decided.applyTo(List.of(SECRETS))).containsExactly(SECRETS.only(Set.of("get")));
+
+        assertThat(decided.after(List.of(SECRETS), List.of(SECRETS), List.of()).unneeded())
+                .containsExactly(
+                        new Unneeded(SECRETS.only(Set.of("get")), true),
+                        new Unneeded(SECRETS.only(Set.of("list")), false));
+        assertThat(decided.after(List.of(SECRETS), List.of(), List.of())).isEqualTo(RecordedPermissions.NONE);
+    }
+
+    @Test
+    void whatDidNotTakePartStays() {
+        RecordedPermissions before = new RecordedPermissions(List.of(LOG), List.of(new Unneeded(SECRETS, false)));
+
+        assertThat(before.after(List.of(), List.of(), List.of())).isEqualTo(before);
+    }
+
+    @Test
+    void classesMayCatchUp() {
+        RecordedPermissions before = new RecordedPermissions(List.of(LOG), List.of());
+
+        assertThat(before.after(List.of(right("pods/log", "Logs, @RbacRule", "get")), List.of(), List.of()))
+                .isEqualTo(RecordedPermissions.NONE);
+    }
+
+    @Test
+    void classesMayNameMoreObjects() {
+        RecordedPermissions before = new RecordedPermissions(List.of(binding("view")), List.of());
+
+        assertThat(before.after(List.of(binding("edit", "view")), List.of(), List.of()))
+                .isEqualTo(RecordedPermissions.NONE);
+        assertThat(before.after(List.of(binding("edit")), List.of(), List.of())).isEqualTo(before);
+    }
+
+    private static Permission binding(String... roles) {
+        return new Permission(
+                PermissionScope.WATCHED,
+                "rbac.authorization.k8s.io",
+                "clusterroles",
+                List.of(roles),
+                List.of("bind"),
+                Set.of("Tenants"));
+    }
+
+    @Test
+    void isAFileForPeople(@TempDir Path folder) throws IOException {
+        Path file = folder.resolve("src/main/rights.yaml");
+        Permission everywhere = new Permission(
+                PermissionScope.CLUSTER, "apps", "deployments", List.of("web"), List.of("get"), Set.of("Web.of"));
+        RecordedPermissions found =
+                new RecordedPermissions(List.of(LOG, everywhere), List.of(new Unneeded(SECRETS, false)));
+
+        PermissionsFile.write(file, found);
+        assertThat(PermissionsFile.read(file)).isEqualTo(found);
+        assertThat(Files.readString(file)).contains("""
+                # Used by requests, but not declared by any class. The chart grants them.
+                needed:
+                - apiGroups:
+                  - ''
+                  resources:
+                  - pods/log
+                  verbs:
+                  - get
+                  reason: Logs.read
+                """);
+
+        PermissionsFile.write(file, RecordedPermissions.NONE);
+        assertThat(file).doesNotExist();
+        assertThat(PermissionsFile.read(file)).isEqualTo(RecordedPermissions.NONE);
+    }
+
+    @Test
+    void staysAsItIsWhenTheSameTestsRunAgain(@TempDir Path folder) throws IOException {
+        Path file = folder.resolve("rights.yaml");
+        List<Permission> requests = List.of(LOG, right("pods/log", "Audit.read", "get"));
+
+        PermissionsFile.write(file, RecordedPermissions.NONE.after(List.of(), List.of(), requests));
+        String first = Files.readString(file);
+        PermissionsFile.write(file, PermissionsFile.read(file).after(List.of(), List.of(), requests));
+
+        assertThat(first).contains("reason: 'Audit.read; Logs.read'");
+        assertThat(file).hasContent(first);
+    }
+
+    @Test
+    void tellsWhatIsWrongWithTheFile(@TempDir Path folder) throws IOException {
+        Path file = folder.resolve("rights.yaml");
+
+        Files.writeString(file, "needed:\n- resources: [pods]\n  verb: [get]\n");
+        assertThatThrownBy(() -> PermissionsFile.read(file)).hasMessageContaining("rights.yaml: unknown field 'verb'");
+        Files.writeString(file, "needed:\n- resources: [pods]\n");
+        assertThatThrownBy(() -> PermissionsFile.read(file))
+                .hasMessageEndingWith("rights.yaml: each rule needs resources and verbs");
+        Files.writeString(file, "needed: pods\n");
+        assertThatThrownBy(() -> PermissionsFile.read(file)).hasMessageContaining("rights.yaml: ");
+        Files.writeString(file, "# nothing yet\n");
+        assertThat(PermissionsFile.read(file)).isEqualTo(RecordedPermissions.NONE);
+    }
+}

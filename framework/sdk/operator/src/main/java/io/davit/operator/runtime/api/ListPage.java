@@ -1,0 +1,57 @@
+package io.davit.operator.runtime.api;
+
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonToken;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.ListMeta;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * A page of a list response. An item that cannot be deserialized becomes a {@linkplain Unreadable placeholder}.
+ *
+ * <p>Jackson's class introspection is expensive, so it is deferred until there is an item: most kinds have no objects
+ * in most clusters.
+ */
+record ListPage<T>(ListMeta metadata, List<T> items) {
+
+    private interface ItemReader<T> {
+        T read() throws IOException;
+    }
+
+    static <T extends HasMetadata> ListPage<T> read(byte[] body, ObjectMapper json, Class<T> type) throws IOException {
+        try (JsonParser from = json.createParser(body)) {
+            return read(from, json, () -> from.readValueAs(type));
+        } catch (IOException | RuntimeException | StackOverflowError e) {
+            // Decoding each item on its own parses it twice, so only a page that needs it pays for that.
+            ObjectDecoder<T> decoder = new ObjectDecoder<>(json, type);
+            try (JsonParser from = ObjectDecoder.parser(body, body.length)) {
+                return read(from, json, () -> decoder.next(from, body));
+            }
+        }
+    }
+
+    private static <T> ListPage<T> read(JsonParser from, ObjectMapper json, ItemReader<T> item) throws IOException {
+        ListMeta metadata = new ListMeta();
+        List<T> items = new ArrayList<>();
+        if (from.nextToken() != JsonToken.START_OBJECT) {
+            throw new IOException("not a list");
+        }
+        for (String field = from.nextFieldName(); field != null; field = from.nextFieldName()) {
+            JsonToken value = from.nextToken();
+            switch (field) {
+                case "metadata" -> metadata = json.readValue(from, ListMeta.class);
+                case "items" -> {
+                    // Go writes an empty list as null in some places.
+                    while (value == JsonToken.START_ARRAY && from.nextToken() != JsonToken.END_ARRAY) {
+                        items.add(item.read());
+                    }
+                }
+                default -> from.skipChildren();
+            }
+        }
+        return new ListPage<>(metadata, items);
+    }
+}

@@ -1,0 +1,165 @@
+package io.davit.operator.runtime.api;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.fabric8.kubernetes.api.model.Status;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.fabric8.kubernetes.client.RequestConfig;
+import io.fabric8.kubernetes.client.RequestConfigBuilder;
+import io.fabric8.kubernetes.client.http.HttpClient;
+import io.fabric8.kubernetes.client.http.HttpRequest;
+import io.fabric8.kubernetes.client.http.HttpResponse;
+import java.io.IOException;
+import java.io.InputStream;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import org.jspecify.annotations.Nullable;
+
+/** Sends requests synchronously. Any failure is thrown as a {@link KubernetesClientException}. */
+record RequestSender(KubernetesClient client, HttpClient retriesOnce, ObjectMapper json, Duration timeout) {
+
+    private static final String JSON = "application/json";
+
+    RequestSender(KubernetesClient client, ObjectMapper json, Duration timeout) {
+        this(client, retryingOnce(client), json, timeout);
+    }
+
+    private static HttpClient retryingOnce(KubernetesClient client) {
+        RequestConfig config = new RequestConfigBuilder(
+                        client.getConfiguration().getRequestConfig())
+                .withRequestRetryBackoffLimit(1)
+                .build();
+        return client.getHttpClient().newBuilder().tag(config).build();
+    }
+
+    RequestSender through(KubernetesClient other) {
+        return new RequestSender(other, json, timeout);
+    }
+
+    byte[] read(String path, String accept) {
+        return exchange(client.getHttpClient(), "GET", path, request(path, accept));
+    }
+
+    /** Parses a response body. */
+    interface Reading<R> {
+        R read(byte[] body) throws IOException;
+    }
+
+    <R> R read(String path, String accept, Reading<R> reading) {
+        return parsed("GET", path, read(path, accept), reading);
+    }
+
+    <R> R send(String method, String path, String contentType, @Nullable Object body, Class<R> answer) {
+        return parsed(method, path, tell(method, path, contentType, body), bytes -> json.readValue(bytes, answer));
+    }
+
+    /**
+     * @return the raw response body
+     */
+    byte[] tell(String method, String path, String contentType, @Nullable Object body) {
+        HttpRequest.Builder request = request(path, JSON).method(method, contentType, written(method, path, body));
+        if (contentType.equals(ApiClient.APPLY)) {
+            // The client retries each 500 for many seconds, during which an invalid object would hold a worker.
+            try {
+                return exchange(retriesOnce, method, path, request);
+            } catch (KubernetesClientException e) {
+                boolean mayPass = e.getCode() == 429 || e.getCode() >= 500 || e.getCause() instanceof IOException;
+                if (!mayPass || ApiClient.isInvalid(e)) {
+                    throw e;
+                }
+            }
+        }
+        return exchange(client.getHttpClient(), method, path, request);
+    }
+
+    /**
+     * Returns the response body as soon as the response starts. The stream fails if it is idle for longer than the
+     * given time.
+     */
+    InputStream stream(String path, String accept, Duration silence) {
+        HttpResponse<InputStream> response = answer(
+                client.getHttpClient(), "GET", path, request(path, accept), silence.plus(timeout), InputStream.class);
+        if (response.isSuccessful()) {
+            return response.body();
+        }
+        try (InputStream body = response.body()) {
+            throw refused("GET", path, response.code(), body.readAllBytes());
+        } catch (IOException e) {
+            throw refused("GET", path, response.code(), new byte[0]);
+        }
+    }
+
+    private HttpRequest.Builder request(String path, String accept) {
+        String server = client.getMasterUrl().toString();
+        return client.getHttpClient()
+                .newHttpRequestBuilder()
+                .uri((server.endsWith("/") ? server.substring(0, server.length() - 1) : server) + path)
+                .header("Accept", accept);
+    }
+
+    private String written(String method, String path, @Nullable Object body) {
+        try {
+            return body == null ? "" : json.writeValueAsString(body);
+        } catch (JsonProcessingException e) {
+            throw new IllegalArgumentException(
+                    method + " " + path + ": the body cannot be written as JSON: " + e.getOriginalMessage(), e);
+        }
+    }
+
+    <R> R parsed(String method, String path, byte[] body, Reading<R> reading) {
+        try {
+            return reading.read(body);
+        } catch (IOException e) {
+            throw new KubernetesClientException(
+                    method + " " + path + ": cannot read the response: " + e.getMessage(), e);
+        }
+    }
+
+    private byte[] exchange(HttpClient http, String method, String path, HttpRequest.Builder request) {
+        HttpResponse<byte[]> response = answer(http, method, path, request, timeout, byte[].class);
+        if (!response.isSuccessful()) {
+            throw refused(method, path, response.code(), response.body());
+        }
+        return response.body();
+    }
+
+    private <B> HttpResponse<B> answer(
+            HttpClient http, String method, String path, HttpRequest.Builder request, Duration silence, Class<B> body) {
+        CompletableFuture<HttpResponse<B>> answer = http.sendAsync(
+                request.timeout(silence.toMillis(), TimeUnit.MILLISECONDS).build(), body);
+        try {
+            return answer.get(timeout.toMillis() + 1000, TimeUnit.MILLISECONDS);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new KubernetesClientException(method + " " + path + " was interrupted", e);
+        } catch (ExecutionException e) {
+            Throwable cause = e.getCause() == null ? e : e.getCause();
+            if (cause instanceof KubernetesClientException rejected && rejected.getCode() > 0) {
+                throw rejected;
+            }
+            Causes.outOfMemory(cause).ifPresent(Causes::report);
+            throw new KubernetesClientException(method + " " + path + " failed: " + Causes.describe(cause), cause);
+        } catch (TimeoutException e) {
+            throw new KubernetesClientException(method + " " + path + " timed out after " + timeout, e);
+        } finally {
+            // Has no effect if the response has arrived.
+            answer.cancel(true);
+        }
+    }
+
+    private KubernetesClientException refused(String method, String path, int code, byte @Nullable [] body) {
+        try {
+            Status status = json.readValue(body == null ? new byte[0] : body, Status.class);
+            if (status.getMessage() != null) {
+                return new KubernetesClientException(status.getMessage(), code, status);
+            }
+        } catch (IOException e) {
+            // The response comes from an intermediary such as a proxy, not from the API server.
+        }
+        return new KubernetesClientException("%s %s: HTTP status %d".formatted(method, path, code), code, null);
+    }
+}

@@ -1,0 +1,49 @@
+package io.davit.operator.runtime.apply;
+
+import io.davit.operator.Desired;
+import io.davit.operator.Resources;
+import io.davit.operator.plan.OperatorPlan;
+import io.davit.operator.plan.Step;
+import io.davit.operator.runtime.watch.Key;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.ObjectMeta;
+import java.util.function.Predicate;
+
+/**
+ * The {@code @Desired} settings of one component.
+ *
+ * @param name empty if the resource has only one component of the kind
+ * @param isOwned whether the objects have an owner reference to the resource
+ */
+public record ComponentSettings(
+        String name, boolean isOwned, boolean anyNamespace, boolean keep, boolean recreate, Desired.Cascade cascade) {
+
+    public static ComponentSettings of(OperatorPlan plan, Step step) {
+        Desired desired = step.desired();
+        return new ComponentSettings(
+                desired.value(),
+                plan.isOwned(step),
+                desired.anyNamespace() || !plan.namespaced(),
+                desired.keep(),
+                desired.recreate(),
+                desired.cascade());
+    }
+
+    /**
+     * Returns the key that a returned object will have.
+     *
+     * @param exists tests whether the resource has an object with a key; an existing object keeps a default name that
+     *     was not shortened for its kind
+     */
+    public Key keyOf(HasMetadata object, HasMetadata resource, Predicate<Key> exists) {
+        ObjectMeta given = object.getMetadata() == null ? new ObjectMeta() : object.getMetadata();
+        String home = given.getNamespace() == null ? resource.getMetadata().getNamespace() : given.getNamespace();
+        String namespace = OperatorPlan.isNamespaced(object.getClass()) ? home : null;
+        if (given.getName() != null) {
+            return new Key(namespace, given.getName());
+        }
+        Key fitted = new Key(namespace, Resources.name(resource, name, object.getClass()));
+        Key plain = new Key(namespace, name.isEmpty() ? Resources.name(resource) : Resources.name(resource, name));
+        return plain.equals(fitted) || exists.test(plain) ? plain : fitted;
+    }
+}

@@ -1,0 +1,11 @@
+package io.davit.operator.runtime.apply;
+
+/** Thrown if a method returns an invalid result. The message names the method and the fix. */
+public final class InvalidResultException extends RuntimeException {
+
+    private static final long serialVersionUID = 1;
+
+    public InvalidResultException(String message) {
+        super(message);
+    }
+}

@@ -1,0 +1,193 @@
+package io.davit.operator.runtime.apply;
+
+import io.davit.operator.Resources;
+import io.davit.operator.runtime.api.Kind;
+import io.davit.operator.runtime.watch.Key;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.OwnerReference;
+import io.fabric8.kubernetes.api.model.OwnerReferenceBuilder;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The metadata that identifies an operator's objects: a label with the component name, and a controller owner reference
+ * to the resource, or an annotation if an owner reference is not possible.
+ *
+ * <p>The label and annotation keys are prefixed with the operator's name. Their format must never change, because
+ * objects keep them across releases.
+ */
+public record OwnershipMetadata(String operator, Kind<?> resource) {
+
+    /** The label {@code <operator>/part}, whose value is empty if the resource has only one object of the kind. */
+    public String partLabel() {
+        return operator + "/part";
+    }
+
+    /** The annotation {@code <operator>/resource}: {@code <namespace>/<name>}. */
+    public String resourceAnnotation() {
+        return operator + "/resource";
+    }
+
+    /** The annotation {@code <operator>/keep}: the operator never deletes this object as undesired. */
+    String keepAnnotation() {
+        return operator + "/keep";
+    }
+
+    /**
+     * The annotation {@code <operator>/origin}: {@code <resource name>/<object>}. It identifies the resource after the owner reference is lost.
+     * It names the object too, so that a copy under another name is not taken for a dependent.
+     */
+    String originAnnotation() {
+        return operator + "/origin";
+    }
+
+    /** Selects the objects of this operator. */
+    public String selector() {
+        return partLabel();
+    }
+
+    public String partOf(HasMetadata object) {
+        return Objects.requireNonNullElse(label(object), "");
+    }
+
+    /** The resource for which an object was created. */
+    public Optional<Key> resourceOf(HasMetadata object) {
+        String origin = annotation(object, originAnnotation());
+        String named = annotation(object, resourceAnnotation());
+        if (origin != null && !origin.equals(origin(resourceName(origin), Key.of(object), named == null))) {
+            return Optional.empty();
+        }
+        if (named != null) {
+            return Optional.of(Key.parse(named));
+        }
+        Optional<String> name = controllerOf(object).isPresent()
+                ? ownerOf(object).map(OwnerReference::getName)
+                : Optional.ofNullable(origin).map(OwnershipMetadata::resourceName);
+        return name.map(
+                it -> new Key(resource.namespaced() ? object.getMetadata().getNamespace() : null, it));
+    }
+
+    /**
+     * Returns whether the object belongs to the resource, or is an orphan that the resource may adopt because this
+     * component wants its name.
+     */
+    public boolean mayClaim(HasMetadata object, HasMetadata claimant, ComponentSettings part) {
+        Optional<Key> known = resourceOf(object);
+        if (known.isPresent()) {
+            return known.get().equals(Key.of(claimant));
+        }
+        String origin = annotation(object, originAnnotation());
+        return (controllerOf(object).isEmpty() || isOwnedBy(object, claimant))
+                && part.name().equals(label(object))
+                && (origin == null || resourceName(origin).equals(Resources.name(claimant)));
+    }
+
+    /** Returns whether the object's controller owner reference points to this instance of the resource. */
+    public boolean isOwnedBy(HasMetadata object, HasMetadata owner) {
+        return ownerOf(object)
+                .filter(it -> it.getUid().equals(owner.getMetadata().getUid()))
+                .isPresent();
+    }
+
+    /** Whether the object was created without an owner reference, so that garbage collection does not delete it. */
+    public boolean isUnowned(HasMetadata object) {
+        return annotation(object, resourceAnnotation()) != null;
+    }
+
+    /**
+     * Returns whether the object must be kept even if it is not desired. An unowned object without an origin annotation
+     * was created before {@code keep} was recorded. It counts as kept, unless its method still exists and would also
+     * have created it unowned without {@code keep}.
+     *
+     * @param part the settings of the method that currently returns such objects; null if there is none
+     */
+    public boolean isKept(HasMetadata object, @Nullable ComponentSettings part) {
+        if ("true".equals(annotation(object, keepAnnotation())) || (part != null && part.keep())) {
+            return true;
+        }
+        return isUnowned(object) && annotation(object, originAnnotation()) == null && (part == null || part.isOwned());
+    }
+
+    /** Returns whether the object belongs to a deleted resource of the same name and awaits garbage collection. */
+    boolean isLeftOver(HasMetadata object, HasMetadata present) {
+        return ownerOf(object).isPresent() && !isOwnedBy(object, present);
+    }
+
+    /**
+     * Returns the annotations that an object should have, with a null value for those that it must not have.
+     *
+     * @param present the existing object, if any. An owned object is not updated only to add an origin, because pod
+     *     templates may contain its version or checksum.
+     */
+    Map<String, @Nullable String> annotations(
+            Key object, HasMetadata of, ComponentSettings part, @Nullable HasMetadata present) {
+        boolean staysAsItIs = part.isOwned()
+                && present != null
+                && isOwnedBy(present, of)
+                && annotation(present, originAnnotation()) == null;
+        Map<String, @Nullable String> annotations = new LinkedHashMap<>();
+        annotations.put(resourceAnnotation(), part.isOwned() ? null : Key.of(of).toString());
+        annotations.put(keepAnnotation(), part.keep() ? "true" : null);
+        annotations.put(originAnnotation(), staysAsItIs ? null : origin(Resources.name(of), object, part.isOwned()));
+        return annotations;
+    }
+
+    OwnerReference ownerReference(HasMetadata owner) {
+        return new OwnerReferenceBuilder()
+                .withApiVersion(resource.apiVersion())
+                .withKind(resource.name())
+                .withName(Resources.name(owner))
+                .withUid(owner.getMetadata().getUid())
+                .withController(true)
+                .withBlockOwnerDeletion(true)
+                .build();
+    }
+
+    @Nullable
+    String label(HasMetadata object) {
+        Map<String, String> labels = object.getMetadata().getLabels();
+        return labels == null ? null : labels.get(partLabel());
+    }
+
+    static @Nullable String annotation(HasMetadata object, String name) {
+        Map<String, String> annotations = object.getMetadata().getAnnotations();
+        return annotations == null ? null : annotations.get(name);
+    }
+
+    static List<OwnerReference> owners(HasMetadata object) {
+        return Objects.requireNonNullElse(object.getMetadata().getOwnerReferences(), List.of());
+    }
+
+    /**
+     * Builds the origin annotation. It omits a namespace that always equals the resource's, so that both can be
+     * restored into another namespace.
+     */
+    private String origin(String resourceName, Key object, boolean owned) {
+        return resourceName + "/" + (owned && resource.namespaced() ? object.name() : object.toString());
+    }
+
+    private static String resourceName(String origin) {
+        return origin.substring(0, Math.max(0, origin.indexOf('/')));
+    }
+
+    private static Optional<OwnerReference> controllerOf(HasMetadata object) {
+        return owners(object).stream()
+                .filter(owner -> Boolean.TRUE.equals(owner.getController()))
+                .findFirst();
+    }
+
+    private Optional<OwnerReference> ownerOf(HasMetadata object) {
+        return controllerOf(object)
+                .filter(owner -> owner.getKind().equals(resource.name())
+                        && group(owner.getApiVersion()).equals(group(resource.apiVersion())));
+    }
+
+    private static String group(String apiVersion) {
+        int slash = apiVersion.indexOf('/');
+        return slash < 0 ? "" : apiVersion.substring(0, slash);
+    }
+}

@@ -1,0 +1,46 @@
+package io.davit.operator.runtime.cluster;
+
+import io.davit.operator.runtime.api.ClientVariant;
+import io.davit.operator.runtime.controller.Controller;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.http.BasicBuilder;
+import io.fabric8.kubernetes.client.http.HttpRequest;
+import io.fabric8.kubernetes.client.http.Interceptor;
+import io.fabric8.kubernetes.client.utils.TokenRefreshInterceptor;
+import java.util.Map;
+
+/** Per-controller credentials, for least privilege. Controllers without their own share those of the client. */
+public final class ControllerTokens {
+
+    /** All controllers share the client's account. */
+    public static final ControllerTokens SHARED = new ControllerTokens(Map.of());
+
+    private final Map<String, String> tokens;
+
+    /** @param tokens bearer tokens by the names of controllers */
+    public ControllerTokens(Map<String, String> tokens) {
+        this.tokens = Map.copyOf(tokens);
+    }
+
+    /** Returns a client that authenticates as the controller. */
+    KubernetesClient client(Controller controller, KubernetesClient client) {
+        String token = tokens.get(controller.name());
+        return token == null
+                ? client
+                : ClientVariant.of(client, TokenRefreshInterceptor.NAME, new Authorization("Bearer " + token));
+    }
+
+    private static final class Authorization implements Interceptor {
+
+        private final String value;
+
+        Authorization(String value) {
+            this.value = value;
+        }
+
+        @Override
+        public void before(BasicBuilder builder, HttpRequest request, RequestTags tags) {
+            builder.setHeader(TokenRefreshInterceptor.AUTHORIZATION, value);
+        }
+    }
+}

@@ -1,0 +1,198 @@
+package io.davit.operator.runtime.cluster;
+
+import io.davit.operator.runtime.api.ClientVariant;
+import io.davit.operator.runtime.api.KubernetesJson;
+import io.davit.operator.runtime.api.Placeholders;
+import io.davit.operator.runtime.api.Unreadable;
+import io.davit.operator.runtime.event.EventRecorder;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.javaoperatorsdk.operator.Operator;
+import io.javaoperatorsdk.operator.api.config.Cloner;
+import io.javaoperatorsdk.operator.api.reconciler.ControllerConfiguration;
+import io.javaoperatorsdk.operator.api.reconciler.Reconciler;
+import io.javaoperatorsdk.operator.processing.retry.GenericRetry;
+import io.javaoperatorsdk.operator.processing.retry.GradualRetry;
+import java.util.Collection;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.springframework.core.ResolvableType;
+
+/**
+ * Runs java-operator-sdk {@code Reconciler} beans with that library, using the same client, namespaces, retry backoff
+ * and leader election as the annotated operators.
+ */
+final class JosdkReconcilers implements AutoCloseable {
+
+    private final Gate gate;
+    private final @Nullable Operator sdk;
+
+    JosdkReconcilers(
+            KubernetesClient client,
+            KubernetesJson json,
+            EventRecorder events,
+            Settings settings,
+            Collection<Reconciler<?>> reconcilers) {
+        this.gate = new Gate(settings.workers());
+        Set<Class<?>> primaries = reconcilers.stream()
+                .map(reconciler -> ResolvableType.forClass(Reconciler.class, reconciler.getClass())
+                        .resolveGeneric())
+                .filter(Objects::nonNull)
+                .collect(Collectors.toSet());
+        this.sdk = reconcilers.isEmpty()
+                ? null
+                : new Operator(overrider -> overrider
+                        .withKubernetesClient(ClientVariant.of(client, Placeholders.serialization(json, primaries)))
+                        .withResourceCloner(new ReadableOnly(json, events))
+                        .withCloseClientOnStop(false)
+                        .checkingCRDAndValidateLocalModel(false)
+                        .withCacheSyncTimeout(settings.startTimeout())
+                        .withReconciliationTerminationTimeout(settings.stopTimeout())
+                        .withStopOnInformerErrorDuringStartup(false)
+                        .withInformerStoppedHandler((informer, problem) -> {})
+                        .withExecutorService(gate));
+        reconcilers.forEach(reconciler -> register(reconciler, settings));
+    }
+
+    private void register(Reconciler<?> reconciler, Settings settings) {
+        if (sdk != null) {
+            sdk.register(reconciler, overrider -> {
+                if (!settings.namespaces().isEmpty()) {
+                    overrider.settingNamespaces(settings.namespaces());
+                }
+                if (!hasOwnRetry(reconciler.getClass())) {
+                    overrider.withRetry(new GenericRetry()
+                            .setInitialInterval(settings.retry().initialInterval())
+                            .setMaxInterval(settings.retry().maxInterval().toMillis())
+                            .setIntervalMultiplier(settings.retry().multiplier()));
+                }
+            });
+        }
+    }
+
+    private static boolean hasOwnRetry(Class<?> reconciler) {
+        ControllerConfiguration configuration = reconciler.getAnnotation(ControllerConfiguration.class);
+        return reconciler.isAnnotationPresent(GradualRetry.class)
+                || (configuration != null && configuration.retry() != GenericRetry.class);
+    }
+
+    void start() {
+        if (sdk != null) {
+            sdk.start();
+        }
+    }
+
+    boolean isHealthy() {
+        return sdk == null || sdk.getRuntimeInfo().allEventSourcesAreHealthy();
+    }
+
+    /** Returns whether no reconciliation is running or queued. */
+    boolean isQuiet() {
+        return gate.unfinished.get() == 0;
+    }
+
+    void lead() {
+        gate.open();
+    }
+
+    void follow() {
+        gate.shut();
+    }
+
+    @Override
+    public void close() {
+        gate.open();
+        if (sdk != null) {
+            sdk.stop();
+        }
+        gate.shutdown();
+    }
+
+    /**
+     * Rejects placeholders. java-operator-sdk clones a resource first, so failing here keeps a placeholder away from
+     * the reconciler and its workflow.
+     */
+    private record ReadableOnly(KubernetesJson json, EventRecorder events) implements Cloner {
+
+        @Override
+        public <R extends HasMetadata> R clone(R resource) {
+            Unreadable.of(resource)
+                    .ifPresent(mark -> events.record(
+                            resource,
+                            resource.getSingular() + "-reconciler",
+                            EventRecorder.Type.Warning,
+                            Unreadable.REASON,
+                            mark.message()));
+            return json.serialization().clone(Unreadable.requireReadable(resource));
+        }
+    }
+
+    /** An executor that starts no tasks unless this replica is the leader. */
+    private static final class Gate extends ThreadPoolExecutor implements ExecutorService {
+
+        /** The pool's own counters miss a task that has left the queue but not yet reached a thread. */
+        private final AtomicInteger unfinished = new AtomicInteger();
+
+        private boolean open;
+
+        Gate(int threads) {
+            super(
+                    threads,
+                    threads,
+                    1,
+                    TimeUnit.MINUTES,
+                    new LinkedBlockingQueue<>(),
+                    Thread.ofPlatform().daemon().name("reconciler-", 0).factory());
+            allowCoreThreadTimeOut(true);
+        }
+
+        synchronized void open() {
+            open = true;
+            notifyAll();
+        }
+
+        synchronized void shut() {
+            open = false;
+        }
+
+        @Override
+        public void execute(Runnable task) {
+            unfinished.incrementAndGet();
+            try {
+                super.execute(task);
+            } catch (RejectedExecutionException e) {
+                unfinished.decrementAndGet();
+                throw e;
+            }
+        }
+
+        @Override
+        protected void afterExecute(Runnable task, @Nullable Throwable thrown) {
+            super.afterExecute(task, thrown);
+            unfinished.decrementAndGet();
+        }
+
+        @Override
+        protected void beforeExecute(Thread thread, Runnable task) {
+            super.beforeExecute(thread, task);
+            synchronized (this) {
+                while (!open && !isShutdown()) {
+                    try {
+                        wait();
+                    } catch (InterruptedException e) {
+                        Thread.currentThread().interrupt();
+                        return;
+                    }
+                }
+            }
+        }
+    }
+}

@@ -1,0 +1,24 @@
+package io.davit.operator.runtime.cluster;
+
+import io.davit.operator.plan.OperatorPlan;
+import io.davit.operator.runtime.controller.Controller;
+import io.javaoperatorsdk.operator.api.reconciler.Reconciler;
+import java.util.Collection;
+import java.util.Map;
+
+/**
+ * The beans that the runtime runs.
+ *
+ * @param operators the {@code @Operator} beans by their plans
+ * @param controllers the key-based controllers
+ * @param reconcilers the java-operator-sdk reconcilers
+ */
+public record OperatorBeans(
+        Map<OperatorPlan, Object> operators,
+        Collection<Controller> controllers,
+        Collection<Reconciler<?>> reconcilers) {
+
+    public boolean isEmpty() {
+        return operators.isEmpty() && controllers.isEmpty() && reconcilers.isEmpty();
+    }
+}

@@ -1,0 +1,43 @@
+package io.davit.operator.runtime.event;
+
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.util.regex.Pattern;
+import org.slf4j.Logger;
+
+/** Removes credentials from URLs in messages. Conditions, Events and logs are read by people who may not read Secrets. */
+public final class CredentialRedactor {
+
+    private static final String MASK = "***";
+
+    /** An unescaped password may contain {@code /} and {@code @}; a port followed by a path is not a password. */
+    private static final Pattern USER =
+            Pattern.compile("(?<=://)(?:[^\\s/:]{0,256}:(?!\\d{1,5}/)(?:(?!://)\\S){0,512}|[^\\s/?#]{1,2048})(?=@)");
+
+    private static final Pattern ORACLE = Pattern.compile("(?<=jdbc:oracle:(?:thin|oci):)[^\\s@]{1,512}(?=@)");
+
+    private static final Pattern PARAMETER = Pattern.compile(
+            "([?&;][\\w.-]{0,40}(?:password|passwd|pwd|pass|secret|token|key|sig|signature|credentials?|auth)=)"
+                    + "(?:\\{[^}]{0,512}}|[^\\s&;]+)",
+            Pattern.CASE_INSENSITIVE);
+
+    private CredentialRedactor() {}
+
+    public static String redact(String text) {
+        String redacted = USER.matcher(text).replaceAll(MASK);
+        redacted = ORACLE.matcher(redacted).replaceAll(MASK);
+        return PARAMETER.matcher(redacted).replaceAll("$1" + MASK);
+    }
+
+    /** Logs a warning with a stack trace, which becomes part of the message if it has to be redacted. */
+    public static void warn(Logger log, String message, Throwable thrown) {
+        StringWriter trace = new StringWriter();
+        thrown.printStackTrace(new PrintWriter(trace));
+        String redacted = redact(trace.toString());
+        if (redacted.equals(trace.toString())) {
+            log.warn("{}", redact(message), thrown);
+        } else {
+            log.warn("{}\n{}", redact(message), redacted);
+        }
+    }
+}

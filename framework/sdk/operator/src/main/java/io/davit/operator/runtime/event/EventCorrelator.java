@@ -1,0 +1,93 @@
+package io.davit.operator.runtime.event;
+
+import io.davit.operator.runtime.schedule.OperatorClock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+
+/** Deduplicates and rate-limits Events per resource, like client-go's {@code EventCorrelator}. */
+final class EventCorrelator {
+
+    private static final int MOST_REMEMBERED = 4096;
+    private static final int BURST = 25;
+    private static final Duration REFILL = Duration.ofMinutes(5);
+    private static final Duration PAUSE = Duration.ofSeconds(10);
+    private static final Duration CLOSED = Duration.ofSeconds(1);
+
+    private final OperatorClock clock;
+    private final String instance = UUID.randomUUID().toString();
+    private final Map<String, Series> series = remembering();
+    private final Map<String, Budget> budgets = remembering();
+    private final Map<String, Instant> closed = remembering();
+    private Instant latest = Instant.EPOCH;
+
+    EventCorrelator(OperatorClock clock) {
+        this.clock = clock;
+    }
+
+    /** Returns an ID that distinguishes this process's Events from those of others. */
+    String instance() {
+        return instance;
+    }
+
+    /**
+     * Records that a namespace is terminating and rejects Events. A namespace with the same name may be created soon.
+     */
+    synchronized void close(String namespace) {
+        closed.put(namespace, clock.now().plus(CLOSED));
+    }
+
+    synchronized boolean isClosed(String namespace) {
+        return clock.now().isBefore(closed.getOrDefault(namespace, Instant.MIN));
+    }
+
+    record Series(int count, Instant first, Instant sent) {}
+
+    private record Budget(double tokens, Instant at) {}
+
+    /** Counts an occurrence and returns its series, or empty if it is rate-limited. */
+    synchronized Optional<Series> next(String uid, String message) {
+        Instant now = clock.now();
+        String key = uid + " " + message;
+        Series before = series.get(key);
+        if (before != null && before.sent().plus(PAUSE).isAfter(now)) {
+            series.put(key, new Series(before.count() + 1, before.first(), before.sent()));
+            return Optional.empty();
+        }
+        if (!mayBeSaid(uid, now)) {
+            return Optional.empty();
+        }
+        Series counted =
+                before == null ? new Series(1, unique(now), now) : new Series(before.count() + 1, before.first(), now);
+        series.put(key, counted);
+        return Optional.of(counted);
+    }
+
+    /** Returns a strictly increasing timestamp, so that Event names are unique and sort by time. */
+    private Instant unique(Instant now) {
+        latest = now.isAfter(latest) ? now : latest.plusNanos(1);
+        return latest;
+    }
+
+    private boolean mayBeSaid(String uid, Instant now) {
+        Budget before = budgets.getOrDefault(uid, new Budget(BURST, now));
+        double refilled = (double) Duration.between(before.at(), now).toMillis() / REFILL.toMillis();
+        double tokens = Math.min(BURST, before.tokens() + refilled);
+        budgets.put(uid, new Budget(tokens < 1 ? tokens : tokens - 1, now));
+        return tokens >= 1;
+    }
+
+    private static <V> Map<String, V> remembering() {
+        return new LinkedHashMap<>(16, 0.75f, true) {
+            private static final long serialVersionUID = 1;
+
+            @Override
+            protected boolean removeEldestEntry(Map.Entry<String, V> eldest) {
+                return size() > MOST_REMEMBERED;
+            }
+        };
+    }
+}

@@ -1,0 +1,42 @@
+package io.davit.operator.runtime.event;
+
+import java.util.ArrayDeque;
+import java.util.Queue;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Sends Events sequentially, which preserves their order and limits the load on the API server. New Events are dropped
+ * while 1,000 are queued, as in client-go.
+ */
+final class EventSender {
+
+    private static final int MOST = 1000;
+
+    private final Queue<Runnable> waiting = new ArrayDeque<>();
+    private boolean sending;
+
+    /** @return false if it is dropped */
+    synchronized boolean add(Runnable event) {
+        if (waiting.size() == MOST) {
+            return false;
+        }
+        waiting.add(event);
+        if (!sending) {
+            sending = true;
+            Thread.ofVirtual().name("event-recorder").start(this::send);
+        }
+        return true;
+    }
+
+    private void send() {
+        for (Runnable event = next(); event != null; event = next()) {
+            event.run();
+        }
+    }
+
+    private synchronized @Nullable Runnable next() {
+        Runnable next = waiting.poll();
+        sending = next != null;
+        return next;
+    }
+}

@@ -1,0 +1,39 @@
+package io.davit.operator.runtime.explain;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.IntStream;
+
+/** Formats text in aligned columns. All rows must have the same number of cells. */
+public final class TextTable {
+
+    private static final String GAP = "   ";
+
+    private final List<List<String>> lines = new ArrayList<>();
+
+    public void add(List<String> cells) {
+        lines.add(cells);
+    }
+
+    @Override
+    public String toString() {
+        StringBuilder text = new StringBuilder();
+        int[] widths =
+                IntStream.range(0, lines.getFirst().size()).map(this::width).toArray();
+        for (List<String> line : lines) {
+            StringBuilder row = new StringBuilder();
+            for (int column = 0; column < line.size(); column++) {
+                String cell = line.get(column);
+                row.append(cell)
+                        .append(" ".repeat(widths[column] - cell.length()))
+                        .append(GAP);
+            }
+            text.append(row.toString().stripTrailing()).append('\n');
+        }
+        return text.toString();
+    }
+
+    private int width(int column) {
+        return lines.stream().mapToInt(line -> line.get(column).length()).max().orElse(0);
+    }
+}

@@ -1,0 +1,27 @@
+package io.davit.operator.runtime.informer;
+
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An informer event.
+ *
+ * @param before null if the object was added
+ * @param after null if the object was deleted
+ */
+public record ObjectChange<T extends HasMetadata>(
+        @Nullable T before, @Nullable T after) {
+
+    /** The object, in its last known state. */
+    public T object() {
+        T present = after != null ? after : before;
+        if (present == null) {
+            throw new IllegalStateException("a change must have an old or a new object");
+        }
+        return present;
+    }
+
+    public String verb() {
+        return before == null ? "was added" : after == null ? "was deleted" : "changed";
+    }
+}

@@ -1,0 +1,310 @@
+package io.davit.operator.runtime.informer;
+
+import io.davit.operator.runtime.api.ApiClient;
+import io.davit.operator.runtime.api.Causes;
+import io.davit.operator.runtime.api.Listing;
+import io.davit.operator.runtime.api.Unreadable;
+import io.davit.operator.runtime.api.WatchStream;
+import io.davit.operator.runtime.watch.Key;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Lists and watches a collection to keep an in-memory copy, like client-go's {@code Reflector}.
+ *
+ * <p>A closed watch resumes from its last {@code resourceVersion}. If that has expired or the watch keeps failing, the
+ * reflector relists and reports the differences. An object that cannot be deserialized is kept as a {@linkplain
+ * Unreadable placeholder}.
+ */
+public final class Reflector<T extends HasMetadata> implements AutoCloseable {
+
+    private static final Logger LOG = LoggerFactory.getLogger(Reflector.class);
+    private static final int GONE = 410;
+    private static final int TOO_MANY_REQUESTS = 429;
+
+    /**
+     * After this many consecutive server errors, the reflector relists, because the resource version may be their
+     * cause.
+     */
+    private static final int FAILURES_BEFORE_RELIST = 2;
+
+    /** The watch timeout is between one and two times this, to spread clients across API server replicas. */
+    private static final int SECONDS = 300;
+
+    /** A watch that ends sooner, and without an event, counts as failed. */
+    private static final Duration BRIEF = Duration.ofSeconds(1);
+
+    private static final Duration PATIENCE = Duration.ofMillis(500);
+    private static final int SHORTEST_PAUSE = 50;
+    private static final int LONGEST_PAUSE = 30_000;
+
+    private final ApiClient api;
+    private final String path;
+    private final Class<T> type;
+    private final UnaryOperator<T> reduction;
+    private final Consumer<ObjectChange<T>> listener;
+    private final Indexer<T> objects = new Indexer<>();
+    private final CompletableFuture<Void> started = new CompletableFuture<>();
+    private @Nullable Thread thread;
+    private volatile String revision = "";
+    private volatile @Nullable String problem = "the cache has not synced yet";
+    private volatile boolean closed;
+
+    /** The number of consecutive failed attempts. */
+    private int failures;
+
+    /**
+     * @param path the collection path, which may have a query with selectors
+     * @param type {@link io.fabric8.kubernetes.api.model.PartialObjectMetadata} for metadata only
+     * @param reduction transforms each object before it is cached
+     * @param listener called sequentially for each change, after it has been stored
+     */
+    public Reflector(
+            ApiClient api, String path, Class<T> type, UnaryOperator<T> reduction, Consumer<ObjectChange<T>> listener) {
+        this.api = api;
+        this.path = path;
+        this.type = type;
+        this.reduction = reduction;
+        this.listener = listener;
+    }
+
+    /**
+     * Starts the reflector if necessary. The future completes when the initial list has been delivered and the watch is
+     * connected.
+     */
+    public synchronized CompletableFuture<Void> start() {
+        if (thread == null) {
+            thread = Thread.ofVirtual().name("watch " + path).start(this::run);
+        }
+        return started;
+    }
+
+    /** Waits briefly for the watch to be cancelled, so that the client has no open watches when it is closed. */
+    @Override
+    public synchronized void close() {
+        closed = true;
+        started.completeExceptionally(new IllegalStateException("closed"));
+        if (thread != null) {
+            thread.interrupt();
+            try {
+                thread.join(PATIENCE);
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+            }
+        }
+    }
+
+    /** Returns the reason why the cache may be stale, or null while the watch is connected. */
+    public @Nullable String problem() {
+        return problem;
+    }
+
+    /** The {@code resourceVersion} up to which everything has been reported; empty before the first list. */
+    String revision() {
+        return revision;
+    }
+
+    /**
+     * Lists the objects, and returns whether the cache has the same versions. Returns true if the reflector has not
+     * started.
+     */
+    boolean matchesServer() {
+        if (!started.isDone()) {
+            return true;
+        }
+        List<T> listed = api.list(path, type, reduction).items();
+        return listed.size() == objects.size()
+                && listed.stream().allMatch(object -> {
+                    T cached = objects.get(Key.of(object));
+                    return cached != null && Objects.equals(version(cached), version(object));
+                });
+    }
+
+    /** Returns all cached objects. */
+    public List<T> all() {
+        return objects.all();
+    }
+
+    /** Returns the cached object with this key, or null. */
+    public @Nullable T get(Key key) {
+        return objects.get(key);
+    }
+
+    List<T> find(String index, String indexKey) {
+        return objects.find(index, indexKey);
+    }
+
+    int size() {
+        return objects.size();
+    }
+
+    /** Adds an index. Must be called before the reflector starts. */
+    void index(String name, Function<T, List<String>> keys) {
+        objects.index(name, keys);
+    }
+
+    private void run() {
+        long lost = System.nanoTime();
+        while (!closed) {
+            boolean resumes = !revision.isEmpty();
+            try {
+                // The first watch that ends early without an error is resumed immediately.
+                pause(problem == null ? failures - 1 : failures);
+                api.awaitAnswer(lost);
+                if (!resumes) {
+                    list();
+                }
+                if (!watch()) {
+                    failures++;
+                }
+            } catch (InterruptedException e) {
+                return;
+            } catch (IOException | RuntimeException e) {
+                int code = e instanceof KubernetesClientException refused ? refused.getCode() : 0;
+                if (code == 0) {
+                    lost = System.nanoTime();
+                }
+                if (needsRelist(e, code)) {
+                    revision = "";
+                }
+                Causes.outOfMemory(e).ifPresent(Causes::report);
+                String reason = Causes.describe(e);
+                // An old resourceVersion expires with each compaction and CRD change, but that of a fresh list must
+                // not.
+                if (code != GONE || !resumes) {
+                    failed(reason);
+                }
+                problem = reason;
+            } catch (Error e) {
+                // The handler may end the process. If it does not, the watch must go on.
+                problem = "the watch failed with an error";
+                revision = "";
+                failures++;
+                Causes.report(e);
+            }
+        }
+    }
+
+    private boolean needsRelist(Exception failure, int code) {
+        return switch (failure) {
+            case IOException _ -> false;
+            case KubernetesClientException _ ->
+                code == GONE || (code > 0 && code != TOO_MANY_REQUESTS && failures >= FAILURES_BEFORE_RELIST);
+            default -> true;
+        };
+    }
+
+    private void failed(String reason) {
+        failures++;
+        // A single failure is not logged, because dropped connections are normal.
+        if (!closed && (failures == 2 || (failures > 2 && !reason.equals(problem)))) {
+            LOG.warn("Failed to watch {}, retrying: {}", path, reason);
+        }
+    }
+
+    /** Backs off exponentially, with jitter so that watches do not reconnect at the same time. */
+    private static void pause(int failures) throws InterruptedException {
+        if (failures > 0) {
+            int most = Math.min(LONGEST_PAUSE, SHORTEST_PAUSE << Math.min(failures, 10));
+            Thread.sleep(ThreadLocalRandom.current().nextInt(most / 2, most));
+        }
+    }
+
+    private void list() {
+        Listing<T> listing = api.list(path, type, reduction);
+        Set<Key> present = new HashSet<>();
+        listing.items().forEach(object -> {
+            present.add(Key.of(object));
+            put(object);
+        });
+        objects.all().stream()
+                .filter(object -> !present.contains(Key.of(object)))
+                .forEach(this::remove);
+        revision = listing.revision();
+    }
+
+    /**
+     * Watches until the server closes the stream, and returns whether the watch worked. If it did, the failure count is
+     * reset however it ends.
+     */
+    private boolean watch() throws IOException {
+        Duration time = Duration.ofSeconds(SECONDS + ThreadLocalRandom.current().nextInt(SECONDS));
+        String from = revision;
+        boolean worked;
+        try (WatchStream<T> events = api.watch(path, type, from, time)) {
+            long connected = System.nanoTime();
+            problem = null;
+            started.complete(null);
+            try {
+                follow(events);
+            } finally {
+                worked = !revision.equals(from) || System.nanoTime() - connected > BRIEF.toNanos();
+                if (worked) {
+                    failures = 0;
+                }
+            }
+        }
+        return worked;
+    }
+
+    private void follow(WatchStream<T> events) throws IOException {
+        for (var event = events.next(); event != null; event = events.next()) {
+            switch (event) {
+                case WatchStream.Present<T>(T object) -> put(reduction.apply(object));
+                case WatchStream.Gone<T>(T object) -> remove(reduction.apply(object));
+                case WatchStream.Bookmark<T> bookmark -> {
+                    // A bookmark carries only a resourceVersion.
+                }
+            }
+            revision = event.revision();
+        }
+    }
+
+    private void put(T after) {
+        T before = objects.get(Key.of(after));
+        if (before == null || !Objects.equals(version(before), version(after))) {
+            objects.put(after);
+            Optional<String> unreadable = Unreadable.of(after).map(Unreadable::message);
+            if (unreadable.isPresent()
+                    && (before == null
+                            || !unreadable.equals(Unreadable.of(before).map(Unreadable::message)))) {
+                LOG.warn("{}", unreadable.get());
+            }
+            tell(new ObjectChange<>(before, after));
+        }
+    }
+
+    /** @param last its last known state */
+    private void remove(T last) {
+        if (objects.remove(Key.of(last))) {
+            tell(new ObjectChange<>(last, null));
+        }
+    }
+
+    private static String version(HasMetadata object) {
+        return object.getMetadata().getResourceVersion();
+    }
+
+    private void tell(ObjectChange<T> change) {
+        try {
+            listener.accept(change);
+        } catch (RuntimeException e) {
+            LOG.error("{}: failed to handle a watch event", path, e);
+        }
+    }
+}

@@ -1,0 +1,113 @@
+package io.davit.operator.runtime.informer;
+
+import io.davit.operator.runtime.api.ApiClient;
+import io.davit.operator.runtime.watch.Key;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** A shared informer for one {@link WatchScope}. */
+final class SharedInformer<T extends HasMetadata> implements AutoCloseable {
+
+    private final WatchScope<T> scope;
+
+    /** One reflector per namespace, or a single one under the empty name for all namespaces. */
+    private final Map<String, Reflector<T>> reflectors = new HashMap<>();
+
+    private final List<Consumer<ObjectChange<T>>> listeners = new CopyOnWriteArrayList<>();
+
+    SharedInformer(WatchScope<T> scope, ApiClient api) {
+        this.scope = scope;
+        Set<String> namespaces = scope.namespaces().isEmpty() ? Set.of("") : scope.namespaces();
+        namespaces.forEach(namespace -> reflectors.put(
+                namespace,
+                new Reflector<>(
+                        api,
+                        scope.path(namespace),
+                        scope.kind().type(),
+                        object -> api.observed(object, scope.manager()),
+                        change -> IsolatedCallbacks.tell(listeners, change))));
+    }
+
+    WatchScope<T> scope() {
+        return scope;
+    }
+
+    void onChange(Consumer<ObjectChange<T>> listener) {
+        listeners.add(listener);
+    }
+
+    /** Adds an index. Must be called before the informer starts. */
+    void index(String name, Function<T, List<String>> keys) {
+        reflectors.values().forEach(reflector -> reflector.index(name, keys));
+    }
+
+    @Nullable
+    T get(Key key) {
+        Reflector<T> reflector = reflector(key);
+        return reflector == null ? null : reflector.get(key);
+    }
+
+    void find(String index, String indexKey, Consumer<T> found) {
+        reflectors.values().forEach(reflector -> reflector.find(index, indexKey).forEach(found));
+    }
+
+    Stream<T> all() {
+        return reflectors.values().stream().flatMap(reflector -> reflector.all().stream());
+    }
+
+    int size() {
+        return reflectors.values().stream().mapToInt(Reflector::size).sum();
+    }
+
+    /** Returns the last {@code resourceVersion} seen by the watch that covers this key. */
+    long revision(Key key) {
+        Reflector<T> reflector = reflector(key);
+        return reflector == null ? 0 : RecentWrites.revision(reflector.revision());
+    }
+
+    /** Returns the last {@code resourceVersion} of each namespace that has synced. */
+    LongStream revisions() {
+        return reflectors.values().stream()
+                .map(Reflector::revision)
+                .filter(revision -> !revision.isEmpty())
+                .mapToLong(RecentWrites::revision);
+    }
+
+    boolean matchesServer() {
+        return reflectors.values().stream().allMatch(Reflector::matchesServer);
+    }
+
+    /** Returns the reason why the cache may be stale, if any. */
+    Optional<String> problem() {
+        return reflectors.values().stream()
+                .flatMap(reflector -> Stream.ofNullable(reflector.problem()))
+                .findFirst();
+    }
+
+    /** Starts the informer if necessary. The future completes when the initial list has been delivered. */
+    CompletableFuture<Void> start() {
+        return CompletableFuture.allOf(
+                reflectors.values().stream().map(Reflector::start).toArray(CompletableFuture[]::new));
+    }
+
+    @Override
+    public void close() {
+        reflectors.values().forEach(Reflector::close);
+    }
+
+    private @Nullable Reflector<T> reflector(Key key) {
+        Reflector<T> everywhere = reflectors.get("");
+        return everywhere != null || key.namespace() == null ? everywhere : reflectors.get(key.namespace());
+    }
+}

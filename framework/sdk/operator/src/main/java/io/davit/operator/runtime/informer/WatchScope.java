@@ -1,0 +1,51 @@
+package io.davit.operator.runtime.informer;
+
+import io.davit.operator.runtime.api.Kind;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * Identifies what an informer watches. Operators with equal scopes share one informer.
+ *
+ * @param selector a label selector, or empty
+ * @param fields a field selector such as {@code metadata.name=x}, or empty
+ * @param namespaces empty for all
+ * @param manager the field manager whose applied fields are tracked, or empty for none
+ */
+public record WatchScope<T extends HasMetadata>(
+        Kind<T> kind, String selector, String fields, Set<String> namespaces, String manager) {
+
+    public WatchScope {
+        namespaces = kind.namespaced() ? Set.copyOf(namespaces) : Set.of();
+    }
+
+    /** Returns the scope of all objects of the kind in the given namespaces, or in all. */
+    public static <T extends HasMetadata> WatchScope<T> all(Kind<T> kind, Set<String> namespaces) {
+        return new WatchScope<>(kind, "", "", namespaces, "");
+    }
+
+    /** Returns the list path for one namespace, or for all if it is empty. */
+    String path(String namespace) {
+        List<String> selectors = new ArrayList<>();
+        if (!selector.isEmpty()) {
+            selectors.add("labelSelector=" + URLEncoder.encode(selector, StandardCharsets.UTF_8));
+        }
+        if (!fields.isEmpty()) {
+            selectors.add("fieldSelector=" + URLEncoder.encode(fields, StandardCharsets.UTF_8));
+        }
+        String all = kind.path(namespace.isEmpty() ? null : namespace);
+        return selectors.isEmpty() ? all : all + "?" + String.join("&", selectors);
+    }
+
+    @Override
+    public String toString() {
+        return kind.plural()
+                + (selector.isEmpty() ? "" : " with " + selector)
+                + (fields.isEmpty() ? "" : " where " + fields)
+                + (namespaces.isEmpty() ? "" : " in " + String.join(", ", namespaces));
+    }
+}

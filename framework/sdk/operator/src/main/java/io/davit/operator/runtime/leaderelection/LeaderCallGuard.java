@@ -1,0 +1,64 @@
+package io.davit.operator.runtime.leaderelection;
+
+import java.util.HashMap;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
+
+/** Runs work that has effects outside the cluster only while this replica leads. {@link LeaderWriteInterceptor} does the same for API requests. */
+public final class LeaderCallGuard {
+
+    private final BooleanSupplier isLeading;
+
+    /** The threads that are in a call, and whether each was interrupted here. */
+    private final Map<Thread, Boolean> running = new HashMap<>();
+
+    public LeaderCallGuard(BooleanSupplier isLeading) {
+        this.isLeading = isLeading;
+    }
+
+    public boolean isLeading() {
+        return isLeading.getAsBoolean();
+    }
+
+    /** @throws NotLeadingException if this replica does not lead, or lost the leadership during the call */
+    public <T extends @Nullable Object> T call(Callable<T> work) throws Exception {
+        enter();
+        T result;
+        try {
+            result = work.call();
+        } catch (Throwable thrown) {
+            if (leave() && thrown instanceof Exception) {
+                throw new NotLeadingException();
+            }
+            throw thrown;
+        }
+        if (leave()) {
+            throw new NotLeadingException();
+        }
+        return result;
+    }
+
+    /** Interrupts the calls that are running. */
+    public synchronized void interruptAll() {
+        running.replaceAll((thread, before) -> true);
+        running.keySet().forEach(Thread::interrupt);
+    }
+
+    private synchronized void enter() {
+        if (!isLeading.getAsBoolean()) {
+            throw new NotLeadingException();
+        }
+        running.put(Thread.currentThread(), false);
+    }
+
+    /** Ends the call, clears its interrupt, and returns whether this class interrupted it. */
+    private synchronized boolean leave() {
+        boolean interrupted = Boolean.TRUE.equals(running.remove(Thread.currentThread()));
+        if (interrupted) {
+            Thread.interrupted();
+        }
+        return interrupted;
+    }
+}

@@ -1,0 +1,264 @@
+package io.davit.operator.runtime.leaderelection;
+
+import io.davit.operator.runtime.lead.LeaseTimes;
+import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
+import io.fabric8.kubernetes.api.model.coordination.v1.LeaseBuilder;
+import io.fabric8.kubernetes.api.model.coordination.v1.LeaseSpec;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.fabric8.kubernetes.client.NamespacedKubernetesClient;
+import io.fabric8.kubernetes.client.RequestConfig;
+import io.fabric8.kubernetes.client.RequestConfigBuilder;
+import java.time.Duration;
+import java.time.ZoneOffset;
+import java.time.ZonedDateTime;
+import java.util.Objects;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Lease-based leader election, which runs until it is closed.
+ *
+ * <p>Expiry is measured with a local monotonic clock from when a renewal was observed, so clock skew never produces two
+ * leaders. A leader that was paused or partitioned steps down by itself, and leads again once it reacquires the Lease.
+ *
+ * @see <a href="https://kubernetes.io/docs/concepts/architecture/leases/">Leases</a>
+ */
+public final class LeaderElection implements Leadership {
+
+    private static final Logger LOG = LoggerFactory.getLogger(LeaderElection.class);
+
+    private final KubernetesClient client;
+    private final String namespace;
+    private final String name;
+    private final String identity;
+    private final LeaseTimes times;
+    private final LongSupplier nanos;
+    private final Runnable onStart;
+    private final Runnable onStop;
+    private final Thread thread;
+    private final Thread watchdog;
+
+    private @Nullable String seen;
+    private long seenAt;
+    private volatile long renewedAt;
+    private volatile boolean leading;
+    private volatile boolean closed;
+    private @Nullable String lastProblem;
+
+    /**
+     * @param identity distinct for each replica
+     * @param onStart called when this replica begins to lead
+     * @param onStop called when it no longer does
+     */
+    public LeaderElection(
+            KubernetesClient client,
+            String namespace,
+            String name,
+            String identity,
+            LeaseTimes times,
+            LongSupplier nanos,
+            Runnable onStart,
+            Runnable onStop) {
+        this.client = impatient(client, times);
+        this.namespace = namespace;
+        this.name = name;
+        this.identity = identity;
+        this.times = times;
+        this.nanos = nanos;
+        this.onStart = onStart;
+        this.onStop = onStop;
+        this.thread = Thread.ofPlatform().daemon().name("leader-election").unstarted(this::run);
+        this.watchdog = Thread.ofPlatform().daemon().name("leader-deadline").unstarted(this::watchDeadline);
+    }
+
+    /** Shortens the request timeout, so that a hung renewal leaves time for another attempt. */
+    private static KubernetesClient impatient(KubernetesClient client, LeaseTimes times) {
+        RequestConfig config = new RequestConfigBuilder()
+                .withRequestTimeout(
+                        Math.toIntExact(times.renewDeadline().dividedBy(2).toMillis()))
+                .withRequestRetryBackoffLimit(0)
+                .build();
+        return client.adapt(NamespacedKubernetesClient.class)
+                .withRequestConfig(config)
+                .call(configured -> configured);
+    }
+
+    @Override
+    public void start() {
+        thread.start();
+        watchdog.start();
+    }
+
+    /** Returns whether this replica is currently the leader. */
+    @Override
+    public boolean isLeading() {
+        return leading && nanos.getAsLong() - renewedAt < times.renewDeadline().toNanos();
+    }
+
+    /** Stops the election and releases the Lease. */
+    @Override
+    public void close() {
+        closed = true;
+        watchdog.interrupt();
+        thread.interrupt();
+        try {
+            thread.join(times.renewDeadline());
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private void run() {
+        while (!closed) {
+            tryOnce();
+            pause(leading ? times.retry() : times.retry().plusMillis(jitter()));
+        }
+        if (leading) {
+            // The interrupt that ended the loop must not end the last request.
+            Thread.interrupted();
+            release();
+        }
+    }
+
+    /** Ends the leadership at the renew deadline: a request that hangs may outlast the Lease itself. */
+    private void watchDeadline() {
+        while (!closed) {
+            expire();
+            Duration left = times.renewDeadline().minusNanos(nanos.getAsLong() - renewedAt);
+            pause(leading ? left : times.retry());
+        }
+    }
+
+    private synchronized void expire() {
+        if (!isLeading()) {
+            lost("the Lease could not be renewed in time");
+        }
+    }
+
+    private synchronized void renewed(long at) {
+        expire(); // after a pause of this process, another replica may have led meanwhile
+        renewedAt = at;
+        if (!leading) {
+            leading = true;
+            LOG.info("{} became the leader: acquired Lease {}/{}", identity, namespace, name);
+            onStart.run();
+        }
+    }
+
+    /** Makes one attempt to acquire or renew the Lease. */
+    void tryOnce() {
+        long began = nanos.getAsLong();
+        try {
+            if (acquireOrRenew()) {
+                lastProblem = null;
+                renewed(began);
+                return;
+            }
+            lost("another replica holds the Lease");
+        } catch (KubernetesClientException e) {
+            if (!closed) {
+                tell(e);
+            }
+            expire();
+        }
+    }
+
+    private boolean acquireOrRenew() {
+        Lease lease = client.leases().inNamespace(namespace).withName(name).get();
+        // Read the clock after the response, because the process may have been paused since the request.
+        long now = nanos.getAsLong();
+        if (lease == null) {
+            client.resource(lease(null)).create();
+            return true;
+        }
+        LeaseSpec spec = lease.getSpec();
+        String holder = spec == null ? null : spec.getHolderIdentity();
+        String record = spec == null ? "" : holder + " " + spec.getRenewTime() + " " + spec.getLeaseTransitions();
+        if (!record.equals(seen)) {
+            seen = record;
+            seenAt = now;
+        }
+        boolean mine = identity.equals(holder);
+        boolean free = holder == null || holder.isEmpty();
+        Duration held = spec == null || spec.getLeaseDurationSeconds() == null
+                ? times.lease()
+                : Duration.ofSeconds(spec.getLeaseDurationSeconds());
+        if (!mine && !free && now - seenAt < held.toNanos()) {
+            return false;
+        }
+        client.resource(lease(lease)).update();
+        return true;
+    }
+
+    private Lease lease(@Nullable Lease before) {
+        ZonedDateTime now = ZonedDateTime.now(ZoneOffset.UTC);
+        LeaseSpec spec = before == null ? null : before.getSpec();
+        boolean mine = spec != null && identity.equals(spec.getHolderIdentity());
+        int transitions = spec == null ? 0 : Objects.requireNonNullElse(spec.getLeaseTransitions(), 0);
+        return (before == null
+                        ? new LeaseBuilder()
+                                .withNewMetadata()
+                                .withNamespace(namespace)
+                                .withName(name)
+                                .endMetadata()
+                        : new LeaseBuilder(before))
+                .withNewSpec()
+                .withHolderIdentity(identity)
+                .withLeaseDurationSeconds(
+                        Math.toIntExact(Math.max(1, times.lease().toSeconds())))
+                .withAcquireTime(mine && spec != null ? spec.getAcquireTime() : now)
+                .withRenewTime(now)
+                .withLeaseTransitions(before == null || mine ? transitions : transitions + 1)
+                .endSpec()
+                .build();
+    }
+
+    private void release() {
+        lost("the application is shutting down");
+        try {
+            Lease lease = client.leases().inNamespace(namespace).withName(name).get();
+            if (lease != null && identity.equals(lease.getSpec().getHolderIdentity())) {
+                lease.getSpec().setHolderIdentity("");
+                client.resource(lease).update();
+            }
+        } catch (KubernetesClientException e) {
+            LOG.info("Failed to release Lease {}/{}, which will expire: {}", namespace, name, e.getMessage());
+        }
+    }
+
+    private synchronized void lost(String why) {
+        if (leading) {
+            leading = false;
+            LOG.info("{} is no longer the leader: {}", identity, why);
+            onStop.run();
+        }
+    }
+
+    private void tell(KubernetesClientException problem) {
+        Throwable root = problem;
+        while (root.getCause() != null) {
+            root = root.getCause();
+        }
+        String message = root.getMessage() == null ? root.getClass().getSimpleName() : root.getMessage();
+        if (problem.getCode() != 409 && !message.equals(lastProblem)) {
+            lastProblem = message;
+            LOG.warn("Failed to acquire or renew Lease {}/{}: {}", namespace, name, message);
+        }
+    }
+
+    private long jitter() {
+        return ThreadLocalRandom.current().nextLong(times.retry().toMillis() + 1);
+    }
+
+    private void pause(Duration time) {
+        try {
+            Thread.sleep(time);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+}

@@ -1,0 +1,36 @@
+package io.davit.operator.runtime.leaderelection;
+
+/** Reports whether this replica is the leader. */
+public interface Leadership extends AutoCloseable {
+
+    void start();
+
+    /** Checked before each write. */
+    boolean isLeading();
+
+    @Override
+    void close();
+
+    /** Returns an instance that always leads, for when leader election is disabled. */
+    static Leadership alone(Runnable onStart) {
+        return new Leadership() {
+            private volatile boolean started;
+
+            @Override
+            public void start() {
+                started = true;
+                onStart.run();
+            }
+
+            @Override
+            public boolean isLeading() {
+                return started;
+            }
+
+            @Override
+            public void close() {
+                started = false;
+            }
+        };
+    }
+}

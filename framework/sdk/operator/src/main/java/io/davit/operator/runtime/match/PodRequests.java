@@ -1,0 +1,87 @@
+package io.davit.operator.runtime.match;
+
+import io.fabric8.kubernetes.api.model.Container;
+import io.fabric8.kubernetes.api.model.PodSpec;
+import io.fabric8.kubernetes.api.model.Quantity;
+import io.fabric8.kubernetes.api.model.ResourceRequirements;
+import java.math.BigDecimal;
+import java.math.RoundingMode;
+import java.util.Map;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Computes a pod's effective resource requests: the greater of the sum of its containers and its largest init
+ * container.
+ *
+ * <p>Amounts are integers: millicores for {@code cpu}, otherwise bytes or counts.
+ *
+ * @see <a
+ *     href="https://kubernetes.io/docs/concepts/workloads/pods/init-containers/#resource-sharing-within-containers">Resource
+ *     sharing within containers</a>
+ */
+public final class PodRequests {
+
+    public static final String CPU = "cpu";
+    public static final String MEMORY = "memory";
+
+    private static final BigDecimal MOST = BigDecimal.valueOf(Long.MAX_VALUE);
+
+    private PodRequests() {}
+
+    /**
+     * @param missing the defaults for containers that do not request a resource
+     */
+    public static Map<String, Long> of(PodSpec pod, Map<String, Long> missing) {
+        Map<String, Long> wholePod = amounts(pod.getResources());
+        Map<String, Long> unnamed = new TreeMap<>(missing);
+        unnamed.keySet().removeAll(wholePod.keySet());
+        Map<String, Long> running = new TreeMap<>();
+        pod.getContainers().forEach(container -> add(running, of(container, unnamed)));
+        Map<String, Long> sidecars = new TreeMap<>();
+        Map<String, Long> most = new TreeMap<>();
+        for (Container container : pod.getInitContainers()) {
+            Map<String, Long> own = of(container, unnamed);
+            if ("Always".equals(container.getRestartPolicy())) {
+                add(sidecars, own);
+            } else {
+                add(own, sidecars);
+                own.forEach((resource, amount) -> most.merge(resource, amount, Math::max));
+            }
+        }
+        add(running, sidecars);
+        running.forEach((resource, amount) -> most.merge(resource, amount, Math::max));
+        most.putAll(wholePod);
+        add(most, amounts(pod.getOverhead()));
+        return most;
+    }
+
+    private static Map<String, Long> of(Container container, Map<String, Long> missing) {
+        Map<String, Long> requests = amounts(container.getResources());
+        missing.forEach(requests::putIfAbsent);
+        return requests;
+    }
+
+    private static Map<String, Long> amounts(@Nullable ResourceRequirements resources) {
+        return amounts(resources == null ? null : resources.getRequests());
+    }
+
+    /** Converts quantities, such as a node's allocatable resources, to the same units. */
+    public static Map<String, Long> amounts(@Nullable Map<String, Quantity> quantities) {
+        Map<String, Long> amounts = new TreeMap<>();
+        if (quantities != null) {
+            quantities.forEach((resource, quantity) -> amounts.put(resource, amount(resource, quantity)));
+        }
+        return amounts;
+    }
+
+    private static long amount(String resource, Quantity quantity) {
+        BigDecimal amount = quantity.getNumericalAmount();
+        BigDecimal whole = (resource.equals(CPU) ? amount.movePointRight(3) : amount).setScale(0, RoundingMode.CEILING);
+        return whole.min(MOST).longValue();
+    }
+
+    private static void add(Map<String, Long> to, Map<String, Long> more) {
+        more.forEach((resource, amount) -> to.merge(resource, amount, Long::sum));
+    }
+}

@@ -1,0 +1,199 @@
+package io.davit.operator.runtime.reconcile;
+
+import io.davit.operator.Now;
+import io.davit.operator.Progress;
+import io.davit.operator.plan.Input;
+import io.davit.operator.plan.Shape.Many;
+import io.davit.operator.plan.Step;
+import io.davit.operator.runtime.api.ApiClient;
+import io.davit.operator.runtime.api.DeepCopy;
+import io.davit.operator.runtime.api.Kind;
+import io.davit.operator.runtime.api.ObservedMeta;
+import io.davit.operator.runtime.informer.InformerCache;
+import io.davit.operator.runtime.status.Problem;
+import io.davit.operator.runtime.status.Problem.Severity;
+import io.davit.operator.runtime.status.Readiness;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** Resolves a method's arguments, or reports why it cannot be called yet. */
+final class ArgumentResolver {
+
+    /** Thrown if a method cannot be called yet. The problem is the root cause. */
+    static final class NotYet extends Exception {
+
+        private static final long serialVersionUID = 1;
+
+        private final transient Problem problem;
+
+        NotYet(Problem problem) {
+            super(problem.message(), null, false, false);
+            this.problem = problem;
+        }
+
+        Problem problem() {
+            return problem;
+        }
+    }
+
+    private final ApiClient api;
+    private final HasMetadata resource;
+    private final Now now;
+    private final Map<String, StepResult> results;
+    private final Function<String, List<?>> present;
+
+    /**
+     * @param results the results of the methods that have run, by name
+     * @param present looks up a method's previous result
+     */
+    ArgumentResolver(
+            ApiClient api,
+            HasMetadata resource,
+            Now now,
+            Map<String, StepResult> results,
+            Function<String, List<?>> present) {
+        this.api = api;
+        this.resource = resource;
+        this.now = now;
+        this.results = results;
+        this.present = present;
+    }
+
+    Object[] of(Step step) throws NotYet {
+        Object[] arguments = new Object[step.inputs().size()];
+        for (int i = 0; i < arguments.length; i++) {
+            arguments[i] = switch (step.inputs().get(i)) {
+                case Input.Resource ignored -> resource;
+                case Input.Time ignored -> now;
+                case Input.Progress ignored -> (Progress<Object>) soFar -> {};
+                case Input.Asked ignored ->
+                    throw new IllegalStateException(step + " can be called only during admission");
+                case Input.Previous previous -> copies(present.apply(step.name()), previous.many());
+                case Input.Result given -> result(step, given);
+            };
+        }
+        UnreadableObjects.reject(Arrays.asList(arguments));
+        return arguments;
+    }
+
+    /**
+     * Returns false if an {@code Optional} argument is empty because its method failed or has not finished, rather than
+     * because it has no result.
+     */
+    boolean areKnown(Step step, Object[] arguments) {
+        for (int i = 0; i < arguments.length; i++) {
+            if (step.inputs().get(i) instanceof Input.Result given
+                    && results.get(given.step()) instanceof StepResult.None(Problem cause)
+                    && !cause.reason().equals("Missing")
+                    && arguments[i].equals(Optional.empty())) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /** Returns the arguments with the progress callback of a background method filled in. */
+    static Object[] with(Step step, Object[] arguments, Progress<Object> progress) {
+        Object[] renewed = arguments.clone();
+        for (int i = 0; i < renewed.length; i++) {
+            if (step.inputs().get(i) instanceof Input.Progress) {
+                renewed[i] = progress;
+            }
+        }
+        return renewed;
+    }
+
+    /** Returns the arguments with the method's previous result replaced. */
+    static Object[] withPrevious(Step step, Object[] arguments, List<HasMetadata> previous) {
+        List<HasMetadata> sorted =
+                previous.stream().sorted(InformerCache.BY_NAME).toList();
+        Object[] renewed = arguments.clone();
+        for (int i = 0; i < renewed.length; i++) {
+            if (step.inputs().get(i) instanceof Input.Previous(Many many)) {
+                renewed[i] = container(sorted, many);
+            }
+        }
+        return renewed;
+    }
+
+    private Object result(Step step, Input.Result input) throws NotYet {
+        StepResult result = results.get(input.step());
+        return switch (result) {
+            case StepResult.Objects objects -> {
+                UnreadableObjects.reject(objects.objects());
+                refuseUnready(step, input, objects.objects());
+                yield one(step, input, objects.objects());
+            }
+            case StepResult.Value(Object value)
+            when input.many() == Many.OPTIONAL ->
+                value instanceof Optional<?> optional ? optional : Optional.ofNullable(value);
+            case StepResult.Value(Object value) when value != null -> value;
+            case StepResult.Value ignored -> throw new NotYet(waiting(step, "Waiting", "waits for " + input.step()));
+            case StepResult.None ignored
+            when input.many() == Many.OPTIONAL -> copies(present.apply(input.step()), Many.OPTIONAL);
+            case StepResult.None(Problem cause) -> throw new NotYet(cause);
+            case null -> copies(present.apply(input.step()), input.many());
+        };
+    }
+
+    private Object one(Step step, Input.Result input, List<?> objects) throws NotYet {
+        if (input.many() == Many.ONE && objects.isEmpty()) {
+            throw new NotYet(waiting(step, "Missing", "waits for " + input.step()));
+        }
+        return copies(objects, input.many());
+    }
+
+    /** Copies objects from the cache, so that methods cannot modify it. */
+    private Object copies(List<?> objects, Many many) {
+        return container(
+                objects.stream()
+                        .<Object>map(each ->
+                                each instanceof HasMetadata object && object.getMetadata() instanceof ObservedMeta
+                                        ? DeepCopy.of(api, object)
+                                        : each)
+                        .toList(),
+                many);
+    }
+
+    private static Object container(List<?> objects, Many many) {
+        return switch (many) {
+            case ONE -> objects.getFirst();
+            case OPTIONAL -> objects.stream().findFirst();
+            case LIST -> objects;
+        };
+    }
+
+    private static void refuseUnready(Step step, Input.Result input, List<?> objects) throws NotYet {
+        if (input.ready()) {
+            for (Object each : objects) {
+                if (each instanceof HasMetadata object) {
+                    Optional<Problem> unready = Readiness.problem(step.name(), "waits for ", object);
+                    if (unready.isPresent()) {
+                        throw new NotYet(unready.get());
+                    }
+                }
+            }
+        }
+    }
+
+    private static Problem waiting(Step step, String reason, String message) {
+        return new Problem(step.name(), Severity.WAITING, reason, message);
+    }
+
+    /** Describes an argument for an explanation. */
+    static @Nullable String describe(Object argument) {
+        return switch (argument) {
+            case HasMetadata object ->
+                Kind.describe(object) + " " + object.getMetadata().getResourceVersion();
+            case Optional<?> optional ->
+                optional.map(ArgumentResolver::describe).orElse("none");
+            case List<?> list -> list.size() + " objects";
+            default -> null;
+        };
+    }
+}

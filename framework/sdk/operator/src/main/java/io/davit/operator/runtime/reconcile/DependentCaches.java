@@ -1,0 +1,96 @@
+package io.davit.operator.runtime.reconcile;
+
+import io.davit.operator.plan.OperatorPlan;
+import io.davit.operator.plan.Role;
+import io.davit.operator.plan.Step;
+import io.davit.operator.runtime.api.Kind;
+import io.davit.operator.runtime.apply.OwnershipMetadata;
+import io.davit.operator.runtime.informer.InformerCache;
+import io.davit.operator.runtime.informer.InformerFactory;
+import io.davit.operator.runtime.informer.WatchScope;
+import io.davit.operator.runtime.watch.Key;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** The caches of an operator's dependent objects, indexed by resource. */
+final class DependentCaches {
+
+    private static final String RESOURCE = "resource";
+
+    private final OwnershipMetadata metadata;
+    private final Map<Class<?>, InformerCache<?>> watches = new LinkedHashMap<>();
+
+    DependentCaches(OperatorPlan plan, OwnershipMetadata metadata, InformerFactory shared, Set<String> namespaces) {
+        this.metadata = metadata;
+        Stream.concat(
+                        plan.steps(Role.DESIRED)
+                                .<Class<?>>map(step -> step.gives().type()),
+                        plan.retired().stream())
+                .distinct()
+                .forEach(type -> watches.put(
+                        type,
+                        watch(
+                                type.asSubclass(HasMetadata.class),
+                                shared,
+                                mayBeAnywhere(plan, type) ? Set.of() : namespaces)));
+    }
+
+    /** Returns whether the operator creates objects of the kind outside the namespaces of their resources. */
+    private static boolean mayBeAnywhere(OperatorPlan plan, Class<?> type) {
+        return !plan.namespaced()
+                || plan.steps(Role.DESIRED)
+                        .anyMatch(step ->
+                                step.gives().type() == type && step.desired().anyNamespace());
+    }
+
+    private <T extends HasMetadata> InformerCache<T> watch(
+            Class<T> type, InformerFactory shared, Set<String> namespaces) {
+        WatchScope<T> scope = new WatchScope<>(Kind.of(type), metadata.selector(), "", namespaces, metadata.operator());
+        return shared.of(
+                scope,
+                RESOURCE,
+                object ->
+                        metadata.resourceOf(object).map(Key::toString).stream().toList());
+    }
+
+    Collection<InformerCache<?>> watches() {
+        return watches.values();
+    }
+
+    @SuppressWarnings("unchecked")
+    <T extends HasMetadata> InformerCache<T> of(Class<T> type) {
+        return (InformerCache<T>) Objects.requireNonNull(watches.get(type), () -> "no watch of " + type);
+    }
+
+    /** Returns the existing objects that the method created for the resource, sorted by name. */
+    List<? extends HasMetadata> of(Key resource, Step desired) {
+        return of(resource, desired.gives().type().asSubclass(HasMetadata.class)).stream()
+                .filter(object ->
+                        metadata.partOf(object).equals(desired.desired().value()))
+                .toList();
+    }
+
+    /** Returns the resource's dependents of one kind. */
+    <T extends HasMetadata> List<T> of(Key resource, Class<T> type) {
+        return of(type).find(RESOURCE, resource.toString());
+    }
+
+    /** Returns all dependents of the resource. */
+    Stream<? extends HasMetadata> all(Key resource) {
+        return watches.keySet().stream().flatMap(type -> of(resource, type.asSubclass(HasMetadata.class)).stream());
+    }
+
+    /** Returns the resources that have dependents. */
+    Stream<Key> resources() {
+        return watches.values().stream()
+                .flatMap(informerCache -> informerCache.all().stream())
+                .flatMap(object -> metadata.resourceOf(object).stream())
+                .distinct();
+    }
+}

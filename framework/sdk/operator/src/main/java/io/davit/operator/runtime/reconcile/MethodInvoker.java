@@ -1,0 +1,78 @@
+package io.davit.operator.runtime.reconcile;
+
+import io.davit.operator.plan.Role;
+import io.davit.operator.plan.Step;
+import io.davit.operator.runtime.leaderelection.LeaderCallGuard;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+
+/** Calls the annotated methods of a bean. */
+public final class MethodInvoker {
+
+    private final Class<?> type;
+    private final Object bean;
+    private final UnaryOperator<HasMetadata> copy;
+    private final LeaderCallGuard asLeader;
+
+    /**
+     * @param type the bean's target class, without proxies
+     */
+    public MethodInvoker(Class<?> type, Collection<Step> steps, Object bean) {
+        this(type, steps, bean, UnaryOperator.identity(), new LeaderCallGuard(() -> true));
+    }
+
+    /**
+     * @param copy creates the copy of the resource that each call receives
+     * @param asLeader runs the methods that act outside the cluster
+     */
+    MethodInvoker(
+            Class<?> type,
+            Collection<Step> steps,
+            Object bean,
+            UnaryOperator<HasMetadata> copy,
+            LeaderCallGuard asLeader) {
+        this.copy = copy;
+        this.asLeader = asLeader;
+        this.type = type;
+        this.bean = bean;
+        steps.forEach(step -> step.method().setAccessible(true));
+    }
+
+    /**
+     * Invokes the method. Exceptions and {@code OutOfMemoryError} propagate unchanged; other errors are wrapped in an
+     * exception.
+     */
+    public @Nullable Object call(Step step, Object[] given) throws Exception {
+        UnreadableObjects.reject(Arrays.asList(given));
+        Object[] arguments = given.clone();
+        if (arguments[0] instanceof HasMetadata resource) {
+            arguments[0] = copy.apply(resource);
+        }
+        return step.role() == Role.EXTERNAL || step.role() == Role.CLEANUP
+                ? asLeader.<@Nullable Object>call(() -> invoke(step.method(), arguments))
+                : invoke(step.method(), arguments);
+    }
+
+    private @Nullable Object invoke(Method method, Object[] arguments) throws Exception {
+        try {
+            return method.invoke(bean, arguments);
+        } catch (InvocationTargetException e) {
+            switch (e.getCause()) {
+                case Exception thrown -> throw thrown;
+                case OutOfMemoryError thrown -> throw thrown;
+                case Error thrown -> throw new MethodError(thrown);
+                case null, default -> throw e;
+            }
+        }
+    }
+
+    /** Returns the method's name for messages, such as {@code WebPages.html}. */
+    public String describe(Step step) {
+        return type.getSimpleName() + "." + step.name();
+    }
+}

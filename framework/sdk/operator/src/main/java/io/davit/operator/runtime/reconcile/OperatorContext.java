@@ -1,0 +1,126 @@
+package io.davit.operator.runtime.reconcile;
+
+import io.davit.operator.plan.OperatorPlan;
+import io.davit.operator.plan.Role;
+import io.davit.operator.plan.Step;
+import io.davit.operator.runtime.api.ApiClient;
+import io.davit.operator.runtime.api.DeepCopy;
+import io.davit.operator.runtime.api.Kind;
+import io.davit.operator.runtime.apply.Applier;
+import io.davit.operator.runtime.apply.ComponentSettings;
+import io.davit.operator.runtime.apply.Ownership;
+import io.davit.operator.runtime.apply.OwnershipMetadata;
+import io.davit.operator.runtime.event.EventRecorder;
+import io.davit.operator.runtime.informer.InformerCache;
+import io.davit.operator.runtime.informer.InformerFactory;
+import io.davit.operator.runtime.informer.WatchScope;
+import io.davit.operator.runtime.leaderelection.LeaderCallGuard;
+import io.davit.operator.runtime.schedule.OperatorClock;
+import io.davit.operator.runtime.status.StatusWriter;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.micrometer.observation.Observation;
+import io.micrometer.observation.ObservationRegistry;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The state shared by all reconciliations of one operator in one cluster.
+ *
+ * @param namespaces the namespaces to watch, or empty for all
+ * @param resources the cache of the reconciled resources
+ */
+record OperatorContext<P extends HasMetadata>(
+        OperatorPlan plan,
+        Kind<P> kind,
+        Set<String> namespaces,
+        InformerCache<P> resources,
+        MethodInvoker methods,
+        OwnershipMetadata marks,
+        ApiClient api,
+        Ownership ownership,
+        Applier applier,
+        StatusWriter<P> status,
+        DependentCaches own,
+        RelatedObjects related,
+        ExternalResults external,
+        BackgroundWork background,
+        EventRecorder events,
+        OperatorClock clock,
+        ObservationRegistry observations) {
+
+    @SuppressWarnings("unchecked")
+    static <P extends HasMetadata> OperatorContext<P> of(
+            OperatorPlan plan,
+            Object bean,
+            ApiClient api,
+            LeaderCallGuard asLeader,
+            InformerFactory informerFactory,
+            Set<String> namespaces,
+            EventRecorder events,
+            OperatorClock clock,
+            ObservationRegistry observations) {
+        Kind<P> kind = Kind.of((Class<P>) plan.resource());
+        OwnershipMetadata metadata = new OwnershipMetadata(plan.name(), kind);
+        Ownership ownership = new Ownership(api, metadata);
+        return new OperatorContext<>(
+                plan,
+                kind,
+                namespaces,
+                informerFactory.of(new WatchScope<>(kind, plan.selector(), "", namespaces, "")),
+                new MethodInvoker(
+                        plan.type(), plan.steps(), bean, resource -> DeepCopy.ofResource(api, resource), asLeader),
+                metadata,
+                api,
+                ownership,
+                new Applier(api, metadata, ownership),
+                new StatusWriter<>(api, kind, plan.name()),
+                new DependentCaches(plan, metadata, informerFactory, namespaces),
+                new RelatedObjects(plan, informerFactory, namespaces),
+                new ExternalResults(),
+                new BackgroundWork(),
+                events,
+                clock,
+                observations);
+    }
+
+    /**
+     * Returns the settings of the method that returns such objects; null if an earlier release created the object and
+     * no current method does.
+     */
+    @Nullable
+    ComponentSettings partOf(HasMetadata object) {
+        return plan.steps(Role.DESIRED)
+                .filter(step ->
+                        isSameKind(step, object) && step.desired().value().equals(marks.partOf(object)))
+                .findFirst()
+                .map(step -> ComponentSettings.of(plan, step))
+                .orElse(null);
+    }
+
+    /**
+     * Returns whether the object's metadata proves that the operator created it for this resource without {@code keep}.
+     *
+     * @param owner the resource; null if it is deleted, or if garbage collection will delete its dependents
+     */
+    boolean isDeletable(HasMetadata object, @Nullable HasMetadata owner) {
+        return !object.isMarkedForDeletion()
+                && !marks.isKept(object, partOf(object))
+                && (marks.isUnowned(object) || (owner != null && marks.isOwnedBy(object, owner)));
+    }
+
+    /** Whether a method returns objects of this kind, in any version. */
+    static boolean isSameKind(Step desired, HasMetadata object) {
+        Class<?> type = desired.gives().type();
+        return type == object.getClass()
+                || HasMetadata.getFullResourceName(type).equals(HasMetadata.getFullResourceName(object.getClass()));
+    }
+
+    /** Runs a step of a reconciliation in its own observation. */
+    void observe(Step step, Runnable part) {
+        Observation.createNotStarted("controller.runtime.reconcile.method", observations)
+                .contextualName(plan.name() + " " + step.name())
+                .lowCardinalityKeyValue("controller", plan.name())
+                .lowCardinalityKeyValue("method", step.name())
+                .observe(part);
+    }
+}

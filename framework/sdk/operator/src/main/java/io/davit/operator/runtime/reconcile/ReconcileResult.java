@@ -1,0 +1,27 @@
+package io.davit.operator.runtime.reconcile;
+
+import io.davit.operator.runtime.explain.Explanation.Action;
+import io.davit.operator.runtime.status.Problem;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The result of one reconciliation.
+ *
+ * @param written the resource, if it was written
+ * @param alarm the time of a scheduled requeue
+ * @param retry whether to retry with backoff
+ * @param retryAfter the explicit retry delay, if any
+ */
+record ReconcileResult<P extends HasMetadata>(
+        @Nullable P written,
+        Map<String, String> observed,
+        List<Action> actions,
+        List<Problem> problems,
+        @Nullable Instant alarm,
+        boolean retry,
+        @Nullable Duration retryAfter) {}

@@ -1,0 +1,74 @@
+package io.davit.operator.runtime.reconcile;
+
+import io.davit.operator.runtime.informer.ObjectChange;
+import io.davit.operator.runtime.watch.Key;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A reverse index from objects to the resources that reference them by name or by labels.
+ *
+ * <p>A resource registers before it reads the objects, so that any later change enqueues it.
+ */
+final class ReferenceIndex {
+
+    private static final String EVERYTHING = "";
+
+    private final Map<String, Set<Key>> resources = new HashMap<>();
+    private final Map<Key, String> topics = new HashMap<>();
+
+    /** Registers a reference by name. */
+    void inObject(Key resource, Key object) {
+        set(resource, "=" + object);
+    }
+
+    /** Registers a reference by labels. Matching one of the labels is enough to enqueue the resource. */
+    void inLabels(Key resource, Map<String, String> labels) {
+        set(
+                resource,
+                labels.entrySet().stream()
+                        .map(label -> label.getKey() + "=" + label.getValue())
+                        .max(Comparator.naturalOrder())
+                        .orElse(EVERYTHING));
+    }
+
+    synchronized void forget(Key resource) {
+        String topic = topics.remove(resource);
+        if (topic != null) {
+            resources.computeIfPresent(topic, (any, interested) -> {
+                interested.remove(resource);
+                return interested.isEmpty() ? null : interested;
+            });
+        }
+    }
+
+    /** Returns the resources that may reference a changed object by its name, or by its old or new labels. */
+    synchronized Set<Key> concernedBy(ObjectChange<?> change) {
+        Set<Key> concerned = new HashSet<>();
+        Stream.of(Stream.of(EVERYTHING, "=" + Key.of(change.object())), labels(change.before()), labels(change.after()))
+                .flatMap(topics -> topics)
+                .forEach(topic -> concerned.addAll(resources.getOrDefault(topic, Set.of())));
+        return concerned;
+    }
+
+    private synchronized void set(Key resource, String topic) {
+        if (!topic.equals(topics.get(resource))) {
+            forget(resource);
+            topics.put(resource, topic);
+            resources.computeIfAbsent(topic, any -> new HashSet<>()).add(resource);
+        }
+    }
+
+    private static Stream<String> labels(@Nullable HasMetadata object) {
+        return object == null || object.getMetadata().getLabels() == null
+                ? Stream.empty()
+                : object.getMetadata().getLabels().entrySet().stream()
+                        .map(label -> label.getKey() + "=" + label.getValue());
+    }
+}

@@ -1,0 +1,64 @@
+package io.davit.operator.runtime.reconcile;
+
+import io.davit.operator.plan.OperatorPlan;
+import io.davit.operator.runtime.api.ApiClient;
+import io.davit.operator.runtime.event.EventRecorder;
+import io.davit.operator.runtime.informer.InformerFactory;
+import io.davit.operator.runtime.leaderelection.LeaderCallGuard;
+import io.davit.operator.runtime.metrics.Telemetry;
+import io.davit.operator.runtime.schedule.OperatorClock;
+import io.davit.operator.runtime.watch.Key;
+import io.davit.operator.runtime.workqueue.Backoff;
+import io.davit.operator.runtime.workqueue.WorkerPool;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import java.util.Set;
+import java.util.function.Supplier;
+
+/**
+ * The components that the operators of one cluster share.
+ *
+ * @param namespaces the namespaces to watch, or empty for all
+ * @param backoff creates the retry backoff for one operator
+ */
+public record SharedRuntime(
+        ApiClient api,
+        LeaderCallGuard asLeader,
+        InformerFactory watches,
+        WorkerPool turns,
+        EventRecorder events,
+        OperatorClock clock,
+        Telemetry telemetry,
+        Set<String> namespaces,
+        Supplier<Backoff<Key>> backoff) {
+
+    /** Returns a copy for a controller that has its own client. */
+    public SharedRuntime through(KubernetesClient client) {
+        ApiClient own = api.through(client);
+        return new SharedRuntime(
+                own,
+                asLeader,
+                watches.forAnother(),
+                turns,
+                new EventRecorder(own, clock),
+                clock,
+                telemetry,
+                namespaces,
+                backoff);
+    }
+
+    /** Creates the running operator for a bean. */
+    public RunningOperator<?> operator(OperatorPlan plan, Object bean) {
+        return new RunningOperator<>(
+                OperatorContext.of(
+                        plan,
+                        bean,
+                        api,
+                        asLeader,
+                        watches.forAnother(),
+                        namespaces,
+                        events,
+                        clock,
+                        telemetry.observations()),
+                this);
+    }
+}

@@ -1,0 +1,142 @@
+package io.davit.operator.runtime.status;
+
+import io.davit.operator.runtime.event.CredentialRedactor;
+import io.davit.operator.runtime.status.Problem.Severity;
+import io.fabric8.kubernetes.api.model.Condition;
+import io.fabric8.kubernetes.api.model.ConditionBuilder;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The conditions of a resource: {@code Ready} always; {@code Reconciling} and {@code Stalled} only while they are true, as kstatus reads them;
+ * and those that the operator reports.
+ */
+final class ResourceConditions {
+
+    static final String READY = "Ready";
+    static final String RECONCILING = "Reconciling";
+    static final String STALLED = "Stalled";
+
+    private static final int LONGEST_MESSAGE = 2000;
+    private static final int MOST_PROBLEMS = 5;
+
+    private static final int LONGEST_REPORTED_MESSAGE = 32_000;
+    private static final int LONGEST_REASON = 1024;
+    private static final Pattern REASON = Pattern.compile("[A-Za-z]([A-Za-z0-9_,:]*[A-Za-z0-9_])?");
+    private static final Pattern WORD = Pattern.compile("[A-Za-z0-9]+");
+
+    private ResourceConditions() {}
+
+    /** Returns the reason if {@code metav1.Condition} allows it, and otherwise converts it to CamelCase. */
+    static String reason(@Nullable String given) {
+        String reason = Objects.requireNonNullElse(given, "");
+        if (reason.length() <= LONGEST_REASON && REASON.matcher(reason).matches()) {
+            return reason;
+        }
+        String words = WORD.matcher(reason)
+                .results()
+                .map(word -> Character.toUpperCase(word.group().charAt(0))
+                        + word.group().substring(1))
+                .collect(Collectors.joining());
+        String named = words.isEmpty() ? "Unspecified" : Character.isDigit(words.charAt(0)) ? "Code" + words : words;
+        return named.substring(0, Math.min(named.length(), LONGEST_REASON));
+    }
+
+    /**
+     * Returns the reported conditions in a form that the API server accepts.
+     *
+     * @param rejected receives a message for each condition that must be omitted
+     */
+    static List<Condition> repaired(List<Condition> reported, Consumer<String> rejected) {
+        Set<String> types = new HashSet<>(Set.of(READY, RECONCILING, STALLED));
+        List<Condition> repaired = new ArrayList<>();
+        for (Condition each : reported) {
+            if (each.getType() == null || each.getType().isEmpty()) {
+                rejected.accept("a reported condition has no type");
+            } else if (!types.add(each.getType())) {
+                rejected.accept(
+                        "there is already a condition of type %s; report another type".formatted(each.getType()));
+            } else {
+                String message = CredentialRedactor.redact(Objects.requireNonNullElse(each.getMessage(), ""));
+                repaired.add(new ConditionBuilder(each)
+                        .withStatus(Stream.of("True", "False")
+                                .filter(status -> status.equalsIgnoreCase(each.getStatus()))
+                                .findFirst()
+                                .orElse("Unknown"))
+                        .withReason(reason(each.getReason()))
+                        .withMessage(truncated(message, LONGEST_REPORTED_MESSAGE))
+                        .build());
+            }
+        }
+        return repaired;
+    }
+
+    /** Truncates a string without splitting a surrogate pair, which the API server would alter. */
+    private static String truncated(String text, int limit) {
+        return text.length() <= limit
+                ? text
+                : text.substring(0, Character.isHighSurrogate(text.charAt(limit - 1)) ? limit - 1 : limit) + "…";
+    }
+
+    static List<Condition> of(
+            List<Problem> problems, List<Condition> reported, List<Condition> before, long generation, Instant now) {
+        List<Condition> conditions = new ArrayList<>();
+        if (problems.isEmpty()) {
+            conditions.add(condition(READY, true, "Reconciled", "All objects exist and are ready"));
+        } else {
+            Problem first = problems.getFirst();
+            String message = message(problems);
+            Optional<Problem> stalled = problems.stream()
+                    .filter(each -> each.severity() == Severity.STALLED)
+                    .findFirst();
+            conditions.add(condition(READY, false, first.reason(), message));
+            conditions.add(stalled.map(problem -> condition(STALLED, true, problem.reason(), message(List.of(problem))))
+                    .orElseGet(() -> condition(RECONCILING, true, first.reason(), message)));
+        }
+        reported.stream().map(each -> new ConditionBuilder(each).build()).forEach(conditions::add);
+        conditions.forEach(each -> {
+            each.setObservedGeneration(generation);
+            each.setLastTransitionTime(transition(each, before, now));
+        });
+        return conditions;
+    }
+
+    private static String message(List<Problem> problems) {
+        String message =
+                problems.stream().limit(MOST_PROBLEMS).map(Problem::toString).collect(Collectors.joining("; "));
+        int more = problems.size() - MOST_PROBLEMS;
+        String all = more > 0 ? message + "; " + more + " more" : message;
+        return truncated(all, LONGEST_MESSAGE);
+    }
+
+    private static Condition condition(String type, boolean status, String reason, String message) {
+        return new ConditionBuilder()
+                .withType(type)
+                .withStatus(status ? "True" : "False")
+                .withReason(reason)
+                .withMessage(message)
+                .build();
+    }
+
+    /** Returns the condition's {@code lastTransitionTime}. */
+    private static String transition(Condition condition, List<Condition> before, Instant now) {
+        return before.stream()
+                .filter(each -> condition.getType().equals(each.getType())
+                        && condition.getStatus().equals(each.getStatus())
+                        && each.getLastTransitionTime() != null)
+                .map(Condition::getLastTransitionTime)
+                .findFirst()
+                .orElseGet(() -> now.truncatedTo(ChronoUnit.SECONDS).toString());
+    }
+}

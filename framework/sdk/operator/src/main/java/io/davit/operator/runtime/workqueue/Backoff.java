@@ -1,0 +1,31 @@
+package io.davit.operator.runtime.workqueue;
+
+import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+
+/** Per-key exponential backoff. */
+public final class Backoff<K> {
+
+    private final Duration initial;
+    private final Duration most;
+    private final double multiplier;
+    private final Map<K, Integer> tries = new ConcurrentHashMap<>();
+
+    public Backoff(Duration initial, Duration most, double multiplier) {
+        this.initial = initial;
+        this.most = most;
+        this.multiplier = multiplier;
+    }
+
+    /** Returns the delay before the next attempt. */
+    public Duration next(K resource) {
+        int failed = tries.merge(resource, 1, Integer::sum) - 1;
+        double pause = initial.toMillis() * Math.pow(multiplier, Math.min(failed, 100));
+        return Duration.ofMillis((long) Math.min(pause, (double) most.toMillis()));
+    }
+
+    public void reset(K resource) {
+        tries.remove(resource);
+    }
+}

@@ -1,0 +1,62 @@
+package io.davit.operator.runtime.informer;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.davit.operator.runtime.ScriptedServer;
+import io.davit.operator.runtime.TestServer;
+import io.davit.operator.runtime.api.ApiClient;
+import io.davit.operator.runtime.api.Kind;
+import io.davit.operator.runtime.api.KubernetesJson;
+import io.davit.operator.runtime.connection.Connections;
+import io.davit.operator.runtime.watch.Key;
+import io.fabric8.kubernetes.api.model.ConfigMap;
+import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.Test;
+
+class InformerCacheTest {
+
+    private static List<String> news(InformerCache<ConfigMap> informerCache) {
+        List<String> news = new CopyOnWriteArrayList<>();
+        informerCache.onChange(change -> news.add(change.object().getMetadata().getResourceVersion()));
+        return news;
+    }
+
+    @Test
+    void whatOneWritesIsNewsToTheOthers() throws Exception {
+        KubernetesJson json = new KubernetesJson();
+        try (ScriptedServer server = new ScriptedServer(100);
+                KubernetesClient client = Connections.to(server.config(), json).build();
+                InformerFactory informerFactory =
+                        new InformerFactory(new ApiClient(client, json, Duration.ofMinutes(1)))) {
+            WatchScope<ConfigMap> scope = WatchScope.all(Kind.of(ConfigMap.class), Set.of());
+            InformerCache<ConfigMap> writer = informerFactory.forAnother().of(scope);
+            InformerCache<ConfigMap> reader = informerFactory.forAnother().of(scope);
+            List<String> own = news(writer);
+            List<String> others = news(reader);
+            informerFactory.start(List.of(writer, reader), Duration.ofMinutes(1));
+
+            ConfigMap written = new ConfigMapBuilder()
+                    .withNewMetadata()
+                    .withNamespace("default")
+                    .withName("a")
+                    .withResourceVersion("7")
+                    .endMetadata()
+                    .build();
+            writer.wrote(written);
+            assertThat(writer.get(Key.of(written))).contains(written);
+            assertThat(reader.get(Key.of(written))).isEmpty();
+
+            server.tell("ADDED", "a", 7);
+            server.tell("MODIFIED", "a", 8);
+            TestServer.await("both changes", () -> others.size() == 2 && own.size() == 1);
+            assertThat(others).containsExactly("7", "8");
+            assertThat(own).containsExactly("8");
+            assertThat(server.watches).hasSize(1);
+        }
+    }
+}

@@ -1,0 +1,153 @@
+package io.davit.operator.runtime.informer;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.davit.operator.runtime.ScriptedServer;
+import io.davit.operator.runtime.TestServer;
+import io.davit.operator.runtime.api.ApiClient;
+import io.davit.operator.runtime.api.KubernetesJson;
+import io.davit.operator.runtime.connection.Connections;
+import io.fabric8.kubernetes.api.model.ConfigMap;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** Watches of a server that does what makes them difficult. */
+class ReflectorTest {
+
+    private final List<String> changes = new CopyOnWriteArrayList<>();
+    private final Deque<AutoCloseable> open = new ArrayDeque<>();
+
+    @AfterEach
+    void close() throws Exception {
+        for (AutoCloseable each : open) {
+            each.close();
+        }
+    }
+
+    @Test
+    void manyShareOneConnection() {
+        ScriptedServer server = serve(100);
+        watch(server, 40);
+        assertThat(server.connections()).isEqualTo(1);
+    }
+
+    @Test
+    void moreThanAConnectionMayHaveOpenAnother() {
+        ScriptedServer server = serve(4);
+        watch(server, 10);
+        assertThat(server.connections()).isBetween(3, 9);
+    }
+
+    @Test
+    void eachHasItsOwnConnectionWithoutHttp2() {
+        ScriptedServer server = serve(0);
+        watch(server, 10);
+        assertThat(server.connections()).isBetween(10, 20);
+    }
+
+    @Test
+    void goOnWhereTheyWereWhenTheConnectionEnds() throws Exception {
+        ScriptedServer server = serve(100);
+        server.objects.put("a", 5);
+        watch(server, 1);
+        server.tell("MODIFIED", "a", 7);
+        server.tell("BOOKMARK", "", 9);
+        TestServer.await("the change", () -> changes.contains("a changed"));
+        server.hangUp();
+        TestServer.await("another watch", () -> server.watches.size() == 2);
+        assertThat(server.watches.get(0)).contains("resourceVersion=5&");
+        assertThat(server.watches.get(1)).contains("resourceVersion=9&");
+    }
+
+    @Test
+    void reportWhatChangedWhileTheServerForgot() throws Exception {
+        ScriptedServer server = serve(100);
+        server.objects.put("gone", 2);
+        server.objects.put("same", 3);
+        server.objects.put("other", 4);
+        watch(server, 1);
+        changes.clear();
+        server.objects.remove("gone");
+        server.objects.put("other", 8);
+        server.objects.put("new", 9);
+        server.forget();
+        TestServer.await("a new list", () -> changes.size() == 3);
+        assertThat(changes).containsExactlyInAnyOrder("gone was deleted", "other changed", "new was added");
+    }
+
+    @Test
+    void listAgainAfterAMalformedEvent() throws Exception {
+        ScriptedServer server = serve(100);
+        watch(server, 1);
+        server.objects.put("missed", 4);
+
+        server.write("{\"type\": \"ADDED\", \"object\": {]\n");
+
+        TestServer.await("a new list", () -> changes.contains("missed was added"));
+    }
+
+    @Test
+    void listAgainWhenTheServerKeepsFailingTheWatch() throws Exception {
+        ScriptedServer server = serve(100);
+        watch(server, 1);
+        server.objects.put("missed", 4);
+
+        TestServer.await("a new list", () -> {
+            server.write("{\"type\": \"ERROR\", \"object\": {\"code\": 500, \"message\": \"corrupt\"}}\n");
+            return changes.contains("missed was added");
+        });
+    }
+
+    /** As when a definition changes again and again. Pauses that doubled each time would add up to minutes. */
+    @Test
+    void pausesDoNotGrowWhileWatchesWork() throws Exception {
+        ScriptedServer server = serve(100);
+        watch(server, 1);
+        for (int round = 1; round <= 15; round++) {
+            String name = "object-" + round;
+            int watches = server.watches.size();
+            server.tell("ADDED", name, 100 + round);
+            TestServer.await(name, () -> changes.contains(name + " was added"));
+            server.forget();
+            TestServer.await("another watch", () -> server.watches.size() > watches);
+        }
+        assertThat(server.watches).hasSize(16);
+    }
+
+    private ScriptedServer serve(int streams) {
+        ScriptedServer server = new ScriptedServer(streams);
+        open.push(server);
+        return server;
+    }
+
+    private void watch(ScriptedServer server, int count) {
+        KubernetesJson json = new KubernetesJson();
+        KubernetesClient client = Connections.to(server.config(), json).build();
+        open.push(client);
+        ApiClient api = new ApiClient(client, json, Duration.ofSeconds(5));
+        CompletableFuture.allOf(IntStream.range(0, count)
+                        .mapToObj(any -> watch(api).start())
+                        .toArray(CompletableFuture[]::new))
+                .join();
+    }
+
+    private Reflector<ConfigMap> watch(ApiClient api) {
+        Reflector<ConfigMap> watch =
+                new Reflector<>(api, "/api/v1/configmaps", ConfigMap.class, UnaryOperator.identity(), this::note);
+        open.push(watch);
+        return watch;
+    }
+
+    private void note(ObjectChange<ConfigMap> change) {
+        changes.add(change.object().getMetadata().getName() + " " + change.verb());
+    }
+}

@@ -1,0 +1,134 @@
+package io.davit.operator.runtime.leaderelection;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.davit.operator.runtime.TestServer;
+import io.davit.operator.runtime.lead.LeaseTimes;
+import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+
+/** Each replica has a clock of its own, which the test moves. */
+class LeaderElectionTest {
+
+    private static final LeaseTimes TIMES =
+            new LeaseTimes(Duration.ofSeconds(15), Duration.ofSeconds(10), Duration.ofSeconds(2));
+
+    private static TestServer server;
+
+    private final List<String> told = new ArrayList<>();
+
+    @BeforeAll
+    static void start() {
+        server = new TestServer();
+    }
+
+    @AfterAll
+    static void stop() {
+        server.close();
+    }
+
+    @AfterEach
+    void deleteLease() {
+        server.client().leases().inNamespace("default").withName("operator").delete();
+    }
+
+    private LeaderElection replica(String name, AtomicLong seconds) {
+        return new LeaderElection(
+                server.client(),
+                "default",
+                "operator",
+                name,
+                TIMES,
+                () -> Duration.ofSeconds(seconds.get()).toNanos(),
+                () -> told.add(name + " leads"),
+                () -> told.add(name + " follows"));
+    }
+
+    @Test
+    void oneLeadsAndTheOtherTakesOverWhenItIsGone() {
+        AtomicLong time = new AtomicLong(100);
+        LeaderElection one = replica("one", time);
+        LeaderElection other = replica("other", time);
+
+        one.tryOnce();
+        other.tryOnce();
+        assertThat(one.isLeading()).isTrue();
+        assertThat(other.isLeading()).isFalse();
+
+        time.addAndGet(14);
+        other.tryOnce();
+        assertThat(other.isLeading()).isFalse();
+
+        time.addAndGet(1);
+        other.tryOnce();
+        assertThat(other.isLeading()).isTrue();
+        assertThat(one.isLeading())
+                .as("its deadline is over before the Lease is")
+                .isFalse();
+
+        one.tryOnce();
+        assertThat(told).containsExactly("one leads", "other leads", "one follows");
+    }
+
+    @Test
+    void aRenewedLeaseIsNotTakenByAReplicaWhoseClockIsAhead() {
+        AtomicLong time = new AtomicLong(100);
+        AtomicLong ahead = new AtomicLong(100_000);
+        LeaderElection one = replica("one", time);
+        LeaderElection other = replica("other", ahead);
+
+        one.tryOnce();
+        for (int i = 0; i < 10; i++) {
+            other.tryOnce();
+            time.addAndGet(9);
+            ahead.addAndGet(9);
+            one.tryOnce();
+        }
+
+        assertThat(one.isLeading()).isTrue();
+        assertThat(told).containsExactly("one leads");
+    }
+
+    @Test
+    void aLeaderThatWasPausedDoesNotActAndMayLeadAgain() {
+        AtomicLong time = new AtomicLong(100);
+        LeaderElection one = replica("one", time);
+        one.tryOnce();
+
+        time.addAndGet(60);
+        assertThat(one.isLeading()).isFalse();
+
+        one.tryOnce();
+        assertThat(one.isLeading()).isTrue();
+    }
+
+    @Test
+    void aReplicaThatStopsGivesTheLeaseBack() throws InterruptedException {
+        LeaderElection one = replica("one", new AtomicLong(100));
+        one.start();
+        TestServer.await("one leads", one::isLeading);
+
+        one.close();
+
+        Lease lease = server.client()
+                .leases()
+                .inNamespace("default")
+                .withName("operator")
+                .get();
+        assertThat(lease.getSpec().getHolderIdentity()).isEmpty();
+    }
+
+    @Test
+    void timesMustLeaveRoomForARenewal() {
+        assertThatThrownBy(() -> new LeaseTimes(Duration.ofSeconds(10), Duration.ofSeconds(10), Duration.ofSeconds(2)))
+                .hasMessageContaining("renew-deadline");
+    }
+}

@@ -1,0 +1,60 @@
+package io.davit.operator.runtime.reconcile;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.davit.operator.runtime.informer.ObjectChange;
+import io.davit.operator.runtime.watch.Key;
+import io.fabric8.kubernetes.api.model.ConfigMap;
+import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+class ReferenceIndexTest {
+
+    private static final Key ONE = new Key("a", "one");
+    private static final Key OTHER = new Key("a", "other");
+
+    private final ReferenceIndex referenceIndex = new ReferenceIndex();
+
+    private static ConfigMap map(String name, Map<String, String> labels) {
+        return new ConfigMapBuilder()
+                .withNewMetadata()
+                .withNamespace("a")
+                .withName(name)
+                .withLabels(labels)
+                .endMetadata()
+                .build();
+    }
+
+    @Test
+    void aChangeConcernsWhoeverNamesTheObject() {
+        referenceIndex.inObject(ONE, new Key("a", "ca"));
+        referenceIndex.inObject(OTHER, new Key("a", "cb"));
+
+        assertThat(referenceIndex.concernedBy(new ObjectChange<>(null, map("ca", Map.of()))))
+                .containsExactly(ONE);
+
+        referenceIndex.inObject(ONE, new Key("a", "cb"));
+        assertThat(referenceIndex.concernedBy(new ObjectChange<>(null, map("ca", Map.of()))))
+                .isEmpty();
+        assertThat(referenceIndex.concernedBy(new ObjectChange<>(null, map("cb", Map.of()))))
+                .containsExactlyInAnyOrder(ONE, OTHER);
+    }
+
+    @Test
+    void anObjectThatLosesALabelConcernsWhoeverSelectedIt() {
+        referenceIndex.inLabels(ONE, Map.of("app", "web", "tier", "front"));
+        referenceIndex.inLabels(OTHER, Map.of());
+
+        ConfigMap labelled = map("x", Map.of("app", "web", "tier", "front"));
+
+        assertThat(referenceIndex.concernedBy(new ObjectChange<>(labelled, map("x", Map.of()))))
+                .containsExactlyInAnyOrder(ONE, OTHER);
+        assertThat(referenceIndex.concernedBy(new ObjectChange<>(null, map("y", Map.of("app", "db")))))
+                .containsExactly(OTHER);
+
+        referenceIndex.forget(ONE);
+        assertThat(referenceIndex.concernedBy(new ObjectChange<>(labelled, null)))
+                .containsExactly(OTHER);
+    }
+}

@@ -1,0 +1,63 @@
+package io.davit.operator.runtime.workqueue;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.davit.operator.runtime.schedule.OperatorClock;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class RequeueTimerTest {
+
+    private static final Instant START = Instant.parse("2026-01-01T00:00:00Z");
+
+    private final OperatorClock clock = new OperatorClock(Clock.fixed(START, ZoneOffset.UTC));
+    private final List<String> woken = new ArrayList<>();
+    private final RequeueTimer<String> requeueTimer = new RequeueTimer<>(clock, woken::add);
+
+    @Test
+    void ringsWhenTheTimeHasCome() {
+        requeueTimer.set("late", START.plusSeconds(7200));
+        requeueTimer.set("soon", START.plusSeconds(60));
+
+        clock.advance(Duration.ofSeconds(59));
+        assertThat(woken).isEmpty();
+
+        clock.advance(Duration.ofSeconds(1));
+        assertThat(woken).containsExactly("soon");
+
+        clock.advance(Duration.ofHours(2));
+        assertThat(woken).containsExactly("soon", "late");
+    }
+
+    @Test
+    void aResourceHasOneAlarm() {
+        requeueTimer.set("a", START.plusSeconds(10));
+        requeueTimer.set("a", START.plusSeconds(20));
+        requeueTimer.set("b", START.plusSeconds(10));
+        requeueTimer.clear("b");
+
+        clock.advance(Duration.ofSeconds(10));
+        assertThat(woken).isEmpty();
+
+        clock.advance(Duration.ofSeconds(10));
+        assertThat(woken).containsExactly("a");
+    }
+
+    @Test
+    void pausesGrowUntilTheLongest() {
+        Backoff<String> backoff = new Backoff<>(Duration.ofSeconds(1), Duration.ofSeconds(5), 2);
+
+        assertThat(List.of(backoff.next("a"), backoff.next("a"), backoff.next("a"), backoff.next("a")))
+                .containsExactly(
+                        Duration.ofSeconds(1), Duration.ofSeconds(2), Duration.ofSeconds(4), Duration.ofSeconds(5));
+        assertThat(backoff.next("b")).isEqualTo(Duration.ofSeconds(1));
+
+        backoff.reset("a");
+        assertThat(backoff.next("a")).isEqualTo(Duration.ofSeconds(1));
+    }
+}

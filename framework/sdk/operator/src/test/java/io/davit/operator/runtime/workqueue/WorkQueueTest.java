@@ -1,0 +1,54 @@
+package io.davit.operator.runtime.workqueue;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.davit.await.Await;
+import io.davit.operator.runtime.metrics.QueueMeters;
+import io.davit.operator.runtime.metrics.Telemetry;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import io.micrometer.observation.ObservationRegistry;
+import java.time.Duration;
+import java.util.concurrent.Semaphore;
+import org.junit.jupiter.api.Test;
+
+class WorkQueueTest {
+
+    private final SimpleMeterRegistry registry = new SimpleMeterRegistry();
+    private final WorkerPool workerPool = new WorkerPool(1);
+    private final Semaphore begun = new Semaphore(0);
+    private final Semaphore allowed = new Semaphore(0);
+
+    @Test
+    void tellsWhatWaitsAndWhatTakesLong() throws InterruptedException {
+        try (QueueMeters meters = new QueueMeters("things", new Telemetry(ObservationRegistry.NOOP, registry))) {
+            WorkQueue<String> loop = new WorkQueue<>("things", workerPool, meters, key -> {
+                begun.release();
+                allowed.acquireUninterruptibly();
+            });
+            workerPool.open();
+            loop.wake("a");
+            begun.acquire();
+            loop.wake("b");
+
+            assertThat(registry.get("workqueue.adds")
+                            .tag("name", "things")
+                            .counter()
+                            .count())
+                    .isEqualTo(2);
+            assertThat(gauge("workqueue.depth")).isEqualTo(1);
+            assertThat(gauge("controller.runtime.active.workers")).isEqualTo(1);
+            assertThat(gauge("workqueue.longest.running.processor.seconds")).isPositive();
+
+            allowed.release(2);
+            begun.acquire();
+            Await.atMost(Duration.ofSeconds(30)).until(loop::isQuiet);
+            assertThat(registry.get("workqueue.work.duration").timer().count()).isEqualTo(2);
+            assertThat(registry.get("workqueue.queue.duration").timer().count()).isEqualTo(2);
+        }
+        assertThat(registry.find("workqueue.depth").gauge()).isNull();
+    }
+
+    private double gauge(String name) {
+        return registry.get(name).gauge().value();
+    }
+}

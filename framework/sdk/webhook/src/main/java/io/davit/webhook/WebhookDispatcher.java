@@ -1,0 +1,99 @@
+package io.davit.webhook;
+
+import io.davit.webhook.WebhookMeters.Verdict;
+import io.davit.webhook.registration.Registration;
+import io.davit.webhook.registration.WebhookPaths;
+import io.davit.webhook.review.AdmissionReviews;
+import io.davit.webhook.review.AdmissionWebhook;
+import io.davit.webhook.review.ConversionReviews;
+import io.davit.webhook.review.MalformedReviewException;
+import io.davit.webhook.review.ReviewEndpoint;
+import io.davit.webhook.server.WebhookRequest;
+import io.davit.webhook.server.WebhookResponse;
+import io.micrometer.core.instrument.MeterRegistry;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Routes each request to its webhook and records metrics. */
+public final class WebhookDispatcher implements Function<WebhookRequest, WebhookResponse> {
+
+    private static final Logger LOG = LoggerFactory.getLogger(WebhookDispatcher.class);
+    private static final int BAD = 400;
+    private static final int UNKNOWN = 404;
+    private static final int FAILED = 500;
+
+    private final Map<String, Webhook> all = new HashMap<>();
+    private final WebhookMeters meters;
+
+    private record Webhook(String name, Work work) {}
+
+    private record Answer(Verdict verdict, byte[] body) {}
+
+    private interface Work {
+
+        Answer answer(byte[] body) throws Exception;
+    }
+
+    public WebhookDispatcher(
+            List<AdmissionWebhook> webhooks,
+            List<ReviewEndpoint> endpoints,
+            AdmissionReviews reviews,
+            ConversionReviews conversions,
+            MeterRegistry registry) {
+        this.meters = new WebhookMeters(registry);
+        webhooks.forEach(webhook -> {
+            add(WebhookPaths.CHECK + webhook.name(), webhook.name(), body -> answer(reviews.check(webhook, body)));
+            add(
+                    WebhookPaths.DEFAULTS + webhook.name(),
+                    webhook.name(),
+                    body -> answer(reviews.defaults(webhook, body)));
+        });
+        endpoints.forEach(
+                endpoint -> add(WebhookPaths.of(endpoint), endpoint.name(), body -> answer(endpoint.answer(body))));
+        add(WebhookPaths.CONVERT, "convert", body -> new Answer(Verdict.CONVERTED, conversions.answer(body)));
+        add(WebhookPaths.TRIAL, "trial", body -> answer(reviews.refuse(body, Registration.TRIAL_ANSWER)));
+    }
+
+    private void add(String path, String name, Work work) {
+        all.put(path, new Webhook(name, work));
+    }
+
+    private static Answer answer(AdmissionReviews.Answer given) {
+        return new Answer(given.allowed() ? Verdict.ALLOWED : Verdict.REFUSED, given.body());
+    }
+
+    /** Returns an error response for any failure, so that the {@code failurePolicy} applies. */
+    @Override
+    public WebhookResponse apply(WebhookRequest webhookRequest) {
+        Webhook webhook = all.get(webhookRequest.path());
+        if (webhook == null) {
+            return WebhookResponse.text(UNKNOWN, "there is no webhook at " + webhookRequest.path());
+        }
+        long began = System.nanoTime();
+        Verdict verdict = Verdict.FAILED;
+        try {
+            Answer answer = webhook.work().answer(webhookRequest.body());
+            verdict = answer.verdict();
+            return WebhookResponse.json(answer.body());
+        } catch (MalformedReviewException e) {
+            return WebhookResponse.text(BAD, String.valueOf(e.getMessage()));
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return WebhookResponse.text(FAILED, webhook.name() + " was interrupted");
+        } catch (Exception | LinkageError | StackOverflowError | AssertionError e) {
+            LOG.error("The webhook {} failed", webhook.name(), e);
+            return WebhookResponse.text(
+                    FAILED,
+                    "%s failed: %s"
+                            .formatted(
+                                    webhook.name(),
+                                    e.getMessage() == null ? e.getClass().getSimpleName() : e.getMessage()));
+        } finally {
+            meters.add(webhook.name(), verdict, System.nanoTime() - began);
+        }
+    }
+}

@@ -1,0 +1,61 @@
+package io.davit.webhook.registration;
+
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.time.Duration;
+import java.util.List;
+
+/**
+ * Checks that the API server can reach the webhooks before anything depends on them, by briefly registering only a
+ * {@link Probe}.
+ */
+record ConnectivityCheck(
+        KubernetesClient client, WebhookConfigurations configurations, Probe probe, WebhookLocation address) {
+
+    private static final Duration PATIENCE = Duration.ofSeconds(10);
+    private static final Duration PAUSE = Duration.ofMillis(50);
+
+    /**
+     * @throws ConnectivityCheckException with the API server's error if it cannot reach the webhooks
+     */
+    void run(String bundle) throws InterruptedException {
+        long end = System.nanoTime() + PATIENCE.toNanos();
+        try {
+            while (!isAnswered(bundle)) {
+                // The API server has not loaded the webhook yet.
+                if (System.nanoTime() > end) {
+                    throw new ConnectivityCheckException("the API server did not call the webhooks");
+                }
+                Thread.sleep(PAUSE);
+            }
+        } finally {
+            configurations.writeTrial(List.of());
+        }
+    }
+
+    /**
+     * Waits until the API server has loaded the webhook entries written so far, which it proves by calling a probe that
+     * was registered after them.
+     */
+    void awaitPropagation(String bundle) throws InterruptedException {
+        try {
+            new ConnectivityCheck(client, configurations, probe.withNewLabel(), address).run(bundle);
+        } catch (KubernetesClientException e) {
+            // The first trial has passed, so the entries themselves reject the probe's Lease.
+            if (e.getStatus() == null
+                    || !String.valueOf(e.getStatus().getMessage()).contains("webhook \"")) {
+                throw e;
+            }
+        }
+    }
+
+    private boolean isAnswered(String bundle) {
+        configurations.writeTrial(List.of(probe.entry().at(address, bundle)));
+        return switch (probe.send(client)) {
+            case Probe.Answered _ -> true;
+            case Probe.NotAsked _ -> false;
+            case Probe.Unanswered(String why) ->
+                throw new ConnectivityCheckException("the connectivity check failed: " + why);
+        };
+    }
+}

@@ -1,0 +1,171 @@
+package io.davit.webhook.registration;
+
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.admissionregistration.v1.MutatingWebhook;
+import io.fabric8.kubernetes.api.model.admissionregistration.v1.MutatingWebhookConfiguration;
+import io.fabric8.kubernetes.api.model.admissionregistration.v1.MutatingWebhookConfigurationBuilder;
+import io.fabric8.kubernetes.api.model.admissionregistration.v1.ValidatingWebhook;
+import io.fabric8.kubernetes.api.model.admissionregistration.v1.ValidatingWebhookConfiguration;
+import io.fabric8.kubernetes.api.model.admissionregistration.v1.ValidatingWebhookConfigurationBuilder;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
+import java.net.HttpURLConnection;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** An application's MutatingWebhookConfiguration and ValidatingWebhookConfiguration. */
+record WebhookConfigurations(KubernetesClient client, String name) {
+
+    private static final String MANAGER = "davit-webhook";
+
+    /** Names the replica that wrote the entries. */
+    private static final String WRITER = "webhook.davit.io/registered-by";
+
+    /**
+     * The live state of the configurations.
+     *
+     * @param complete whether both configurations exist
+     * @param writer the pod that wrote the entries, or empty if it was not a pod
+     * @param validating the validating entries, excluding that of a connectivity check
+     */
+    record Present(
+            boolean complete, String writer, List<ValidatingWebhook> mutating, List<ValidatingWebhook> validating) {
+
+        boolean isWithdrawn() {
+            return mutating.isEmpty() && validating.isEmpty();
+        }
+
+        boolean trusts(String bundle) {
+            return Stream.concat(mutating.stream(), validating.stream())
+                    .allMatch(entry -> bundle.equals(entry.getClientConfig().getCaBundle()));
+        }
+
+        boolean has(List<WebhookEntry> entries) {
+            return essentials(mutating.stream()).equals(essentials(webhooks(entries, true)))
+                    && essentials(validating.stream()).equals(essentials(webhooks(entries, false)));
+        }
+
+        private static Stream<ValidatingWebhook> webhooks(List<WebhookEntry> entries, boolean mutates) {
+            return entries.stream().filter(entry -> entry.mutates() == mutates).map(WebhookEntry::webhook);
+        }
+
+        /** Ignores selectors, because some managed clusters add namespaces to them. */
+        private static Set<List<Object>> essentials(Stream<ValidatingWebhook> entries) {
+            return entries.map(entry -> List.<Object>of(entry.getName(), entry.getFailurePolicy(), entry.getRules()))
+                    .collect(Collectors.toSet());
+        }
+    }
+
+    Present read() {
+        MutatingWebhookConfiguration mutating =
+                client.resource(mutating(List.of())).get();
+        ValidatingWebhookConfiguration validating =
+                client.resource(validating(List.of())).get();
+        return new Present(
+                mutating != null && validating != null,
+                validating == null
+                        ? ""
+                        : validating.getMetadata().getAnnotations().getOrDefault(WRITER, ""),
+                mutating == null
+                        ? List.of()
+                        : mutating.getWebhooks().stream()
+                                .map(entry -> converted(entry, ValidatingWebhook.class))
+                                .toList(),
+                validating == null
+                        ? List.of()
+                        : validating.getWebhooks().stream()
+                                .filter(entry -> !entry.getName().equals(Probe.trialOf(name)))
+                                .toList());
+    }
+
+    void write(List<WebhookEntry> entries, WebhookLocation webhookLocation, String bundle) {
+        apply(
+                mutating(entries.stream()
+                        .filter(WebhookEntry::mutates)
+                        .map(entry -> converted(entry.at(webhookLocation, bundle), MutatingWebhook.class))
+                        .toList()),
+                MANAGER);
+        ValidatingWebhookConfiguration validating = validating(entries.stream()
+                .filter(entry -> !entry.mutates())
+                .map(entry -> entry.at(webhookLocation, bundle))
+                .toList());
+        if (webhookLocation instanceof WebhookLocation.InCluster at) {
+            validating.getMetadata().setAnnotations(Map.of(WRITER, at.pod()));
+        }
+        apply(validating, MANAGER);
+    }
+
+    /** Writes the entries of a connectivity check, keeping the others. */
+    void writeTrial(List<ValidatingWebhook> entries) {
+        apply(validating(entries), MANAGER + "-trial");
+    }
+
+    /**
+     * Removes all entries, regardless of who edited them. The objects are kept, because the installation's RBAC rules
+     * cover only them.
+     */
+    void empty() {
+        for (HasMetadata each : List.<HasMetadata>of(mutating(List.of()), validating(List.of()))) {
+            try {
+                client.resource(each).patch(PatchContext.of(PatchType.JSON_MERGE), "{\"webhooks\":null}");
+            } catch (KubernetesClientException e) {
+                if (e.getCode() != HttpURLConnection.HTTP_NOT_FOUND) {
+                    throw e;
+                }
+            }
+        }
+    }
+
+    void delete() {
+        client.resource(mutating(List.of())).delete();
+        client.resource(validating(List.of())).delete();
+    }
+
+    void createMissing(WebhookLocation webhookLocation) {
+        for (HasMetadata each : List.<HasMetadata>of(mutating(List.of()), validating(List.of()))) {
+            if (client.resource(each).get() == null) {
+                if (webhookLocation instanceof WebhookLocation.InCluster) {
+                    InstallationRole.adopt(client, name + "-webhook", each);
+                }
+                client.resource(each).fieldManager(MANAGER + "-owner").serverSideApply();
+            }
+        }
+    }
+
+    /** Applies a configuration. Its UID prevents recreating an object that was deleted in the meantime. */
+    private <T extends HasMetadata> void apply(T configuration, String manager) {
+        T present = client.resource(configuration).get();
+        if (present == null) {
+            throw new IllegalStateException(configuration.getKind() + " " + name + " was deleted");
+        }
+        configuration.getMetadata().setUid(present.getMetadata().getUid());
+        client.resource(configuration).fieldManager(manager).forceConflicts().serverSideApply();
+    }
+
+    private <T> T converted(Object entry, Class<T> type) {
+        return client.getKubernetesSerialization().convertValue(entry, type);
+    }
+
+    private MutatingWebhookConfiguration mutating(List<MutatingWebhook> entries) {
+        return new MutatingWebhookConfigurationBuilder()
+                .withNewMetadata()
+                .withName(name)
+                .endMetadata()
+                .withWebhooks(entries)
+                .build();
+    }
+
+    private ValidatingWebhookConfiguration validating(List<ValidatingWebhook> entries) {
+        return new ValidatingWebhookConfigurationBuilder()
+                .withNewMetadata()
+                .withName(name)
+                .endMetadata()
+                .withWebhooks(entries)
+                .build();
+    }
+}

@@ -1,0 +1,80 @@
+package io.davit.webhook.registration;
+
+import io.davit.operator.runtime.match.Selectors;
+import io.davit.webhook.review.AdmissionWebhook;
+import io.davit.webhook.review.ReviewEndpoint;
+import io.fabric8.kubernetes.api.model.LabelSelector;
+import io.fabric8.kubernetes.api.model.admissionregistration.v1.ValidatingWebhook;
+import io.fabric8.kubernetes.api.model.admissionregistration.v1.ValidatingWebhookBuilder;
+import java.util.List;
+
+/** Builds the entries of webhook configurations. */
+public final class WebhookEntries {
+
+    /** The webhook timeout. While the webhook is down, every write is delayed by this much. */
+    private static final int SECONDS = 3;
+
+    /**
+     * Skips objects that are being deleted, so that their finalizers can be removed even if they are invalid or the
+     * webhook is down.
+     */
+    private static final String STAYS =
+            "object == null || !has(object.metadata) || !has(object.metadata.deletionTimestamp)";
+
+    private WebhookEntries() {}
+
+    /** Returns the entries for {@code @Check} and {@code @Defaults} methods. */
+    public static List<WebhookEntry> of(AdmissionWebhook webhook, NamespaceScope scope) {
+        ValidatingWebhook entry = scoped(described(webhook), scope);
+        WebhookEntry check = new WebhookEntry(false, WebhookPaths.CHECK + webhook.name(), entry);
+        return webhook.defaults().isEmpty()
+                ? List.of(check)
+                : List.of(new WebhookEntry(true, WebhookPaths.DEFAULTS + webhook.name(), entry), check);
+    }
+
+    public static List<WebhookEntry> of(ReviewEndpoint endpoint, NamespaceScope scope) {
+        return endpoint.entries().stream()
+                .map(entry -> new WebhookEntry(
+                        endpoint.mutates(),
+                        WebhookPaths.of(endpoint),
+                        scoped(new ValidatingWebhookBuilder(entry), scope)))
+                .toList();
+    }
+
+    private static ValidatingWebhookBuilder described(AdmissionWebhook webhook) {
+        String apiVersion = webhook.kind().apiVersion();
+        int slash = apiVersion.indexOf('/');
+        return new ValidatingWebhookBuilder()
+                .withName(webhook.name())
+                .addNewRule()
+                .withApiGroups(slash < 0 ? "" : apiVersion.substring(0, slash))
+                .withApiVersions(apiVersion.substring(slash + 1))
+                .withOperations("CREATE", "UPDATE")
+                .withResources(webhook.kind().plural())
+                .withScope(webhook.kind().namespaced() ? "Namespaced" : "Cluster")
+                .endRule()
+                .withMatchPolicy("Equivalent")
+                .withFailurePolicy(webhook.failurePolicy().name())
+                .withObjectSelector(
+                        webhook.selector().isEmpty() ? new LabelSelector() : Selectors.parse(webhook.selector()));
+    }
+
+    private static ValidatingWebhook scoped(ValidatingWebhookBuilder entry, NamespaceScope scope) {
+        return usual(entry)
+                .withNamespaceSelector(scope.selector())
+                .addNewMatchCondition()
+                .withName("is-not-deleted")
+                .withExpression(STAYS)
+                .endMatchCondition()
+                .build();
+    }
+
+    /** Returns the entry through which a {@link Watchdog} probes the webhooks. */
+    public static WebhookEntry probe(String name, String namespace) {
+        return Probe.ofWatchdog(name, namespace).entry();
+    }
+
+    static ValidatingWebhookBuilder usual(ValidatingWebhookBuilder entry) {
+        return entry.withSideEffects("None").withTimeoutSeconds(SECONDS).withAdmissionReviewVersions("v1");
+    }
+}

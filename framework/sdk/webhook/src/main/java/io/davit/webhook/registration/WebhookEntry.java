@@ -1,0 +1,22 @@
+package io.davit.webhook.registration;
+
+import io.fabric8.kubernetes.api.model.admissionregistration.v1.ValidatingWebhook;
+import io.fabric8.kubernetes.api.model.admissionregistration.v1.ValidatingWebhookBuilder;
+
+/**
+ * One webhook of a configuration. Mutating and validating webhooks use the same model class.
+ *
+ * @param path the URL path at which it is served
+ * @param webhook the webhook without its {@code clientConfig}
+ */
+public record WebhookEntry(boolean mutates, String path, ValidatingWebhook webhook) {
+
+    /**
+     * @param bundle the base64-encoded PEM CA bundle
+     */
+    ValidatingWebhook at(WebhookLocation webhookLocation, String bundle) {
+        return new ValidatingWebhookBuilder(webhook)
+                .withClientConfig(webhookLocation.at(path, bundle))
+                .build();
+    }
+}

@@ -1,0 +1,170 @@
+package io.davit.webhook.review;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.davit.operator.Conversion;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.client.CustomResource;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Handles {@code ConversionReview} requests with the application's {@link Conversion} beans, using the storage version
+ * as the hub.
+ *
+ * @see <a
+ *     href="https://kubernetes.io/docs/tasks/extend-kubernetes/custom-resources/custom-resource-definition-versioning/#webhook-request-and-response">ConversionReview</a>
+ */
+public final class ConversionReviews {
+
+    private static final String VERSION = "apiextensions.k8s.io/v1";
+    private static final String KIND = "ConversionReview";
+
+    /** The status fields that the operator runtime writes, whether or not the class declares them. */
+    private static final List<String> KEPT = List.of("conditions", "observedGeneration");
+
+    private final ObjectMapper mapper;
+    private final Map<String, Version> versions = new HashMap<>();
+    private final Set<String> definitions = new TreeSet<>();
+
+    public ConversionReviews(ObjectMapper mapper) {
+        this.mapper = mapper;
+    }
+
+    /** A spoke version, with its conversions to and from the storage version. */
+    private record Version(String stored, Step toStored, Step fromStored) {}
+
+    /** A conversion from one class to another. */
+    private record Step(
+            Class<? extends CustomResource<?, ?>> from,
+            String apiVersion,
+            Function<CustomResource<?, ?>, CustomResource<?, ?>> conversion) {}
+
+    /** Adds a bean, for the two classes that it converts between. */
+    @SuppressWarnings("unchecked") // The classes are those of the bean's type parameters.
+    public <S extends CustomResource<?, ?>, O extends CustomResource<?, ?>> void add(
+            Conversion<S, O> bean, Class<S> stored, Class<O> other) {
+        String storedVersion = HasMetadata.getApiVersion(stored);
+        String otherVersion = HasMetadata.getApiVersion(other);
+        versions.put(
+                key(otherVersion, HasMetadata.getKind(other)),
+                new Version(
+                        storedVersion,
+                        new Step(other, storedVersion, object -> bean.toStored((O) object)),
+                        new Step(stored, otherVersion, object -> bean.fromStored((S) object))));
+        definitions.add(CustomResource.getCRDName(other));
+    }
+
+    /** Returns the names of the CRDs that are converted, such as {@code cronjobs.batch.example.com}. */
+    public Set<String> definitions() {
+        return definitions;
+    }
+
+    /**
+     * @throws MalformedReviewException if the body is not a valid review
+     */
+    public byte[] answer(byte[] body) {
+        ObjectNode request = ReviewEnvelope.request(body, VERSION, KIND, mapper);
+        String wanted = request.path("desiredAPIVersion").asText();
+        ObjectNode response = mapper.createObjectNode();
+        ArrayNode converted = response.putArray("convertedObjects");
+        ObjectNode result = response.putObject("result").put("status", "Success");
+        for (JsonNode object : request.path("objects")) {
+            try {
+                converted.add(convert((ObjectNode) object, wanted));
+            } catch (Exception e) {
+                response.remove("convertedObjects");
+                result.put("status", "Failure").put("message", describe(object) + ": " + reason(e));
+                break;
+            }
+        }
+        return ReviewEnvelope.answer(VERSION, KIND, request, response, mapper);
+    }
+
+    /** Converts an object to another version of its kind. */
+    public ObjectNode convert(ObjectNode object, String wanted) throws JsonProcessingException {
+        String present = object.path("apiVersion").asText();
+        if (present.equals(wanted)) {
+            return object;
+        }
+        String kind = object.path("kind").asText();
+        Version from = versions.get(key(present, kind));
+        Version to = versions.get(key(wanted, kind));
+        if ((from == null ? present : from.stored()).equals(to == null ? wanted : to.stored())) {
+            ObjectNode stored = from == null ? object : convert(object, from.toStored());
+            return to == null ? stored : convert(stored, to.fromStored());
+        }
+        throw new MalformedReviewException(
+                "no Conversion bean converts %s from %s to %s".formatted(kind, present, wanted));
+    }
+
+    private ObjectNode convert(ObjectNode object, Step step) throws JsonProcessingException {
+        CustomResource<?, ?> made = step.conversion().apply(mapper.treeToValue(object, step.from()));
+        ObjectNode written = mapper.valueToTree(made);
+        ObjectNode converted = mapper.createObjectNode();
+        converted.put("apiVersion", step.apiVersion());
+        converted.set("kind", object.get("kind"));
+        converted.set("metadata", metadata(object.path("metadata"), written.path("metadata")));
+        written.properties().stream()
+                .filter(field -> !converted.has(field.getKey()))
+                .forEach(field -> converted.set(field.getKey(), field.getValue()));
+        keepStatus(object.get("status"), converted);
+        return converted;
+    }
+
+    /**
+     * Returns the original metadata plus the labels and annotations that the conversion added, which may hold data that
+     * the target version cannot represent.
+     */
+    private static JsonNode metadata(JsonNode before, JsonNode made) {
+        if (!(before instanceof ObjectNode known)) {
+            return before;
+        }
+        ObjectNode metadata = known.deepCopy();
+        for (String field : List.of("labels", "annotations")) {
+            if (made.path(field) instanceof ObjectNode added && !added.isEmpty()) {
+                metadata.withObjectProperty(field).setAll(added);
+            }
+        }
+        return metadata;
+    }
+
+    private static void keepStatus(@Nullable JsonNode before, ObjectNode converted) {
+        if (!(before instanceof ObjectNode known)) {
+            return;
+        }
+        for (String field : KEPT) {
+            if (known.has(field) && !converted.path("status").has(field)) {
+                converted.withObjectProperty("status").set(field, known.get(field));
+            }
+        }
+    }
+
+    private static String key(String apiVersion, String kind) {
+        return apiVersion + " " + kind;
+    }
+
+    private static String describe(JsonNode object) {
+        JsonNode metadata = object.path("metadata");
+        String namespace = metadata.path("namespace").asText();
+        return "%s %s%s"
+                .formatted(
+                        object.path("kind").asText(),
+                        namespace.isEmpty() ? "" : namespace + "/",
+                        metadata.path("name").asText());
+    }
+
+    private static String reason(Exception problem) {
+        return problem instanceof JsonProcessingException unreadable
+                ? UnreadableField.describe(unreadable)
+                : problem.getMessage() == null ? problem.getClass().getSimpleName() : problem.getMessage();
+    }
+}

@@ -1,8 +1,0 @@
-package io.davit.webhook.server;
-
-/**
- * A webhook request from the API server.
- *
- * @param path such as {@code /check/webpages.example.com}
- */
-public record Question(String path, byte[] body) {}

@@ -1,0 +1,66 @@
+package io.davit.webhook.review;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.davit.operator.runtime.api.KubernetesJson;
+import io.davit.webhook.Boat;
+import io.davit.webhook.BoatV2;
+import io.davit.webhook.BoatVersions;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+class ConversionReviewsTest {
+
+    private final ObjectMapper mapper = new KubernetesJson().mapper();
+    private final ConversionReviews conversions = new ConversionReviews(mapper);
+
+    @BeforeEach
+    void add() {
+        conversions.add(new BoatVersions(), Boat.class, BoatV2.class);
+    }
+
+    private JsonNode convert(String to, String object) throws IOException {
+        byte[] review = """
+                {"apiVersion":"apiextensions.k8s.io/v1","kind":"ConversionReview",
+                 "request":{"uid":"1","desiredAPIVersion":"harbour.example.com/%s","objects":[%s]}}""".formatted(to, object).getBytes(StandardCharsets.UTF_8);
+        return mapper.readTree(conversions.answer(review)).path("response");
+    }
+
+    @Test
+    void keepsMetadataAndWhatTheRuntimeWritesIntoTheStatus() throws IOException {
+        String v1 =
+                "{\"apiVersion\":\"harbour.example.com/v1\",\"kind\":\"Boat\",\"metadata\":{\"name\":\"ada\",\"uid\":\"7\","
+                        + "\"annotations\":{\"a\":\"b\"},\"managedFields\":[{\"manager\":\"m\"}]},\"spec\":{\"name\":\"Ada\",\"length\":9},"
+                        + "\"status\":{\"berth\":\"3\",\"conditions\":[{\"type\":\"Ready\",\"status\":\"True\"}],\"observedGeneration\":4}}";
+        JsonNode response = convert("v2", v1);
+        assertThat(response.path("result")).hasToString("{\"status\":\"Success\"}");
+        JsonNode v2 = response.path("convertedObjects").path(0);
+        assertThat(v2.path("apiVersion").asText()).isEqualTo("harbour.example.com/v2");
+        assertThat(v2.path("spec")).hasToString("{\"name\":\"Ada\",\"size\":{\"length\":9}}");
+        assertThat(convert("v1", v2.toString()).path("convertedObjects").path(0))
+                .isEqualTo(mapper.readTree(v1));
+    }
+
+    @Test
+    void namesTheObjectThatCannotBeConverted() throws IOException {
+        JsonNode response = convert(
+                "v2",
+                "{\"apiVersion\":\"harbour.example.com/v1\",\"kind\":\"Boat\",\"metadata\":{\"name\":\"ada\",\"namespace\":\"sea\"},"
+                        + "\"spec\":{\"turnaround\":\"soon\"}}");
+        assertThat(response.path("result").path("status").asText()).isEqualTo("Failure");
+        assertThat(response.path("result").path("message").asText()).startsWith("Boat sea/ada: spec.turnaround: ");
+    }
+
+    @Test
+    void namesVersionsThatNothingConverts() throws IOException {
+        JsonNode response = convert(
+                "v3", "{\"apiVersion\":\"harbour.example.com/v1\",\"kind\":\"Boat\",\"metadata\":{\"name\":\"ada\"}}");
+        assertThat(response.path("result").path("message").asText())
+                .isEqualTo(
+                        "Boat ada: no Conversion bean converts Boat from harbour.example.com/v1 to harbour.example.com/v3");
+    }
+}

@@ -1,0 +1,96 @@
+package io.davit.apiserver.account;
+
+import io.davit.model.json.Json;
+import io.davit.registry.subresource.TokenGrant;
+import io.davit.registry.subresource.TokenGrant.Named;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * The claims of a service account token.
+ *
+ * @param id the unique token ID
+ * @param bound the objects that the token is bound to, keyed by {@code pod}, {@code secret} and {@code node}
+ */
+public record ServiceAccountToken(
+        String id,
+        String namespace,
+        Named account,
+        Map<String, Named> bound,
+        List<String> audiences,
+        Instant notBefore,
+        Instant expires) {
+
+    private static final String ISSUER = "iss";
+    private static final String OURS = "kubernetes.io";
+    private static final String SUBJECT = "system:serviceaccount:";
+    private static final List<String> BINDABLE = List.of("pod", "secret", "node");
+
+    /** Builds the claims of a new token. */
+    static ObjectNode claims(TokenGrant grant, String issuer, String id) {
+        long issued = grant.issued().getEpochSecond();
+        ObjectNode claims = Json.object();
+        ArrayNode audiences = claims.putArray("aud");
+        grant.audiences().forEach(audiences::add);
+        claims.put("exp", issued + grant.lifetime().toSeconds())
+                .put("iat", issued)
+                .put(ISSUER, issuer)
+                .put("jti", id);
+        ObjectNode ours = claims.putObject(OURS);
+        ours.put("namespace", grant.namespace());
+        BINDABLE.forEach(kind -> put(ours, kind, grant.bound().get(kind)));
+        put(ours, "serviceaccount", grant.account());
+        if (!grant.warnAfter().isZero()) {
+            ours.put("warnafter", issued + grant.warnAfter().toSeconds());
+        }
+        return claims.put("nbf", issued)
+                .put("sub", SUBJECT + grant.namespace() + ":" + grant.account().name());
+    }
+
+    private static void put(ObjectNode claims, String kind, @Nullable Named object) {
+        if (object != null) {
+            ObjectNode named = claims.putObject(kind).put("name", object.name());
+            if (!object.uid().isEmpty()) {
+                named.put("uid", object.uid());
+            }
+        }
+    }
+
+    /** Parses claims. Returns null if they have another issuer or name no service account. */
+    static @Nullable ServiceAccountToken of(JsonNode claims, String issuer) {
+        JsonNode ours = claims.path(OURS);
+        Named account = named(ours.path("serviceaccount"));
+        if (!claims.path(ISSUER).asString("").equals(issuer) || account == null) {
+            return null;
+        }
+        Map<String, Named> bound = new LinkedHashMap<>();
+        for (String kind : BINDABLE) {
+            Named object = named(ours.path(kind));
+            if (object != null) {
+                bound.put(kind, object);
+            }
+        }
+        List<String> audiences = new ArrayList<>();
+        claims.path("aud").forEach(each -> audiences.add(each.asString("")));
+        return new ServiceAccountToken(
+                claims.path("jti").asString(""),
+                ours.path("namespace").asString(""),
+                account,
+                bound,
+                audiences,
+                Instant.ofEpochSecond(claims.path("nbf").asLong(0)),
+                Instant.ofEpochSecond(claims.path("exp").asLong(0)));
+    }
+
+    private static @Nullable Named named(JsonNode object) {
+        String name = object.path("name").asString("");
+        return name.isEmpty() ? null : new Named(name, object.path("uid").asString(""));
+    }
+}

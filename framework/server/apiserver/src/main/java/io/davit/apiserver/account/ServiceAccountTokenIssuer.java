@@ -1,0 +1,233 @@
+package io.davit.apiserver.account;
+
+import com.nimbusds.jose.JOSEException;
+import com.nimbusds.jose.JWSAlgorithm;
+import com.nimbusds.jose.JWSHeader;
+import com.nimbusds.jose.JWSObject;
+import com.nimbusds.jose.Payload;
+import com.nimbusds.jose.crypto.RSASSASigner;
+import com.nimbusds.jose.crypto.RSASSAVerifier;
+import com.nimbusds.jose.jwk.JWKSet;
+import com.nimbusds.jose.jwk.KeyUse;
+import com.nimbusds.jose.jwk.RSAKey;
+import io.davit.model.GroupVersionResource;
+import io.davit.model.json.Json;
+import io.davit.model.meta.Meta;
+import io.davit.pki.AccountKeys;
+import io.davit.registry.request.Caller;
+import io.davit.registry.resource.Catalog;
+import io.davit.registry.subresource.TokenGrant;
+import io.davit.registry.subresource.TokenGrant.Named;
+import io.davit.registry.subresource.TokenSubresource;
+import io.davit.registry.watchcache.CachedObject;
+import java.security.interfaces.RSAPublicKey;
+import java.text.ParseException;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * Signs and validates service account tokens. A token is valid while its service account and its bound object exist.
+ *
+ * @see <a
+ *     href="https://kubernetes.io/docs/reference/access-authn-authz/service-accounts-admin/#bound-service-account-tokens">Bound
+ *     service account tokens</a>
+ */
+public final class ServiceAccountTokenIssuer implements TokenGrant.Issuer {
+
+    /** The issuer URL, which is also this server's audience. */
+    static final String ISSUER = TokenSubresource.API_SERVER;
+
+    private static final String EXTRA = "authentication.kubernetes.io/";
+    private static final Map<String, String> RESOURCES = Map.of("pod", "pods", "secret", "secrets", "node", "nodes");
+
+    /** Marks a Secret whose legacy token has been unused for a year and will soon be deleted. */
+    private static final String INVALID_SINCE = "kubernetes.io/legacy-token-invalid-since";
+
+    /* Clocks differ, and what is being deleted may still have to end its work. */
+    private static final Duration LEEWAY = Duration.ofMinutes(1);
+
+    private static final Function<ObjectNode, Life> LIFE = Life::of;
+
+    private final AccountKeys keys;
+    private final Catalog catalog;
+    private final Clock clock;
+
+    public ServiceAccountTokenIssuer(AccountKeys keys, Catalog catalog, Clock clock) {
+        this.keys = keys;
+        this.catalog = catalog;
+        this.clock = clock;
+    }
+
+    @Override
+    public String issue(TokenGrant grant) {
+        var signing = keys.signing();
+        JWSHeader header = new JWSHeader.Builder(JWSAlgorithm.RS256)
+                .keyID(published(AccountKeys.publicOf(signing)).getKeyID())
+                .build();
+        ObjectNode claims =
+                ServiceAccountToken.claims(grant, ISSUER, UUID.randomUUID().toString());
+        JWSObject token = new JWSObject(header, new Payload(Json.text(claims)));
+        try {
+            token.sign(new RSASSASigner(signing));
+        } catch (JOSEException e) {
+            throw new IllegalStateException("cannot sign with an RSA key", e);
+        }
+        return token.serialize();
+    }
+
+    /** Returns the claims of a token that this server signed, or null for any other string. */
+    public @Nullable ServiceAccountToken read(String token) {
+        try {
+            JWSObject signed = JWSObject.parse(token);
+            if (!signed.getHeader().getAlgorithm().equals(JWSAlgorithm.RS256)) {
+                return null;
+            }
+            for (RSAPublicKey key : keys.trusted()) {
+                if (signed.verify(new RSASSAVerifier(key))) {
+                    return ServiceAccountToken.of(Json.parse(signed.getPayload().toBytes()), ISSUER);
+                }
+            }
+            return null;
+        } catch (ParseException | JOSEException notSignedHere) {
+            return null;
+        }
+    }
+
+    /**
+     * Returns the service account that the token stands for, or null if the token is not valid for any of the audiences.
+     *
+     * @param rejections receives the reason why it is not, in the words of kube-apiserver
+     */
+    public @Nullable Caller caller(
+            ServiceAccountToken token, Collection<String> audiences, Consumer<String> rejections) {
+        Optional<String> rejection = rejection(token, audiences, clock.instant());
+        if (rejection.isPresent()) {
+            rejections.accept(rejection.get());
+            return null;
+        }
+        Caller account =
+                Caller.serviceAccount(token.namespace(), token.account().name());
+        return new Caller(account.name(), token.account().uid(), account.groups(), extra(token));
+    }
+
+    /** Returns the public keys as a JWK set, for external token verification. */
+    JWKSet published() {
+        keys.signing();
+        return new JWKSet(keys.trusted().stream()
+                .<com.nimbusds.jose.jwk.JWK>map(ServiceAccountTokenIssuer::published)
+                .toList());
+    }
+
+    private static RSAKey published(RSAPublicKey key) {
+        try {
+            return new RSAKey.Builder(key)
+                    .keyUse(KeyUse.SIGNATURE)
+                    .algorithm(JWSAlgorithm.RS256)
+                    .keyIDFromThumbprint()
+                    .build();
+        } catch (JOSEException e) {
+            throw new IllegalStateException("every JDK has SHA-256", e);
+        }
+    }
+
+    private Optional<String> rejection(ServiceAccountToken token, Collection<String> audiences, Instant now) {
+        if (token.audiences().stream().noneMatch(audiences::contains)) {
+            return Optional.of("token audiences %s is invalid for the target audiences %s"
+                    .formatted(quoted(token.audiences()), quoted(audiences)));
+        }
+        if (!now.isAfter(token.notBefore().minus(LEEWAY))) {
+            return Optional.of("service account token is not valid yet");
+        }
+        if (!now.isBefore(token.expires().plus(LEEWAY))) {
+            return Optional.of("service account token has expired");
+        }
+        return accountRejection(token, now).or(() -> boundObjectRejection(token, now));
+    }
+
+    private Optional<String> accountRejection(ServiceAccountToken token, Instant now) {
+        Named account = token.account();
+        Life life = life("serviceaccounts", token.namespace(), account);
+        if (life == null) {
+            return Optional.of("serviceaccounts " + Json.quote(account.name()) + " not found");
+        }
+        if (!life.uid().equals(account.uid())) {
+            return Optional.of(
+                    "service account UID (%s) does not match claim (%s)".formatted(life.uid(), account.uid()));
+        }
+        return life.isOver(now)
+                ? Optional.of("service account %s/%s has been deleted".formatted(token.namespace(), account.name()))
+                : Optional.empty();
+    }
+
+    private Optional<String> boundObjectRejection(ServiceAccountToken token, Instant now) {
+        for (Map.Entry<String, Named> bound : token.bound().entrySet()) {
+            String kind = bound.getKey();
+            boolean node = kind.equals("node");
+            if (node && token.bound().containsKey("pod")) {
+                continue; // A pod's node is named for information only.
+            }
+            String claimed = bound.getValue().uid();
+            Life life = life(RESOURCES.getOrDefault(kind, ""), node ? "" : token.namespace(), bound.getValue());
+            if (life != null && !life.uid().equals(claimed)) {
+                return Optional.of("%s UID (%s) does not match service account %s ref claim (%s)"
+                        .formatted(kind, life.uid(), kind, claimed));
+            }
+            if (life == null || life.isOver(now)) {
+                return Optional.of("service account token has been invalidated");
+            }
+        }
+        return Optional.empty();
+    }
+
+    private @Nullable Life life(String resource, String namespace, Named object) {
+        CachedObject found = catalog.get(new GroupVersionResource("", "v1", resource), namespace, object.name());
+        return found == null ? null : found.read(LIFE);
+    }
+
+    private static String quoted(Collection<String> audiences) {
+        return audiences.stream().map(Json::quote).collect(Collectors.joining(" ", "[", "]"));
+    }
+
+    private static Map<String, List<String>> extra(ServiceAccountToken token) {
+        Map<String, List<String>> extra = new TreeMap<>();
+        extra.put(EXTRA + "credential-id", List.of("JTI=" + token.id()));
+        for (String kind : List.of("pod", "node")) {
+            Named object = token.bound().get(kind);
+            if (object != null) {
+                extra.put(EXTRA + kind + "-name", List.of(object.name()));
+                if (!object.uid().isEmpty()) {
+                    extra.put(EXTRA + kind + "-uid", List.of(object.uid()));
+                }
+            }
+        }
+        return extra;
+    }
+
+    /** The UID of a named object, and when tokens bound to it stop being valid. */
+    private record Life(String uid, Instant end) {
+
+        static Life of(ObjectNode object) {
+            Meta meta = Meta.of(object);
+            if (meta.labels().containsKey(INVALID_SINCE)) {
+                return new Life(meta.uid(), Instant.EPOCH);
+            }
+            return new Life(meta.uid(), meta.isTerminating() ? Instant.parse(meta.deletionTimestamp()) : Instant.MAX);
+        }
+
+        boolean isOver(Instant now) {
+            return !now.minus(LEEWAY).isBefore(end);
+        }
+    }
+}

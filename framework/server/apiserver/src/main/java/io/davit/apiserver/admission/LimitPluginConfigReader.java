@@ -1,0 +1,83 @@
+package io.davit.apiserver.admission;
+
+import io.davit.model.GroupResource;
+import io.davit.model.configuration.Section;
+import io.davit.model.json.Json;
+import io.davit.registry.admission.events.EventLimit;
+import io.davit.registry.admission.quota.LimitedResource;
+import java.util.ArrayList;
+import java.util.List;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/** Parses the configuration of EventRateLimit and ResourceQuota. */
+final class LimitPluginConfigReader {
+
+    private static final String[] OPERATORS = {"In", "NotIn", "Exists", "DoesNotExist"};
+
+    private static final long REMEMBERED = 4096;
+
+    private LimitPluginConfigReader() {}
+
+    static List<EventLimit> events(Section configuration) {
+        configuration.requireKind("Configuration", "eventratelimit.admission.k8s.io/v1alpha1");
+        List<EventLimit> limits = new ArrayList<>();
+        for (Section each : configuration.sections("limits")) {
+            EventLimit.Type type = each.requiredChoice("type", EventLimit.Type.values());
+            int perSecond = atLeastOne(each, "qps", 0);
+            int burst = atLeastOne(each, "burst", 0);
+            int remembered = atLeastOne(each, "cacheSize", REMEMBERED);
+            each.end();
+            if (type != null) {
+                limits.add(new EventLimit(type, perSecond, burst, remembered));
+            }
+        }
+        configuration.end();
+        if (limits.isEmpty()) {
+            configuration.errors().required(configuration.at("limits"), "at least one limit is required");
+        }
+        return limits;
+    }
+
+    private static int atLeastOne(Section limit, String name, long usual) {
+        long number = limit.number(name, usual);
+        if (number < 1 || number > Integer.MAX_VALUE) {
+            limit.errors().invalid(limit.at(name), number, "must be positive and at most " + Integer.MAX_VALUE);
+            return 1;
+        }
+        return (int) number;
+    }
+
+    static List<LimitedResource> quotas(Section configuration) {
+        if (configuration.text("kind").equals("Configuration")) {
+            configuration.requireKind(
+                    "Configuration",
+                    "resourcequota.admission.k8s.io/v1",
+                    "resourcequota.admission.k8s.io/v1beta1",
+                    "resourcequota.admission.k8s.io/v1alpha1");
+        } else {
+            configuration.requireKind("ResourceQuotaConfiguration", "apiserver.config.k8s.io/v1");
+        }
+        List<LimitedResource> limited = new ArrayList<>();
+        for (Section each : configuration.sections("limitedResources")) {
+            limited.add(new LimitedResource(
+                    new GroupResource(each.text("apiGroup"), each.requiredText("resource")),
+                    each.texts("matchContains"),
+                    each.sections("matchScopes").stream()
+                            .map(LimitPluginConfigReader::scope)
+                            .toList()));
+            each.end();
+        }
+        configuration.end();
+        return limited;
+    }
+
+    private static JsonNode scope(Section section) {
+        ObjectNode scope = Json.object().put("scopeName", section.requiredText("scopeName"));
+        String operator = section.requiredChoice("operator", OPERATORS);
+        scope.put("operator", operator == null ? "" : operator);
+        section.texts("values").forEach(scope.putArray("values")::add);
+        section.end();
+        return scope;
+    }
+}

@@ -1,0 +1,326 @@
+package io.davit.apiserver.aggregation;
+
+import io.davit.apiserver.discovery.AggregatedVersion;
+import io.davit.model.GroupVersion;
+import io.davit.model.GroupVersionResource;
+import io.davit.model.error.ApiException;
+import io.davit.model.json.Json;
+import io.davit.registry.meta.Conditions;
+import io.davit.registry.request.Caller;
+import io.davit.registry.request.ResourceTarget;
+import io.davit.registry.resource.Catalog;
+import io.davit.registry.resource.Decoded;
+import io.davit.registry.resource.ServedVersion;
+import io.davit.registry.retry.RetryLoop;
+import io.davit.registry.watchcache.CachedObject;
+import io.davit.registry.watchcache.ChangeSignal;
+import io.davit.registry.webhook.WebhookCallException;
+import io.davit.registry.write.Precondition;
+import io.davit.registry.write.WriteOptions;
+import io.davit.registry.write.Writer;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.stream.Gatherers;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import reactor.core.publisher.Mono;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * Watches APIServices that reference a Service, periodically probes each for availability and discovery, and updates
+ * its {@code Available} condition. Idle while there are none.
+ */
+public final class ApiServiceAvailabilityController implements AutoCloseable {
+
+    private static final Logger LOG = LoggerFactory.getLogger(ApiServiceAvailabilityController.class);
+    private static final GroupVersionResource API_SERVICES =
+            new GroupVersionResource("apiregistration.k8s.io", "v1", "apiservices");
+
+    private static final String OPENAPI = "/openapi/v3";
+    private static final String OPENAPI_V2 = "/openapi/v2";
+    private static final String AVAILABLE = "Available";
+
+    /** The label of the APIServices that this server creates for its own groups. */
+    private static final String LOCAL = "kube-aggregator.kubernetes.io/automanaged";
+
+    private static final Caller AGGREGATOR = Caller.of("system:kube-aggregator", "system:masters");
+    private static final Duration PATIENCE = Duration.ofSeconds(5);
+    private static final Duration SHORTEST_RETRY = Duration.ofMillis(250);
+    private static final Duration LONGEST_RETRY = Duration.ofSeconds(1);
+    private static final int AT_ONCE = 16;
+
+    private final Catalog catalog;
+    private final ServedVersion apiServices;
+    private final Writer writer;
+    private final ExtensionClient client;
+    private final Clock clock;
+    private final ChangeSignal changes;
+    private final RetryLoop loop = new RetryLoop("extension-servers", this::step, SHORTEST_RETRY, LONGEST_RETRY);
+    private volatile Map<GroupVersion, ExtensionServerState> extensions = Map.of();
+    private volatile long generation;
+
+    private ApiServiceAvailabilityController(Catalog catalog, Writer writer, ExtensionClient client, Clock clock) {
+        this.catalog = catalog;
+        this.apiServices = Objects.requireNonNull(catalog.find(API_SERVICES), "APIServices are served");
+        this.writer = writer;
+        this.client = client;
+        this.clock = clock;
+        this.changes = new ChangeSignal(apiServices.stored().cache(), loop::wake);
+    }
+
+    public static ApiServiceAvailabilityController start(
+            Catalog catalog, Writer writer, ExtensionClient client, Clock clock) {
+        ApiServiceAvailabilityController servers = new ApiServiceAvailabilityController(catalog, writer, client, clock);
+        servers.changes.seen();
+        servers.follow();
+        if (!servers.extensions.isEmpty()) {
+            servers.loop.wake();
+        }
+        return servers;
+    }
+
+    /**
+     * Returns the extension server for a path under {@code /apis/GROUP/VERSION} or for its OpenAPI document, or null.
+     */
+    public @Nullable ExtensionServer at(String path) {
+        if (extensions.isEmpty()) {
+            return null;
+        }
+        boolean document = path.startsWith(OPENAPI + "/");
+        ExtensionServerState found = extension(document ? path.substring(OPENAPI.length()) : path);
+        return found == null || (document && found.openApi().isEmpty()) ? null : found.server();
+    }
+
+    private @Nullable ExtensionServerState extension(String path) {
+        String[] parts = path.split("/", 5);
+        return parts.length < 4 || !parts[1].equals("apis")
+                ? null
+                : extensions.get(new GroupVersion(parts[2], parts[3]));
+    }
+
+    /** Returns why a server is unavailable; empty if it is available. */
+    public String unavailableReason(ExtensionServer server) {
+        ExtensionServerState known = extensions.get(server.groupVersion());
+        return known != null && known.isAway()
+                ? Objects.requireNonNull(known.availability()).message()
+                : "";
+    }
+
+    /** Changes whenever {@link #versions}, {@link #documents} or {@link #definitions} does. */
+    public long generation() {
+        return generation;
+    }
+
+    /** Returns the aggregated group versions, for discovery. */
+    public List<AggregatedVersion> versions() {
+        return extensions.values().stream()
+                .map(each -> new AggregatedVersion(
+                        each.server().groupVersion(),
+                        each.server().groupPriority(),
+                        each.server().versionPriority(),
+                        ResourceList.read(each.server().groupVersion(), each.described()),
+                        !each.isAway()))
+                .toList();
+    }
+
+    /** Returns the URLs of the OpenAPI v3 documents, by their names in the index. */
+    public Map<String, String> documents() {
+        Map<String, String> documents = new TreeMap<>();
+        extensions.values().stream()
+                .filter(each -> !each.openApi().isEmpty())
+                .forEach(each -> documents.put(each.server().path().substring(1), each.openApi()));
+        return documents;
+    }
+
+    /** Returns the extension servers' OpenAPI v2 documents, sorted by name. */
+    public List<JsonNode> definitions() {
+        return extensions.values().stream()
+                .filter(each -> !each.definitions().isEmpty())
+                .sorted(Comparator.comparing(each -> each.server().name()))
+                .map(ExtensionServerState::definitions)
+                .toList();
+    }
+
+    @Override
+    public void close() {
+        loop.close();
+        changes.close();
+    }
+
+    private boolean step() {
+        changes.seen();
+        follow();
+        Instant now = clock.instant();
+        extensions.values().stream().filter(each -> !now.isBefore(each.next())).toList().stream()
+                .gather(Gatherers.mapConcurrent(AT_ONCE, this::ask))
+                .toList()
+                .forEach(this::learn);
+        extensions.values().stream()
+                .map(ExtensionServerState::next)
+                .min(Comparator.naturalOrder())
+                .ifPresent(next ->
+                        loop.wakeAfter(Duration.between(clock.instant(), next).plusMillis(1)));
+        return false;
+    }
+
+    /** Syncs with the current APIServices. A server's state is retained unless its address changes. */
+    private void follow() {
+        Map<GroupVersion, ExtensionServerState> known = extensions;
+        Map<GroupVersion, ExtensionServerState> now = new HashMap<>();
+        for (CachedObject each :
+                apiServices.stored().cache().list(apiServices.stored().prefix()).objects()) {
+            ExtensionServer server = each.labels().containsKey(LOCAL) ? null : ExtensionServer.of(each.tree());
+            if (server != null) {
+                ExtensionServerState before = known.get(server.groupVersion());
+                now.put(
+                        server.groupVersion(),
+                        before != null && before.server().equals(server)
+                                ? before
+                                : ExtensionServerState.unknown(server));
+            }
+        }
+        if (!now.equals(known)) {
+            extensions = Map.copyOf(now);
+            generation++;
+        }
+    }
+
+    private ExtensionServerState ask(ExtensionServerState extension) {
+        ExtensionServer server = extension.server();
+        Availability problem = Availability.problem(catalog, server.service());
+        if (problem != null) {
+            return extension.failed(problem, clock.instant());
+        }
+        String url = url(server);
+        try {
+            JsonNode resources = get(server, server.path());
+            String document = document(server);
+            // the OpenAPI v2 document is large, so it is refetched only when something else has changed
+            boolean same = !extension.isAway()
+                    && !extension.definitions().isEmpty()
+                    && resources.equals(extension.described())
+                    && document.equals(extension.openApi());
+            JsonNode defined = same ? extension.definitions() : definitions(server);
+            return extension.answered(resources, document, defined, clock.instant());
+        } catch (WebhookCallException | IllegalArgumentException e) {
+            return extension.failed(Availability.noAnswer(url, String.valueOf(e.getMessage())), clock.instant());
+        }
+    }
+
+    private static String url(ExtensionServer server) {
+        return "https://" + server.service().host() + ":" + server.service().port() + server.path();
+    }
+
+    /** Older servers have no OpenAPI v3 documents. */
+    private String document(ExtensionServer server) {
+        try {
+            return get(server, OPENAPI)
+                    .path("paths")
+                    .path(server.path().substring(1))
+                    .path("serverRelativeURL")
+                    .asString("");
+        } catch (WebhookCallException e) {
+            LOG.debug("no OpenAPI v3 of {}: {}", server.name(), e.getMessage());
+            return "";
+        }
+    }
+
+    /** Extracts this version's part of the server's OpenAPI v2 document. */
+    private JsonNode definitions(ExtensionServer server) {
+        try {
+            JsonNode whole = get(server, OPENAPI_V2);
+            ObjectNode own = Json.object();
+            ObjectNode paths = own.putObject("paths");
+            whole.path("paths").properties().stream()
+                    .filter(each -> each.getKey().startsWith(server.path() + "/"))
+                    .forEach(each -> paths.set(each.getKey(), each.getValue()));
+            return paths.isEmpty() ? Json.object() : own.set("definitions", whole.path("definitions"));
+        } catch (WebhookCallException e) {
+            LOG.debug("no OpenAPI v2 of {}: {}", server.name(), e.getMessage());
+            return Json.object();
+        }
+    }
+
+    private JsonNode get(ExtensionServer server, String path) {
+        try {
+            byte[] body = client.send(server, AGGREGATOR, ExtensionClient.Request.get(path), (response, content) -> {
+                        int code = response.status().code();
+                        if (code != 200) {
+                            // an unread body is never released
+                            return content.then(Mono.error(
+                                    new WebhookCallException("bad status from " + url(server) + ": " + code)));
+                        }
+                        return content.aggregate().asByteArray();
+                    })
+                    .blockFirst(PATIENCE);
+            return body == null ? Json.object() : Json.parse(body);
+        } catch (ApiException e) {
+            throw new WebhookCallException("no JSON: " + e.getMessage());
+        } catch (IllegalStateException e) {
+            throw new WebhookCallException("no response within " + PATIENCE.toSeconds() + " seconds");
+        }
+    }
+
+    private void learn(ExtensionServerState asked) {
+        Map<GroupVersion, ExtensionServerState> now = new HashMap<>(extensions);
+        ExtensionServerState before = now.put(asked.server().groupVersion(), asked);
+        extensions = Map.copyOf(now);
+        if (before == null
+                || before.isAway() != asked.isAway()
+                || !before.openApi().equals(asked.openApi())
+                || !before.definitions().equals(asked.definitions())
+                || !before.described().equals(asked.described())) {
+            generation++;
+        }
+        tell(asked);
+    }
+
+    private void tell(ExtensionServerState extension) {
+        Availability availability = Objects.requireNonNull(extension.availability());
+        ResourceTarget target =
+                new ResourceTarget(apiServices, "", extension.server().name(), "status");
+        CachedObject present = apiServices.stored().cache().get(target.key());
+        if (present == null || availability.equals(told(present.tree()))) {
+            return;
+        }
+        LOG.info("extension API server {}: {}", extension.server().name(), availability.message());
+        try {
+            writer.update(
+                    target,
+                    object -> {
+                        ObjectNode told = object.deepCopy();
+                        Conditions.set(
+                                told,
+                                AVAILABLE,
+                                availability.available(),
+                                availability.reason(),
+                                availability.message(),
+                                clock.instant().truncatedTo(ChronoUnit.SECONDS).toString());
+                        return Decoded.clean(told);
+                    },
+                    Precondition.NONE,
+                    false,
+                    WriteOptions.system("kube-apiserver"));
+        } catch (ApiException e) {
+            LOG.debug("failed to update the status of {}, will retry: {}", target.name(), e.message());
+        }
+    }
+
+    private static Availability told(ObjectNode apiService) {
+        JsonNode condition = Conditions.find(apiService, AVAILABLE);
+        return new Availability(
+                Conditions.isTrue(apiService, AVAILABLE),
+                condition.path("reason").asString(""),
+                condition.path("message").asString(""));
+    }
+}

@@ -1,0 +1,200 @@
+package io.davit.apiserver.audit;
+
+import io.davit.model.json.Json;
+import io.davit.registry.request.Caller;
+import java.time.Clock;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * Collects the audit information of one request, like {@code AuditContext} in k8s.io/apiserver. Only annotations may be
+ * added concurrently; all other methods are called by one thread at a time.
+ */
+public final class AuditContext {
+
+    /** The no-op context of a request that is not audited. */
+    public static final AuditContext NONE = new AuditContext();
+
+    /** The prefix of annotations with webhook patches, which can reveal the request body. */
+    private static final String PATCH = "patch.webhook.admission.k8s.io/";
+
+    private static final List<String> STATUS = List.of("status", "message", "reason", "details", "code");
+
+    private final AuditEvent.@Nullable Request request;
+    private final Clock clock;
+    private final Consumer<AuditEvent> sink;
+    private final Map<String, String> annotations = new ConcurrentHashMap<>();
+    private volatile @Nullable Caller impersonated;
+    private volatile @Nullable ObjectNode status;
+    private volatile @Nullable AuditBody sent;
+    private volatile @Nullable AuditBody answer;
+    private volatile boolean started;
+    private volatile boolean failed;
+    private volatile boolean over;
+
+    private AuditContext() {
+        this.request = null;
+        this.clock = Clock.systemUTC();
+        this.sink = event -> {};
+    }
+
+    AuditContext(AuditEvent.Request request, Clock clock, Consumer<AuditEvent> sink) {
+        this.request = request;
+        this.clock = clock;
+        this.sink = sink;
+    }
+
+    /** Returns the audit ID; empty if the request is not audited. */
+    public String id() {
+        return request == null ? "" : request.id();
+    }
+
+    /** Returns whether the request body is needed, which also supplies the name of a created object. */
+    public boolean wantsRequest() {
+        return request != null;
+    }
+
+    public boolean wantsAnswer() {
+        return request != null && request.treatment().level().includes(AuditLevel.REQUEST_RESPONSE);
+    }
+
+    /** Records the impersonated user. */
+    public void as(Caller other) {
+        if (request != null) {
+            impersonated = other;
+        }
+    }
+
+    /** Adds an audit annotation. The first value for a key wins. */
+    public void annotate(String key, String value) {
+        if (request == null
+                || (key.startsWith(PATCH) && !request.treatment().level().includes(AuditLevel.REQUEST))) {
+            return;
+        }
+        annotations.putIfAbsent(key, value);
+    }
+
+    public void sent(AuditBody body) {
+        if (wantsRequest()) {
+            sent = body;
+        }
+    }
+
+    /** Records the response object. A {@code Status} is included in the event at every audit level. */
+    public void answered(JsonNode tree, int size) {
+        if (request == null) {
+            return;
+        }
+        if (tree.path("kind").asString("").equals("Status")
+                && tree.path("apiVersion").asString("").equals("v1")) {
+            status = status(tree);
+        }
+        answered(new AuditBody(size, () -> tree));
+    }
+
+    public void answered(AuditBody body) {
+        if (wantsAnswer()) {
+            answer = body;
+        }
+    }
+
+    /** Records an unexpected server error. */
+    public void failed(Throwable failure) {
+        if (request != null) {
+            failed = true;
+            status = words().put("status", "Failure")
+                    .put("message", "APIServer panic'd: " + failure)
+                    .put("reason", "InternalError")
+                    .put("code", 500);
+        }
+    }
+
+    void received() {
+        if (request != null) {
+            emit(AuditStage.RECEIVED, request.received());
+        }
+    }
+
+    /** Emits the single event of a request that failed authentication. */
+    void refused(String message) {
+        if (request != null) {
+            status = words().put("message", message);
+            started(401);
+        }
+    }
+
+    /** Records that the response headers of a long-running request were sent. */
+    public void started(int code) {
+        if (request != null && !started) {
+            started = true;
+            code(code);
+            emit(AuditStage.STARTED, clock.instant());
+        }
+    }
+
+    /**
+     * Transfers ownership for work that outlives the response, such as a WebSocket. The new owner must complete the
+     * context.
+     */
+    public AuditContext takeOver() {
+        if (request == null) {
+            return this;
+        }
+        over = true;
+        AuditContext rest = new AuditContext(request, clock, sink);
+        rest.impersonated = impersonated;
+        rest.status = status;
+        rest.started = started;
+        rest.annotations.putAll(annotations);
+        return rest;
+    }
+
+    /** Records that the response is complete. Only the first call has an effect. */
+    public void complete(int code) {
+        if (request == null || over) {
+            return;
+        }
+        over = true;
+        if (request.info().isLongRunning()) {
+            started(code);
+        }
+        code(code);
+        emit(failed ? AuditStage.PANIC : AuditStage.COMPLETE, clock.instant());
+    }
+
+    private void code(int code) {
+        ObjectNode known = status;
+        // copied, so that earlier events are not modified
+        status = (known == null ? words() : known.deepCopy()).put("code", code);
+    }
+
+    private void emit(AuditStage stage, Instant time) {
+        AuditEvent.Request about = request;
+        if (about != null && !about.treatment().omitted().contains(stage)) {
+            sink.accept(new AuditEvent(about, stage, time, impersonated, status, sent, answer, annotations));
+        }
+    }
+
+    private static ObjectNode status(JsonNode tree) {
+        ObjectNode words = words();
+        for (String field : STATUS) {
+            JsonNode value = tree.path(field);
+            if (!value.isMissingNode()) {
+                words.set(field, value);
+            }
+        }
+        return words;
+    }
+
+    private static ObjectNode words() {
+        ObjectNode words = Json.object();
+        words.putObject("metadata");
+        return words;
+    }
+}

@@ -1,0 +1,123 @@
+package io.davit.apiserver.audit;
+
+import io.davit.registry.metrics.AuditMetrics;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Buffers audit events and writes them on a background thread, so that requests never wait for a disk or a webhook.
+ *
+ * <p>The buffer is bounded. Events that do not fit are dropped, counted and logged.
+ */
+final class BufferedBackend implements AutoCloseable {
+
+    private static final Logger LOG = LoggerFactory.getLogger(BufferedBackend.class);
+    private static final long MOST_BYTES =
+            Math.max(16L << 20, Runtime.getRuntime().maxMemory() / 16);
+    private static final Duration SILENCE = Duration.ofMinutes(1);
+
+    private final BlockingQueue<Item> waiting = new LinkedBlockingQueue<>();
+    private final AtomicLong bytes = new AtomicLong();
+    private final AtomicLong told = new AtomicLong(System.nanoTime() - SILENCE.toNanos());
+    private final String name;
+    private final int most;
+    private final Duration patience;
+    private final Backend backend;
+    private final Thread thread;
+
+    /** Receives events in order, on a single thread. */
+    interface Backend {
+
+        /** Blocks until the events are persisted or retries are exhausted. */
+        void write(List<AuditEvent> events) throws Exception;
+
+        /** Signals shutdown: only the buffered events remain, so retries should be cut short. */
+        default void hurry() {}
+
+        default void close() {}
+    }
+
+    /** An event, or the shutdown marker. */
+    private record Item(@Nullable AuditEvent event) {}
+
+    /**
+     * @param name the backend's name in metrics
+     * @param most the maximum batch size
+     * @param patience the maximum time to wait for a batch to fill
+     */
+    BufferedBackend(String name, int most, Duration patience, Backend backend) {
+        this.name = name;
+        this.most = most;
+        this.patience = patience;
+        this.backend = backend;
+        this.thread = Thread.ofPlatform().name("audit-" + name).daemon().start(this::run);
+    }
+
+    void add(AuditEvent event) {
+        if (bytes.addAndGet(event.size()) > MOST_BYTES) {
+            bytes.addAndGet(-event.size());
+            lost(1, "the audit buffer is full");
+            return;
+        }
+        waiting.add(new Item(event));
+    }
+
+    private void run() {
+        boolean open = true;
+        while (open) {
+            List<AuditEvent> batch = new ArrayList<>();
+            try {
+                open = gather(batch);
+                if (!batch.isEmpty()) {
+                    backend.write(batch);
+                }
+            } catch (InterruptedException e) {
+                return;
+            } catch (Exception e) {
+                lost(batch.size(), String.valueOf(e.getMessage()));
+            }
+            bytes.addAndGet(-batch.stream().mapToLong(AuditEvent::size).sum());
+        }
+        backend.close();
+    }
+
+    /** Fills a batch. Returns false if it is the last one. */
+    private boolean gather(List<AuditEvent> batch) throws InterruptedException {
+        long until = 0;
+        Item next = waiting.take();
+        while (next != null && next.event() != null) {
+            batch.add(next.event());
+            until = until == 0 ? System.nanoTime() + patience.toNanos() : until;
+            next = batch.size() == most ? null : waiting.poll(until - System.nanoTime(), TimeUnit.NANOSECONDS);
+        }
+        return next == null;
+    }
+
+    private void lost(int events, String why) {
+        AuditMetrics.ERRORS.with(name).add(events);
+        long now = System.nanoTime();
+        long before = told.get();
+        if (now - before >= SILENCE.toNanos() && told.compareAndSet(before, now)) {
+            LOG.error("dropping audit events backend={} reason={}", name, why);
+        }
+    }
+
+    @Override
+    public void close() {
+        waiting.add(new Item(null));
+        backend.hurry();
+        try {
+            thread.join();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+}

@@ -1,0 +1,20 @@
+package io.davit.apiserver.audit;
+
+import java.util.List;
+
+/**
+ * The origin of a request, as the client reports it.
+ *
+ * @param id the audit ID supplied by the client or a proxy; empty if there is none
+ * @param uri the raw request target
+ * @param addresses the source IPs, starting with the client's
+ */
+public record RequestOrigin(String id, String uri, List<String> addresses, String userAgent) {
+
+    private static final int MOST = 1024;
+
+    public RequestOrigin {
+        addresses = List.copyOf(addresses);
+        userAgent = userAgent.length() <= MOST ? userAgent : userAgent.substring(0, MOST) + "...TRUNCATED";
+    }
+}

@@ -1,0 +1,135 @@
+package io.davit.apiserver.audit;
+
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDateTime;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.time.format.DateTimeParseException;
+import java.util.Comparator;
+import java.util.List;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.stream.Stream;
+import java.util.zip.GZIPOutputStream;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Manages rotated audit logs, whose names contain the rotation time: {@code audit-2026-01-31T12-00-00.000.log}. */
+final class RotatedLogs {
+
+    private static final Logger LOG = LoggerFactory.getLogger(RotatedLogs.class);
+    private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("yyyy-MM-dd'T'HH-mm-ss.SSS");
+    private static final String COMPRESSED = ".gz";
+    private static final String UNFINISHED = ".tmp";
+
+    private final Path log;
+    private final AuditOptions.Log options;
+    private final Clock clock;
+    private final String prefix;
+    private final String suffix;
+
+    /** Compresses files in the background, so that events are not delayed. */
+    private final ExecutorService work = Executors.newSingleThreadExecutor(
+            Thread.ofPlatform().name("audit-files").daemon().factory());
+
+    RotatedLogs(Path log, AuditOptions.Log options, Clock clock) {
+        this.log = log;
+        this.options = options;
+        this.clock = clock;
+        String name = String.valueOf(log.getFileName());
+        int dot = name.lastIndexOf('.');
+        this.prefix = (dot <= 0 ? name : name.substring(0, dot)) + "-";
+        this.suffix = dot <= 0 ? "" : name.substring(dot);
+    }
+
+    /** Rotates the log. */
+    void put() throws IOException {
+        Instant now = clock.instant();
+        Path aside = named(now);
+        while (Files.exists(aside) || Files.exists(aside.resolveSibling(aside.getFileName() + COMPRESSED))) {
+            now = now.plusMillis(1);
+            aside = named(now);
+        }
+        Files.move(log, aside);
+        tidy();
+    }
+
+    private Path named(Instant time) {
+        return log.resolveSibling(prefix + TIME.format(LocalDateTime.ofInstant(time, ZoneOffset.UTC)) + suffix);
+    }
+
+    /** Deletes excess and expired files and compresses the rest, including those from earlier runs. */
+    void tidy() {
+        work.execute(() -> {
+            try {
+                Instant oldest =
+                        options.days() == 0 ? Instant.MIN : clock.instant().minus(Duration.ofDays(options.days()));
+                List<Path> all = all();
+                for (int i = 0; i < all.size(); i++) {
+                    Path each = all.get(i);
+                    Instant time = time(each);
+                    if ((options.backups() > 0 && i >= options.backups()) || (time != null && time.isBefore(oldest))) {
+                        Files.delete(each);
+                    } else if (options.compress() && !each.toString().endsWith(COMPRESSED)) {
+                        compress(each);
+                    }
+                }
+            } catch (IOException e) {
+                LOG.warn("failed to clean up rotated audit logs directory={} reason={}", log.getParent(), e.toString());
+            }
+        });
+    }
+
+    /** Returns the rotated files, newest first. */
+    private List<Path> all() throws IOException {
+        try (Stream<Path> files = Files.list(log.resolveSibling("."))) {
+            return files.map(Path::normalize)
+                    .filter(each -> time(each) != null)
+                    .sorted(Comparator.comparing(RotatedLogs::name).reversed())
+                    .toList();
+        }
+    }
+
+    /** Returns the rotation time, or null if the file is not a rotated log. */
+    private @Nullable Instant time(Path file) {
+        String name = name(file);
+        String plain = name.endsWith(COMPRESSED) ? name.substring(0, name.length() - COMPRESSED.length()) : name;
+        if (!plain.startsWith(prefix)
+                || !plain.endsWith(suffix)
+                || plain.length() < prefix.length() + suffix.length()) {
+            return null;
+        }
+        try {
+            String time = plain.substring(prefix.length(), plain.length() - suffix.length());
+            return LocalDateTime.parse(time, TIME).toInstant(ZoneOffset.UTC);
+        } catch (DateTimeParseException e) {
+            return null;
+        }
+    }
+
+    private static String name(Path file) {
+        return String.valueOf(file.getFileName());
+    }
+
+    private static void compress(Path file) throws IOException {
+        Path unfinished = file.resolveSibling(name(file) + UNFINISHED);
+        Files.copy(file, unfinished, StandardCopyOption.REPLACE_EXISTING, StandardCopyOption.COPY_ATTRIBUTES);
+        try (OutputStream out = new GZIPOutputStream(Files.newOutputStream(unfinished))) {
+            Files.copy(file, out);
+        }
+        Files.move(unfinished, file.resolveSibling(name(file) + COMPRESSED), StandardCopyOption.ATOMIC_MOVE);
+        Files.delete(file);
+    }
+
+    void close() {
+        work.close();
+    }
+}

@@ -1,0 +1,105 @@
+package io.davit.apiserver.audit;
+
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.FileSystemException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Clock;
+
+/** An append-only log file that is rotated when a line would exceed its size limit. */
+final class RotatingLogFile implements LogBackend.Lines {
+
+    private static final int BUFFER = 64 * 1024;
+
+    private final Path path;
+    private final long most;
+    private final RotatedLogs full;
+    private final ByteArrayOutputStream buffer = new ByteArrayOutputStream();
+    private FileChannel file;
+    private long size;
+
+    private RotatingLogFile(Path path, long most, RotatedLogs full) throws IOException {
+        this.path = path;
+        this.most = most;
+        this.full = full;
+        this.file = open(path);
+        this.size = file.size();
+    }
+
+    static RotatingLogFile open(AuditOptions.Log log, Clock clock) {
+        Path path = log.path().toAbsolutePath().normalize();
+        if (Files.isDirectory(path)) {
+            throw new AuditException("the audit log " + log.path() + " is a directory: specify a file");
+        }
+        try {
+            Files.createDirectories(path.resolveSibling(""));
+            RotatingLogFile file =
+                    new RotatingLogFile(path, (long) log.megabytes() << 20, new RotatedLogs(path, log, clock));
+            file.full.tidy();
+            return file;
+        } catch (IOException e) {
+            throw new AuditException("the audit log " + log.path() + " cannot be written: " + why(e), e);
+        }
+    }
+
+    /** Opens the file with owner-only permissions. */
+    private static FileChannel open(Path path) throws IOException {
+        if (!Files.exists(path)
+                && path.getFileSystem().supportedFileAttributeViews().contains("posix")) {
+            Files.createFile(path, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+        }
+        return FileChannel.open(path, StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+    }
+
+    @Override
+    public void write(byte[] line) throws IOException {
+        if (size + buffer.size() + line.length > most && size + buffer.size() > 0) {
+            flush();
+            file.close();
+            full.put();
+            file = open(path);
+            size = file.size();
+        }
+        buffer.writeBytes(line);
+        if (buffer.size() >= BUFFER) {
+            flush();
+        }
+    }
+
+    /** Writes all or nothing, because a partial line would corrupt the next one. */
+    @Override
+    public void flush() throws IOException {
+        ByteBuffer bytes = ByteBuffer.wrap(buffer.toByteArray());
+        buffer.reset();
+        try {
+            while (bytes.hasRemaining()) {
+                file.write(bytes);
+            }
+            size += bytes.limit();
+        } catch (IOException e) {
+            file.truncate(size);
+            throw e;
+        }
+    }
+
+    @Override
+    public void close() {
+        try {
+            file.close();
+        } catch (IOException e) {
+            // everything has been written
+        }
+        full.close();
+    }
+
+    private static String why(IOException e) {
+        return e instanceof FileSystemException wrong && wrong.getReason() != null
+                ? wrong.getReason()
+                : e.getClass().getSimpleName() + " " + e.getMessage();
+    }
+}

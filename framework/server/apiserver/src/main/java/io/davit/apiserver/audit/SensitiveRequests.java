@@ -1,0 +1,28 @@
+package io.davit.apiserver.audit;
+
+import io.davit.apiserver.request.RequestInfo;
+import io.davit.model.GroupResource;
+import java.util.Set;
+
+/** Identifies requests whose bodies contain secrets. Their bodies are never included in audit events. */
+final class SensitiveRequests {
+
+    private static final GroupResource ACCOUNTS = new GroupResource("", "serviceaccounts");
+    private static final Set<GroupResource> RESOURCES =
+            Set.of(new GroupResource("", "secrets"), new GroupResource("authentication.k8s.io", "tokenreviews"));
+
+    private SensitiveRequests() {}
+
+    /** Caps the audit level at {@code Metadata} for requests whose bodies contain secrets. */
+    static RequestAuditConfig limit(RequestAuditConfig wanted, RequestInfo request) {
+        return wanted.level().includes(AuditLevel.REQUEST) && isConfidential(request)
+                ? new RequestAuditConfig(AuditLevel.METADATA, wanted.omitted(), wanted.withoutManagedFields())
+                : wanted;
+    }
+
+    private static boolean isConfidential(RequestInfo request) {
+        GroupResource resource = new GroupResource(request.group(), request.resource());
+        return RESOURCES.contains(resource)
+                || resource.equals(ACCOUNTS) && request.subresource().equals("token");
+    }
+}

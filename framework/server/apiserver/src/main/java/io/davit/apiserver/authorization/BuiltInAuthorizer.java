@@ -1,0 +1,67 @@
+package io.davit.apiserver.authorization;
+
+import io.davit.rbac.Action;
+import io.davit.rbac.Decision;
+import io.davit.rbac.Rights;
+import io.davit.rbac.Rule;
+import io.davit.rbac.User;
+import io.davit.registry.rbac.nodes.NodeAuthorizer;
+import java.util.List;
+
+/** The authorizers that decide without calling a webhook. */
+enum BuiltInAuthorizer implements ChainedAuthorizer {
+    ALWAYS_ALLOW {
+        @Override
+        public Opinion opinion(NodeAuthorizer usual, User user, Action action) {
+            return new Opinion.Decided(new Decision.Allow(""));
+        }
+
+        @Override
+        public Rights rights(NodeAuthorizer usual, User user, String namespace) {
+            return new Rights(
+                    List.of(
+                            new Rule(List.of("*"), List.of("*"), List.of("*"), List.of(), List.of()),
+                            new Rule(List.of("*"), List.of(), List.of(), List.of(), List.of("*"))),
+                    "");
+        }
+    },
+
+    ALWAYS_DENY {
+        @Override
+        public Opinion opinion(NodeAuthorizer usual, User user, Action action) {
+            return new Opinion.None("Everything is forbidden.", "");
+        }
+
+        @Override
+        public Rights rights(NodeAuthorizer usual, User user, String namespace) {
+            return new Rights(List.of(), "");
+        }
+    },
+
+    NODE {
+        @Override
+        public Opinion opinion(NodeAuthorizer usual, User user, Action action) {
+            Decision decision = usual.ofNode(user, action);
+            return decision == null ? new Opinion.None("", "") : Opinion.of(decision);
+        }
+
+        @Override
+        public Rights rights(NodeAuthorizer usual, User user, String namespace) {
+            return user.node().isEmpty()
+                    ? new Rights(List.of(), "")
+                    : new Rights(List.of(), false, "node authorizer does not support user rule resolution");
+        }
+    },
+
+    RBAC {
+        @Override
+        public Opinion opinion(NodeAuthorizer usual, User user, Action action) {
+            return Opinion.of(usual.roles().decide(user, action));
+        }
+
+        @Override
+        public Rights rights(NodeAuthorizer usual, User user, String namespace) {
+            return usual.roles().rights(user, namespace);
+        }
+    }
+}

@@ -1,0 +1,68 @@
+package io.davit.apiserver.authorization;
+
+import io.davit.rbac.Action;
+import io.davit.rbac.Authorizer;
+import io.davit.rbac.Decision;
+import io.davit.rbac.Rights;
+import io.davit.rbac.RoleAuthorizer;
+import io.davit.rbac.Rule;
+import io.davit.rbac.User;
+import io.davit.registry.rbac.nodes.NodeAuthorizer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Supplier;
+
+/** Consults authorizers in order until one allows or denies the request. Administrators bypass the chain. */
+final class UnionAuthorizer implements Authorizer {
+
+    private final Supplier<List<ChainedAuthorizer>> members;
+    private final NodeAuthorizer usual;
+
+    UnionAuthorizer(Supplier<List<ChainedAuthorizer>> members, NodeAuthorizer usual) {
+        this.members = members;
+        this.usual = usual;
+    }
+
+    @Override
+    public Decision decide(User user, Action action) {
+        if (RoleAuthorizer.isAdministrator(user)) {
+            return RoleAuthorizer.WITHOUT_A_RULE;
+        }
+        List<String> reasons = new ArrayList<>();
+        List<String> failures = new ArrayList<>();
+        for (ChainedAuthorizer each : members.get()) {
+            switch (each.opinion(usual, user, action)) {
+                case Opinion.Decided(Decision decision) -> {
+                    return decision;
+                }
+                case Opinion.None(String reason, String failure) -> {
+                    reasons.add(reason);
+                    failures.add(failure);
+                }
+            }
+        }
+        reasons.removeIf(String::isEmpty);
+        return new Decision.Deny(String.join("\n", reasons), joined(failures));
+    }
+
+    @Override
+    public Rights rights(User user, String namespace) {
+        List<Rule> rules = new ArrayList<>();
+        List<String> problems = new ArrayList<>();
+        boolean complete = true;
+        for (ChainedAuthorizer each : members.get()) {
+            Rights its = each.rights(usual, user, namespace);
+            rules.addAll(its.rules());
+            problems.add(its.problem());
+            complete &= its.complete();
+        }
+        return new Rights(rules, complete, joined(problems));
+    }
+
+    /** Formats errors like upstream's aggregate error. */
+    private static String joined(List<String> problems) {
+        List<String> all =
+                problems.stream().filter(each -> !each.isEmpty()).distinct().toList();
+        return all.size() > 1 ? "[" + String.join(", ", all) + "]" : String.join("", all);
+    }
+}

@@ -1,0 +1,48 @@
+package io.davit.apiserver.configuration;
+
+import io.davit.kinds.codec.YamlBody;
+import io.davit.model.configuration.Section;
+import io.davit.model.error.FieldErrors;
+import io.davit.model.error.FieldPath;
+import java.nio.charset.StandardCharsets;
+import tools.jackson.databind.JsonNode;
+
+/** Parses a YAML or JSON configuration file. */
+public final class ConfigurationParser {
+
+    private static final String GROUP = "apiserver.config.k8s.io/";
+
+    private ConfigurationParser() {}
+
+    /**
+     * Returns the root object, after checking its apiVersion and kind.
+     *
+     * @throws ConfigurationException if the text is not a YAML or JSON object
+     */
+    public static Section read(String text, String kind, FieldErrors errors) {
+        Section root = new Section(tree(text, kind), FieldPath.root(), errors);
+        root.requireKind(kind, GROUP + "v1", GROUP + "v1beta1", GROUP + "v1alpha1");
+        return root;
+    }
+
+    /**
+     * Parses an object of any kind.
+     *
+     * @param what its name in error messages
+     * @throws ConfigurationException if the text contains no object
+     */
+    public static JsonNode tree(String text, String what) {
+        try {
+            YamlBody body = YamlBody.read(text.getBytes(StandardCharsets.UTF_8));
+            if (!body.duplicates().isEmpty()) {
+                throw new ConfigurationException("duplicate keys: " + String.join(", ", body.duplicates()));
+            }
+            if (!body.root().isObject()) {
+                throw new ConfigurationException("the file contains no " + what);
+            }
+            return body.root();
+        } catch (YamlBody.InvalidYamlException e) {
+            throw new ConfigurationException("invalid YAML: " + e.message());
+        }
+    }
+}

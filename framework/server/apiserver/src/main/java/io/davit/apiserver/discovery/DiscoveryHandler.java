@@ -1,0 +1,178 @@
+package io.davit.apiserver.discovery;
+
+import io.davit.apiserver.negotiation.Encoding;
+import io.davit.apiserver.negotiation.MediaTypes;
+import io.davit.apiserver.negotiation.NegotiatedFormat;
+import io.davit.apiserver.negotiation.Negotiation;
+import io.davit.apiserver.negotiation.ResponseSerializer;
+import io.davit.apiserver.negotiation.Transform;
+import io.davit.apiserver.status.Statuses;
+import io.davit.model.GroupVersion;
+import io.davit.model.json.Json;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeSet;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/** Serves the discovery paths: the root, {@code /version}, {@code /api}, {@code /apis}, groups and group versions. */
+public final class DiscoveryHandler {
+
+    private static final String AGGREGATED = ";g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscoveryList";
+    private static final NegotiatedFormat INDENTED = new NegotiatedFormat(Encoding.JSON, Transform.NONE, true);
+
+    private final Discovery discovery;
+    private final Collection<String> otherPaths;
+    private volatile byte @Nullable [] core;
+    private volatile byte @Nullable [] groups;
+
+    /**
+     * @param otherPaths the paths that the root lists in addition to discovery
+     */
+    public DiscoveryHandler(Discovery discovery, Collection<String> otherPaths) {
+        this.discovery = discovery;
+        this.otherPaths = List.copyOf(otherPaths);
+    }
+
+    /**
+     * Returns the response for a decoded path, or null for an unknown path, which gets {@link Statuses#PAGE_NOT_FOUND}.
+     *
+     * @param serverAddress the host and port that the client used
+     * @param ifNoneMatch the {@code If-None-Match} header, or empty
+     */
+    public @Nullable DocumentResponse answer(
+            String method, String path, Negotiation negotiation, String serverAddress, String ifNoneMatch) {
+        if (path.equals("/") || path.equals("/index.html")) {
+            return root();
+        }
+        if (path.equals("/version") || path.equals("/version/")) {
+            get(method);
+            negotiation.checkPath(List.of(Encoding.JSON.mediaType()));
+            return DocumentResponse.of(
+                    200, INDENTED.contentType(), ResponseSerializer.bytes(ServerVersion.document(), INDENTED));
+        }
+        if (path.startsWith("/version/")) {
+            throw Statuses.noSuchPath();
+        }
+        if (path.equals("/api") || path.equals("/api/")) {
+            get(method);
+            negotiation.checkPath(MediaTypes.OBJECT);
+            return aggregated(negotiation, ifNoneMatch, this::core, () -> discovery.coreVersions(serverAddress));
+        }
+        if (path.startsWith("/api/")) {
+            return resources(method, negotiation, parts(path), true);
+        }
+        if (path.equals("/apis") || path.equals("/apis/")) {
+            return aggregated(negotiation, ifNoneMatch, this::groups, discovery::groups);
+        }
+        return path.startsWith("/apis/") ? below(method, negotiation, parts(path)) : null;
+    }
+
+    private @Nullable DocumentResponse below(String method, Negotiation negotiation, List<String> parts) {
+        String name = parts.size() > 1 ? parts.get(1) : "";
+        ObjectNode group = discovery.group(name);
+        if (group == null) {
+            return null;
+        }
+        if (parts.size() > 2) {
+            return resources(method, negotiation, parts, false);
+        }
+        return plain(negotiation, group);
+    }
+
+    private @Nullable DocumentResponse resources(
+            String method, Negotiation negotiation, List<String> parts, boolean isCore) {
+        GroupVersion version = new GroupVersion(
+                isCore ? "" : parts.get(1), parts.size() > (isCore ? 1 : 2) ? parts.get(isCore ? 1 : 2) : "");
+        ObjectNode document = parts.size() == (isCore ? 2 : 3) ? discovery.resources(version) : null;
+        if (document == null) {
+            if (discovery.custom(version.group())) {
+                return null;
+            }
+            throw Statuses.noSuchPath();
+        }
+        built(method, negotiation, version.group());
+        return plain(negotiation, document);
+    }
+
+    /**
+     * Applies the checks of upstream's router to built-in group versions. Custom group versions and all groups accept
+     * any method.
+     */
+    private void built(String method, Negotiation negotiation, String group) {
+        if (!discovery.custom(group)) {
+            get(method);
+            negotiation.checkPath(MediaTypes.OBJECT);
+        }
+    }
+
+    private static void get(String method) {
+        if (!method.equals("GET")) {
+            throw Statuses.noSuchMethod();
+        }
+    }
+
+    private static DocumentResponse plain(Negotiation negotiation, ObjectNode document) {
+        NegotiatedFormat form = negotiation.plain();
+        return DocumentResponse.of(200, form.contentType(), ResponseSerializer.bytes(document, form));
+    }
+
+    private static DocumentResponse aggregated(
+            Negotiation negotiation, String ifNoneMatch, Supplier<byte[]> aggregated, Supplier<ObjectNode> lists) {
+        NegotiatedFormat form = negotiation.aggregatedDiscovery();
+        if (form == null) {
+            return plain(negotiation, lists.get());
+        }
+        byte[] json = aggregated.get();
+        String tag = "\"" + HexFormat.of().withUpperCase().formatHex(StorageVersionHash.digest("SHA-512", json)) + "\"";
+        Map<String, String> headers = Map.of("ETag", tag, "Vary", "Accept", "Cache-Control", "public");
+        if (ifNoneMatch.equals(tag)) {
+            return new DocumentResponse(304, "", new byte[0], headers);
+        }
+        byte[] body = form.encoding() == Encoding.JSON && !form.pretty()
+                ? ResponseSerializer.line(json)
+                : ResponseSerializer.bytes(Json.parse(json), form);
+        return new DocumentResponse(200, form.contentType() + AGGREGATED, body, headers);
+    }
+
+    private byte[] core() {
+        byte[] bytes = core;
+        if (bytes == null) {
+            bytes = Json.bytes(discovery.aggregatedCore());
+            core = bytes;
+        }
+        return bytes;
+    }
+
+    private byte[] groups() {
+        byte[] bytes = groups;
+        if (bytes == null) {
+            bytes = Json.bytes(discovery.aggregatedGroups());
+            groups = bytes;
+        }
+        return bytes;
+    }
+
+    private DocumentResponse root() {
+        TreeSet<String> paths = new TreeSet<>(discovery.paths());
+        paths.addAll(otherPaths);
+        ObjectNode document = Json.object();
+        ArrayNode list = document.putArray("paths");
+        paths.forEach(list::add);
+        return DocumentResponse.of(200, INDENTED.contentType(), ResponseSerializer.bytes(document, INDENTED));
+    }
+
+    /** Splits a path into segments, ignoring trailing slashes. */
+    private static List<String> parts(String path) {
+        int end = path.length();
+        while (end > 1 && path.charAt(end - 1) == '/') {
+            end--;
+        }
+        return new ArrayList<>(List.of(path.substring(1, end).split("/", -1)));
+    }
+}

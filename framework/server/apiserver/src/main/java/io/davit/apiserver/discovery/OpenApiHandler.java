@@ -1,0 +1,122 @@
+package io.davit.apiserver.discovery;
+
+import io.davit.apiserver.negotiation.OpenApiFormat;
+import io.davit.apiserver.request.Query;
+import io.davit.kinds.openapi.OpenApi;
+import io.davit.kinds.openapi.OpenApiDocument;
+import io.davit.model.json.Json;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * Serves {@code /openapi/v2}, {@code /openapi/v3} and its subpaths. A document's hash is its {@code ETag}. A request
+ * with an outdated hash is redirected to the current one.
+ *
+ * @see <a href="https://kubernetes.io/docs/concepts/overview/kubernetes-api/#openapi-interface-definition">OpenAPI
+ *     interface definition</a>
+ */
+public final class OpenApiHandler {
+
+    public static final String V2 = "/openapi/v2";
+    private static final String V3 = "/openapi/v3";
+    private static final String JSON = "application/json";
+    private static final byte[] NOTHING = new byte[0];
+    private static final DateTimeFormatter HTTP_DATE =
+            DateTimeFormatter.ofPattern("EEE, dd MMM yyyy HH:mm:ss 'UTC'", Locale.ROOT);
+
+    private OpenApiHandler() {}
+
+    /**
+     * Returns the response for {@code /openapi/v3} or a subpath, or null for any other path. {@link #v2} serves {@code
+     * /openapi/v2}.
+     *
+     * @param foreign the URLs of the extension servers' documents, by their names in the index
+     * @param accept the {@code Accept} header, or empty
+     * @param ifNoneMatch the {@code If-None-Match} header, or empty
+     * @param now the start of the cache lifetime of a document that is requested by hash
+     */
+    public static @Nullable DocumentResponse answer(
+            OpenApi documents,
+            Map<String, String> foreign,
+            String path,
+            Query query,
+            String accept,
+            String ifNoneMatch,
+            Instant now) {
+        if (path.equals(V3)) {
+            return DocumentResponse.of(200, "text/plain; charset=utf-8", root(documents, foreign));
+        }
+        if (!path.startsWith(V3 + "/")) {
+            return null;
+        }
+        String name = path.substring(V3.length() + 1);
+        String hash = documents.v3Hash(name);
+        if (hash == null) {
+            return DocumentResponse.of(404, "", NOTHING);
+        }
+        String asked = query.first("hash");
+        if (!asked.isEmpty() && !asked.equals(hash)) {
+            Map<String, String> headers =
+                    Map.of("Location", path + "?hash=" + hash, "ETag", tag(hash), "Vary", "Accept");
+            return new DocumentResponse(301, JSON, NOTHING, headers);
+        }
+        OpenApiDocument document = documents.v3(name);
+        return document == null
+                ? DocumentResponse.of(404, "", NOTHING)
+                : document(document, "v3", accept, ifNoneMatch, asked.isEmpty() ? Map.of() : lasting(now));
+    }
+
+    /** Serves the given document as {@code /openapi/v2}. */
+    public static DocumentResponse v2(OpenApiDocument document, String accept, String ifNoneMatch) {
+        return document(document, "v2", accept, ifNoneMatch, Map.of());
+    }
+
+    private static byte[] root(OpenApi documents, Map<String, String> foreign) {
+        if (foreign.isEmpty()) {
+            return documents.v3Root();
+        }
+        ObjectNode root = (ObjectNode) Json.parse(documents.v3Root());
+        foreign.forEach(
+                (name, url) -> root.withObjectProperty("paths").putObject(name).put("serverRelativeURL", url));
+        return Json.bytes(root);
+    }
+
+    private static DocumentResponse document(
+            OpenApiDocument document, String version, String accept, String ifNoneMatch, Map<String, String> caching) {
+        OpenApiFormat form = OpenApiFormat.of(accept, version);
+        if (form == null) {
+            return new DocumentResponse(406, "", NOTHING, Map.of("Vary", "Accept"));
+        }
+        String tag = tag(document.hash());
+        Map<String, String> headers = new LinkedHashMap<>(caching);
+        headers.put("ETag", tag);
+        headers.put("Vary", "Accept");
+        List<String> has = List.of(ifNoneMatch.split(", *"));
+        boolean known = has.contains("*") || has.contains(tag) || has.contains("W/" + tag);
+        if (known) {
+            return new DocumentResponse(304, "", NOTHING, headers);
+        }
+        byte[] body = form == OpenApiFormat.JSON ? document.json() : document.protobuf();
+        return new DocumentResponse(200, form.contentType(version), body, headers);
+    }
+
+    private static String tag(String hash) {
+        return "\"" + hash + "\"";
+    }
+
+    /**
+     * Returns the cache headers for a document that is requested by hash, which is immutable. Client caches rely on
+     * {@code Expires}.
+     */
+    private static Map<String, String> lasting(Instant now) {
+        String inAYear = HTTP_DATE.format(now.atOffset(ZoneOffset.UTC).plusYears(1));
+        return Map.of("Cache-Control", "public, immutable", "Expires", inAYear);
+    }
+}

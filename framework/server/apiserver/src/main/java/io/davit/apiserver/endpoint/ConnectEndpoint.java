@@ -1,0 +1,304 @@
+package io.davit.apiserver.endpoint;
+
+import io.davit.apiserver.node.NodeAddress;
+import io.davit.apiserver.node.NodeClient;
+import io.davit.apiserver.request.Query;
+import io.davit.apiserver.request.RequestInfo;
+import io.davit.model.GroupResource;
+import io.davit.model.GroupVersionResource;
+import io.davit.model.error.ApiException;
+import io.davit.model.error.FieldErrors;
+import io.davit.model.error.FieldPath;
+import io.davit.model.error.Reason;
+import io.davit.model.json.Json;
+import io.davit.rbac.Action;
+import io.davit.rbac.Authorizer;
+import io.davit.registry.Registry;
+import io.davit.registry.request.ResourceTarget;
+import io.davit.registry.resource.Catalog;
+import io.davit.registry.resource.ServedVersion;
+import io.davit.registry.subresource.ConnectAdmission;
+import io.davit.registry.watchcache.CachedObject;
+import io.davit.registry.write.FieldValidation;
+import io.davit.registry.write.WriteOptions;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.springframework.http.HttpStatus;
+import org.springframework.http.server.reactive.ServerHttpResponse;
+import reactor.core.publisher.Mono;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * Serves the streaming subresources of nodes, pods and Services: logs, exec, attach, port-forward and proxy. Validates
+ * each request, then proxies it to the node agent.
+ */
+final class ConnectEndpoint {
+
+    /** The subresources that this class serves. */
+    static final Set<String> NAMES = Set.of("log", "exec", "attach", "portforward", "proxy");
+
+    private static final Pattern DIGITS = Pattern.compile("[0-9]+");
+    private static final GroupResource PODS = new GroupResource("", "pods");
+    private static final GroupResource NODES = new GroupResource("", "nodes");
+
+    private static final List<String> FLAGS = List.of("stdin", "stdout", "stderr", "tty");
+
+    private final Catalog catalog;
+    private final ConnectAdmission admission;
+    private final Authorizer authorizer;
+    private final NodeProxy nodes;
+    private final PodProxy pods;
+
+    ConnectEndpoint(Registry registry, NodeClient nodes) {
+        this.catalog = registry.catalog();
+        this.admission = registry.connect();
+        this.authorizer = registry.authorizer();
+        this.nodes = new NodeProxy(nodes);
+        this.pods = new PodProxy(catalog, nodes, this::agent);
+    }
+
+    Mono<Void> connect(ApiRequest request, ServedVersion served) {
+        RequestInfo info = request.info();
+        if (info.subresource().equals("log")) {
+            return log(request, served);
+        }
+        requireCreate(request, served);
+        admit(request, served);
+        return switch (info.subresource()) {
+            case "exec", "attach" -> {
+                ObjectNode pod = pod(served, info);
+                String container = container(pod, request.query());
+                yield nodes.exec(request, agent(pod), container);
+            }
+            case "portforward" -> nodes.forward(request, agent(pod(served, info)));
+            default -> proxy(request, served);
+        };
+    }
+
+    /** A WebSocket begins with a GET but grants the same access as a POST, so it requires the create verb. */
+    private void requireCreate(ApiRequest request, ServedVersion served) {
+        RequestInfo info = request.info();
+        if (info.verb().equals("get")
+                && served.groupResource().equals(PODS)
+                && !info.subresource().equals("proxy")) {
+            Action create = new Action.OnResource(
+                    "create", "", info.resource(), info.subresource(), info.namespace(), info.name());
+            if (!authorizer.decide(request.caller(), create).allowed()) {
+                throw ApiException.forbidden(PODS, info.name(), "");
+            }
+        }
+    }
+
+    private void admit(ApiRequest request, ServedVersion served) {
+        RequestInfo info = request.info();
+        ObjectNode options = options(request.query(), info);
+        ResourceTarget target = new ResourceTarget(served, info.namespace(), info.name(), info.subresource());
+        admission.admit(
+                target,
+                options,
+                new WriteOptions(
+                        false,
+                        FieldValidation.IGNORE,
+                        "",
+                        request.caller(),
+                        Json.object(),
+                        request.warnings()::add,
+                        request.trail()::annotate));
+    }
+
+    private static ObjectNode options(Query query, RequestInfo info) {
+        ObjectNode options = Json.object();
+        switch (info.subresource()) {
+            case "exec", "attach" -> {
+                for (String flag : FLAGS) {
+                    if (query.has(flag) && query.flag(flag)) {
+                        options.put(flag, true);
+                    }
+                }
+                put(options, "container", query.first("container"));
+                if (info.subresource().equals("exec")) {
+                    options.set("command", texts(query.all("command")));
+                }
+            }
+            case "portforward" -> {
+                ArrayNode ports = Json.array();
+                query.all("ports")
+                        .forEach(some -> Stream.of(some.split(",", -1))
+                                .map(ConnectEndpoint::port32)
+                                .forEach(ports::add));
+                if (!ports.isEmpty()) {
+                    options.set("ports", ports);
+                }
+            }
+            default -> put(options, "path", proxied(info, info.path()));
+        }
+        return options;
+    }
+
+    /** Returns the part of the path after the {@code proxy} segment. Earlier segments may contain that word too. */
+    private static String proxied(RequestInfo info, String path) {
+        String[] parts = path.split("/", info.namespace().isEmpty() ? 6 : 8);
+        return parts[parts.length - 1].substring("proxy".length());
+    }
+
+    /** Returns the raw path after the {@code proxy} segment, with the query. */
+    static String target(ApiRequest request) {
+        return proxied(request.info(), request.header(ApiRequest.TARGET));
+    }
+
+    private static void put(ObjectNode options, String name, String text) {
+        if (!text.isEmpty()) {
+            options.put(name, text);
+        }
+    }
+
+    /** Returns JSON null for an empty list, as upstream serializes an empty required field. */
+    private static JsonNode texts(List<String> texts) {
+        ArrayNode list = Json.array();
+        texts.forEach(list::add);
+        return list.isEmpty() ? list.nullNode() : list;
+    }
+
+    private static int port32(String port) {
+        String why = "invalid syntax";
+        if (DIGITS.matcher(port).matches()) {
+            try {
+                return Integer.parseInt(port);
+            } catch (NumberFormatException e) {
+                why = "value out of range";
+            }
+        }
+        throw ApiException.badRequest(
+                "cannot convert to []int32: strconv.ParseUint: parsing " + Json.quote(port) + ": " + why);
+    }
+
+    private Mono<Void> log(ApiRequest request, ServedVersion served) {
+        validateLogOptions(request);
+        ObjectNode pod = pod(served, request.info());
+        String container = container(pod, request.query());
+        if (!node(pod).isEmpty()) {
+            return nodes.log(request, agent(pod), container);
+        }
+        ServerHttpResponse response = request.exchange().getResponse();
+        response.setStatusCode(HttpStatus.NO_CONTENT);
+        return response.setComplete();
+    }
+
+    private static void validateLogOptions(ApiRequest request) {
+        Query query = request.query();
+        Long since = query.number("sinceSeconds");
+        Long tail = query.number("tailLines");
+        Long limit = query.number("limitBytes");
+        FieldErrors errors = new FieldErrors();
+        if (tail != null && tail < 0) {
+            errors.invalid(FieldPath.of("tailLines"), tail, "must be greater than or equal to 0");
+        }
+        if (limit != null && limit < 1) {
+            errors.invalid(FieldPath.of("limitBytes"), limit, "must be greater than 0");
+        }
+        if (since != null && query.has("sinceTime")) {
+            errors.forbidden(FieldPath.of("[]"), "at most one of `sinceTime` or `sinceSeconds` may be specified");
+        } else if (since != null && since < 1) {
+            errors.invalid(FieldPath.of("sinceSeconds"), since, "must be greater than 0");
+        }
+        if (!errors.isEmpty()) {
+            throw ApiException.invalid("", "PodLogOptions", request.info().name(), errors.causes());
+        }
+    }
+
+    private static ObjectNode pod(ServedVersion served, RequestInfo info) {
+        return object(served, info.namespace(), info.name());
+    }
+
+    private static ObjectNode object(ServedVersion served, String namespace, String name) {
+        CachedObject found = served.stored().cache().get(served.stored().key(namespace, name));
+        if (found == null) {
+            throw ApiException.notFound(served.groupResource(), name);
+        }
+        return found.tree();
+    }
+
+    /**
+     * Returns the requested container. Rejects an unknown name, and requires a name if the pod has several containers.
+     */
+    private static String container(ObjectNode pod, Query query) {
+        List<String> names = new ArrayList<>();
+        for (String list : List.of("initContainers", "containers", "ephemeralContainers")) {
+            pod.path("spec")
+                    .path(list)
+                    .forEach(each -> names.add(each.path("name").asString("")));
+        }
+        String name = pod.path("metadata").path("name").asString("");
+        String asked = query.first("container");
+        JsonNode main = pod.path("spec").path("containers");
+        if (asked.isEmpty() && main.size() == 1) {
+            return main.path(0).path("name").asString("");
+        }
+        if (asked.isEmpty()) {
+            throw ApiException.badRequest("a container name must be specified for pod " + name + ", choose one of: ["
+                    + String.join(" ", names) + "]");
+        }
+        if (!names.contains(asked)) {
+            throw ApiException.badRequest("container " + asked + " is not valid for pod " + name);
+        }
+        return asked;
+    }
+
+    private static String node(ObjectNode pod) {
+        return pod.path("spec").path("nodeName").asString("");
+    }
+
+    /** Returns the address of the agent on the pod's node. */
+    private NodeAddress agent(ObjectNode pod) {
+        String node = node(pod);
+        if (node.isEmpty()) {
+            throw ApiException.badRequest(
+                    "pod " + pod.path("metadata").path("name").asString("") + " does not have a host assigned");
+        }
+        // a missing node is reported under the pods resource
+        return agent(node, PODS);
+    }
+
+    private NodeAddress agent(String node, GroupResource missing) {
+        CachedObject found = catalog.get(new GroupVersionResource("", "v1", "nodes"), "", node);
+        if (found == null) {
+            throw ApiException.notFound(missing, node);
+        }
+        NodeAddress address = NodeAddress.of(found.tree());
+        if (address.host().isEmpty()) {
+            throw new ApiException(
+                    Reason.SERVICE_UNAVAILABLE,
+                    "node \"" + node + "\" has no address at which its agent can be reached");
+        }
+        return address;
+    }
+
+    private Mono<Void> proxy(ApiRequest request, ServedVersion served) {
+        RequestInfo info = request.info();
+        String kind = served.definition().singular();
+        PodProxy.Name name = PodProxy.Name.parse(info.name(), kind);
+        return switch (kind) {
+            case "node" -> toNode(request, agent(name.name(), NODES));
+            case "service" -> pods.toService(request, served, object(served, info.namespace(), name.name()), name);
+            default -> pods.toPod(request, object(served, info.namespace(), name.name()), name);
+        };
+    }
+
+    /** Proxies the raw request path to the node agent. */
+    private Mono<Void> toNode(ApiRequest request, NodeAddress node) {
+        String target = target(request);
+        String path = target.startsWith("/") ? target : "/" + target;
+        if (!request.header("Upgrade").isEmpty()) {
+            return nodes.upgrade(request, node, path);
+        }
+        if (!request.method().equals("GET")) {
+            throw ApiException.methodNotSupported(NODES, request.info().verb());
+        }
+        return nodes.get(request, node, path);
+    }
+}

@@ -1,0 +1,75 @@
+package io.davit.apiserver.endpoint;
+
+import io.davit.apiserver.audit.AuditBody;
+import io.davit.apiserver.audit.RequestOrigin;
+import io.davit.kinds.Subresource;
+import io.davit.kinds.codec.KindCodec;
+import io.davit.kinds.codec.YamlBody;
+import io.davit.kinds.protobuf.Protobuf;
+import io.davit.model.GroupVersionKind;
+import io.davit.model.error.ApiException;
+import io.davit.model.json.Json;
+import io.davit.registry.resource.ServedVersion;
+import io.netty.util.NetUtil;
+import java.net.InetSocketAddress;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+
+/** Collects audit information that is not in the request path. */
+public final class RequestAuditing {
+
+    private RequestAuditing() {}
+
+    /** Returns the origin of a request, including the client addresses that proxies report. */
+    public static RequestOrigin origin(ApiRequest request) {
+        List<String> addresses = new ArrayList<>();
+        for (String each : (request.header("X-Forwarded-For") + "," + request.header("X-Real-Ip")).split(",", -1)) {
+            String address = each.strip();
+            boolean valid = NetUtil.isValidIpV4Address(address) || NetUtil.isValidIpV6Address(address);
+            if (valid && !addresses.contains(address)) {
+                addresses.add(address);
+            }
+        }
+        InetSocketAddress remote = request.exchange().getRequest().getRemoteAddress();
+        if (remote != null && remote.getAddress() != null) {
+            String address = remote.getAddress().getHostAddress();
+            if (!addresses.contains(address)) {
+                addresses.add(address);
+            }
+        }
+        return new RequestOrigin(
+                request.header("Audit-ID"), request.header(ApiRequest.TARGET), addresses, request.header("User-Agent"));
+    }
+
+    /** Records the body of a write, to be parsed when its audit event is written. */
+    static void sent(ApiRequest request, ServedVersion served, byte[] body) {
+        if (request.trail().wantsRequest() && body.length > 0) {
+            String type = WriteRequests.mediaType(request).toLowerCase(Locale.ROOT);
+            KindCodec codec = type.equals(Protobuf.MEDIA_TYPE) ? codec(request, served) : null;
+            request.trail().sent(new AuditBody(body.length, () -> tree(type, codec, body)));
+        }
+    }
+
+    private static @Nullable JsonNode tree(String type, @Nullable KindCodec codec, byte[] body) {
+        try {
+            if (codec != null) {
+                return Protobuf.decode(body, codec).object();
+            }
+            return type.endsWith("yaml") ? YamlBody.read(body).root() : Json.parse(body);
+        } catch (ApiException | YamlBody.InvalidYamlException unreadable) {
+            // the response reports the error
+            return null;
+        }
+    }
+
+    private static @Nullable KindCodec codec(ApiRequest request, ServedVersion served) {
+        if (request.method().equals("DELETE")) {
+            return KindCodec.of(new GroupVersionKind("", "v1", "DeleteOptions"));
+        }
+        Subresource part = served.definition().subresource(request.info().subresource());
+        return KindCodec.of(part == null ? served.definition().kind() : part.kind());
+    }
+}

@@ -1,0 +1,92 @@
+package io.davit.apiserver.endpoint;
+
+import io.davit.apiserver.local.LocalRequest;
+import io.davit.model.error.ApiException;
+import io.davit.model.error.Reason;
+import io.davit.registry.request.Deadline;
+import io.netty.buffer.ByteBuf;
+import io.netty.util.Attribute;
+import io.netty.util.AttributeKey;
+import java.time.Duration;
+import java.util.Arrays;
+import org.springframework.http.server.reactive.ServerHttpRequestDecorator;
+import reactor.core.publisher.Mono;
+import reactor.core.scheduler.Scheduler;
+import reactor.core.scheduler.Schedulers;
+import reactor.netty.Connection;
+import reactor.netty.http.server.HttpServerRequest;
+
+/** Reads complete request bodies, with a size limit. */
+public final class RequestBodies {
+
+    /** Set on a connection while a request body is incomplete. */
+    public static final AttributeKey<Boolean> AWAITED = AttributeKey.valueOf(RequestBodies.class, "awaited");
+
+    /** kube-apiserver's maximum body size. */
+    static final int MAX = 3 * 1024 * 1024;
+
+    private static final int USUAL = 64 * 1024;
+
+    /** The read timeout for requests without a deadline. */
+    private static final Duration LONGEST = Duration.ofMinutes(10);
+
+    private RequestBodies() {}
+
+    static Mono<byte[]> read(ApiRequest request) {
+        if (request.exchange().getRequest() instanceof LocalRequest local) {
+            return local.bytes().length > MAX ? Mono.error(tooLarge()) : Mono.just(local.bytes());
+        }
+        HttpServerRequest netty =
+                ServerHttpRequestDecorator.getNativeRequest(request.exchange().getRequest());
+        long announced = request.exchange().getRequest().getHeaders().getContentLength();
+        if (announced > MAX) {
+            return Mono.error(tooLarge());
+        }
+        Attribute<Boolean> awaited = ((Connection) netty).channel().attr(AWAITED);
+        awaited.set(true);
+        return netty.receive()
+                .collect(() -> new Body((int) announced), Body::add)
+                .doOnTerminate(() -> awaited.set(false))
+                .map(Body::bytes)
+                .timeout(request.deadline().left(LONGEST), Mono.error(Deadline::exceeded), clock((Connection) netty));
+    }
+
+    /** Schedules timeouts on the event loop, which avoids a separate timer thread. */
+    private static Scheduler clock(Connection connection) {
+        return Schedulers.fromExecutorService(connection.channel().eventLoop());
+    }
+
+    /** The bytes received so far. */
+    private static final class Body {
+
+        private byte[] bytes;
+        private int length;
+
+        /**
+         * @param announced the content length, or -1 if unknown. Large buffers are only allocated as data arrives.
+         */
+        Body(int announced) {
+            this.bytes = new byte[Math.clamp(announced, 0, USUAL)];
+        }
+
+        void add(ByteBuf part) {
+            int more = part.readableBytes();
+            if (more > MAX - length) {
+                throw tooLarge();
+            }
+            if (more > bytes.length - length) {
+                bytes = Arrays.copyOf(bytes, Math.max(length + more, Math.min(MAX, 2 * length)));
+            }
+            part.readBytes(bytes, length, more);
+            length += more;
+        }
+
+        byte[] bytes() {
+            return length == bytes.length ? bytes : Arrays.copyOf(bytes, length);
+        }
+    }
+
+    private static ApiException tooLarge() {
+        return new ApiException(Reason.REQUEST_ENTITY_TOO_LARGE, "Request entity too large: limit is " + MAX);
+    }
+}

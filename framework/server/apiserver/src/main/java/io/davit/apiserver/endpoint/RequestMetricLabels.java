@@ -1,0 +1,53 @@
+package io.davit.apiserver.endpoint;
+
+import io.davit.apiserver.metrics.RequestMeters;
+import io.davit.apiserver.negotiation.MediaTypes;
+import io.davit.apiserver.request.RequestInfo;
+import io.davit.registry.resource.Catalog;
+import io.davit.registry.resource.ServedVersion;
+
+/** Determines the metric labels of requests. */
+public final class RequestMetricLabels {
+
+    private final Catalog catalog;
+
+    public RequestMetricLabels(Catalog catalog) {
+        this.catalog = catalog;
+    }
+
+    /**
+     * Counts a rejected request under the resource that it requested. All requests for unserved resources share one
+     * label set.
+     */
+    public void refused(ApiRequest request) {
+        RequestInfo info = request.info();
+        if (DocumentEndpoint.OTHER_PATHS.contains(info.path())) {
+            request.measurement().begin(RequestMeters.ofPath(info.path()));
+            return;
+        }
+        ServedVersion served = info.resourceRequest() ? catalog.find(info.groupVersionResource()) : null;
+        request.measurement()
+                .begin(
+                        served == null || !hasPart(served, info.subresource())
+                                ? RequestMeters.ofUnserved(verb(request))
+                                : meters(request, served));
+    }
+
+    private static boolean hasPart(ServedVersion served, String subresource) {
+        return subresource.isEmpty() || served.definition().subresource(subresource) != null;
+    }
+
+    static RequestMeters meters(ApiRequest request, ServedVersion served) {
+        RequestInfo info = request.info();
+        boolean dryRun = !info.readOnly() && !request.query().first("dryRun").isEmpty();
+        String verb = ConnectEndpoint.NAMES.contains(info.subresource()) ? "CONNECT" : verb(request);
+        return RequestMeters.of(verb, info, served, dryRun);
+    }
+
+    /** Returns the verb used in metrics. */
+    static String verb(ApiRequest request) {
+        String verb = request.info().verb();
+        return RequestMeters.verb(
+                verb, verb.equals("patch") && WriteRequests.mediaType(request).equals(MediaTypes.APPLY));
+    }
+}

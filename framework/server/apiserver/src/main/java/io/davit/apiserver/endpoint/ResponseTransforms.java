@@ -1,0 +1,194 @@
+package io.davit.apiserver.endpoint;
+
+import io.davit.apiserver.negotiation.Encoding;
+import io.davit.apiserver.negotiation.NegotiatedFormat;
+import io.davit.apiserver.negotiation.ResponseSerializer;
+import io.davit.apiserver.negotiation.Transform;
+import io.davit.apiserver.threads.Workers;
+import io.davit.apiserver.transform.ObjectVersions;
+import io.davit.apiserver.transform.Transformer;
+import io.davit.kinds.ResourceDefinition;
+import io.davit.kinds.protobuf.ProtobufList;
+import io.davit.model.GroupVersion;
+import io.davit.model.GroupVersionKind;
+import io.davit.model.json.Json;
+import io.davit.registry.resource.ServedVersion;
+import io.davit.registry.watchcache.CachedObject;
+import io.davit.registry.watchcache.ServedObjects;
+import java.time.Clock;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.IntFunction;
+import java.util.stream.IntStream;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
+import reactor.core.scheduler.Scheduler;
+import reactor.core.scheduler.Schedulers;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/** Builds responses that cannot be served from the stored bytes, such as Tables, metadata and other encodings. */
+final class ResponseTransforms {
+
+    /** Larger JSON and YAML lists are streamed as they are encoded, without a {@code Content-Length}. */
+    private static final int MANY = 1_000;
+
+    private static final int PARTS_AHEAD = 4;
+    private static final Scheduler LONG_WORK = Schedulers.fromExecutor(Workers.LONG);
+
+    private final Clock clock;
+
+    ResponseTransforms(Clock clock) {
+        this.clock = clock;
+    }
+
+    /** Transforms an object that is in the served version. */
+    JsonNode object(ApiRequest request, ServedVersion served, byte[] json, NegotiatedFormat form) {
+        if (form.transform() instanceof Transform.None) {
+            return Json.parse(json);
+        }
+        ObjectNode shown = Json.parseObject(json);
+        // the printer columns of a custom resource belong to the requested version
+        ObjectNode printed = served.definition().custom()
+                ? shown
+                : served.codec().workingToStored(served.codec().servedToWorking(Json.parseObject(json)));
+        return transformer(request, served, form.transform()).object(new ObjectVersions(shown, printed));
+    }
+
+    /** Sends a list. Objects are converted one at a time, because all their trees together may not fit in memory. */
+    Mono<Void> send(
+            ApiRequest request,
+            ServedVersion served,
+            ListMeta meta,
+            List<CachedObject> objects,
+            NegotiatedFormat form) {
+        ChunkedBody body = new ChunkedBody();
+        boolean plain = form.transform() instanceof Transform.None;
+        Transformer transformer = transformer(request, served, form.transform());
+        if (!transformer.isStreamable(objects)) {
+            body.add(ResponseSerializer.bytes(list(request, served, meta, objects, form), form));
+        } else {
+            ObjectNode frame = plain ? frame(served.definition(), meta) : transformer.frame(metadata(meta, false));
+            if (form.encoding() == Encoding.PROTOBUF) {
+                GroupVersionKind kind = plain
+                        ? served.definition().kind()
+                        : GroupVersion.parse(version(frame)).kind("PartialObjectMetadata");
+                frame.remove("items");
+                ServedObjects items = served.bytes(objects);
+                return protobuf(request, form, new ProtobufList(frame, kind, items, items::length));
+            }
+            ChunkedListEncoder list =
+                    new ChunkedListEncoder(frame, objects.size(), elements(served, objects, transformer, form), form);
+            if (objects.size() > MANY) {
+                return stream(request, form, list);
+            }
+            IntStream.range(0, list.parts()).mapToObj(list::part).forEach(body::add);
+        }
+        return Responses.pieces(request, form.contentType(), body.length(), body.send());
+    }
+
+    /** Takes two passes over the parts, because their total length is written first. */
+    private static Mono<Void> protobuf(ApiRequest request, NegotiatedFormat form, ProtobufList list) {
+        Flux<byte[]> parts =
+                list.isEncoded() ? Flux.range(0, list.parts()).map(list::part) : ahead(list.parts(), list::part);
+        return parts.reduce(0L, (sum, part) -> sum + part.length).flatMap(itemBytes -> {
+            byte[] head = list.head(itemBytes);
+            byte[] tail = list.tail();
+            return Responses.pieces(
+                    request,
+                    form.contentType(),
+                    head.length + itemBytes + tail.length,
+                    parts.startWith(head).concatWithValues(tail));
+        });
+    }
+
+    private static Mono<Void> stream(ApiRequest request, NegotiatedFormat form, ChunkedListEncoder list) {
+        AtomicLong length = new AtomicLong();
+        Flux<byte[]> made = ahead(list.parts(), list::part)
+                .doOnNext(part -> request.measurement().size(length.addAndGet(part.length)));
+        return Responses.stream(request, form.contentType(), made);
+    }
+
+    /** Encodes the next chunks in parallel while the client reads the current one. */
+    private static Flux<byte[]> ahead(int parts, IntFunction<byte[]> part) {
+        return Flux.range(0, parts)
+                .flatMapSequential(
+                        number -> Mono.fromSupplier(() -> part.apply(number)).subscribeOn(LONG_WORK), PARTS_AHEAD, 1);
+    }
+
+    private static String version(ObjectNode frame) {
+        return frame.path("apiVersion").asString("");
+    }
+
+    private static IntFunction<ObjectNode> elements(
+            ServedVersion served, List<CachedObject> objects, Transformer transformer, NegotiatedFormat form) {
+        boolean copies = transformer.showsOnlyMetadata() && form.encoding() == Encoding.JSON && !form.pretty();
+        List<byte[]> shown = served.bytes(objects);
+        return index -> transformer.element(
+                copies
+                        ? ObjectVersions.ofMetadata(served, objects.get(index), shown.get(index))
+                        : ObjectVersions.of(served, objects.get(index), shown.get(index)));
+    }
+
+    /** Returns an untransformed list without its items. */
+    private static ObjectNode frame(ResourceDefinition definition, ListMeta meta) {
+        ObjectNode list = Json.object()
+                .put("kind", definition.listKind())
+                .put("apiVersion", definition.groupVersion().toString());
+        list.set("metadata", metadata(meta, definition.custom()));
+        list.putArray("items");
+        return list;
+    }
+
+    JsonNode list(
+            ApiRequest request,
+            ServedVersion served,
+            ListMeta meta,
+            List<CachedObject> objects,
+            NegotiatedFormat form) {
+        ResourceDefinition definition = served.definition();
+        if (!(form.transform() instanceof Transform.None)) {
+            return transformer(request, served, form.transform()).list(metadata(meta, false), viewed(served, objects));
+        }
+        ObjectNode list = frame(definition, meta);
+        ArrayNode items = list.withArrayProperty("items");
+        for (byte[] json : served.bytes(objects)) {
+            ObjectNode item = Json.parseObject(json);
+            if (!definition.custom()) {
+                item.remove("kind");
+                item.remove("apiVersion");
+            }
+            items.add(item);
+        }
+        return list;
+    }
+
+    /** Returns the transformer for the events of a watch. */
+    Transformer transformer(ApiRequest request, ServedVersion served, Transform transform) {
+        ResourceDefinition definition = served.definition();
+        return Transformer.of(transform, request.query(), definition.kind().kind(), definition.table(), clock);
+    }
+
+    private static List<ObjectVersions> viewed(ServedVersion served, List<CachedObject> objects) {
+        List<byte[]> all = served.bytes(objects);
+        List<ObjectVersions> viewed = new ArrayList<>(objects.size());
+        for (int i = 0; i < objects.size(); i++) {
+            viewed.add(ObjectVersions.of(served, objects.get(i), all.get(i)));
+        }
+        return viewed;
+    }
+
+    /** The metadata of a list. */
+    private static ObjectNode metadata(ListMeta meta, boolean always) {
+        ObjectNode node = Json.object().put("resourceVersion", Long.toString(meta.revision()));
+        if (always || !meta.continueToken().isEmpty()) {
+            node.put("continue", meta.continueToken());
+        }
+        if (meta.remaining() != null) {
+            node.put("remainingItemCount", meta.remaining());
+        }
+        return node;
+    }
+}

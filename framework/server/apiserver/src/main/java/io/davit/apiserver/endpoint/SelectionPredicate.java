@@ -1,0 +1,106 @@
+package io.davit.apiserver.endpoint;
+
+import io.davit.apiserver.request.ListOptions;
+import io.davit.kinds.ResourceDefinition;
+import io.davit.model.GroupVersionKind;
+import io.davit.model.error.ApiException;
+import io.davit.model.json.Json;
+import io.davit.model.selector.FieldSelector;
+import io.davit.model.selector.FieldSelector.Term;
+import io.davit.model.selector.LabelSelector;
+import io.davit.registry.resource.ServedVersion;
+import io.davit.registry.watchcache.CachedObject;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Predicate;
+
+/**
+ * Matches the objects of a list or watch by namespace, label selector and field selector, like {@code
+ * SelectionPredicate} in k8s.io/apiserver.
+ */
+public final class SelectionPredicate implements Predicate<CachedObject> {
+
+    private final ServedVersion served;
+    private final String namespace;
+    private final String under;
+    private final LabelSelector labels;
+    private final FieldSelector fields;
+
+    private SelectionPredicate(ServedVersion served, String namespace, LabelSelector labels, FieldSelector fields) {
+        this.served = served;
+        this.namespace = namespace;
+        this.under = served.stored().under(namespace);
+        this.labels = labels;
+        this.fields = fields;
+    }
+
+    /** Parses the selectors. An invalid label or unsupported field is a bad request. */
+    public static SelectionPredicate of(ServedVersion served, String namespace, ListOptions options) {
+        LabelSelector labels = LabelSelector.parse(options.labelSelector());
+        FieldSelector fields = FieldSelector.parse(options.fieldSelector());
+        SelectionPredicate selection = new SelectionPredicate(served, namespace, labels, fields);
+        fields.terms().forEach(term -> selection.check(term.field()));
+        return selection;
+    }
+
+    /** Narrows the selection to one name. A field selector for a different name is a bad request. */
+    SelectionPredicate named(String name) {
+        if (fields.terms().stream().anyMatch(term -> term.field().equals("metadata.name") && !term.matches(name))) {
+            throw ApiException.badRequest("fieldSelector metadata.name doesn't match requested name");
+        }
+        List<Term> terms = new ArrayList<>(fields.terms());
+        terms.add(new Term("metadata.name", true, name));
+        return new SelectionPredicate(served, namespace, labels, FieldSelector.of(terms));
+    }
+
+    /** Returns whether the selection identifies a single key, in which case the list is not paginated. */
+    boolean atMostOne() {
+        return (!served.stored().namespaced() || !namespace.isEmpty())
+                && fields.terms().stream().anyMatch(term -> term.field().equals("metadata.name") && term.equal());
+    }
+
+    /** Returns the key prefix of the selected objects. */
+    public String under() {
+        return under;
+    }
+
+    public boolean selects() {
+        return !labels.isEverything() || !fields.isEverything();
+    }
+
+    @Override
+    public boolean test(CachedObject object) {
+        return (labels.isEverything() || labels.matches(object.labels()))
+                && (fields.isEverything() || matchesFields(object));
+    }
+
+    private boolean matchesFields(CachedObject object) {
+        return fields.matches(field -> switch (field) {
+            case "metadata.name" -> object.name();
+            case "metadata.namespace" -> served.stored().namespaceOf(object.key());
+            default -> served.selectable(object).getOrDefault(field, "");
+        });
+    }
+
+    private void check(String field) {
+        ResourceDefinition definition = served.definition();
+        boolean ownRules = definition.custom() || !served.fields().all().isEmpty();
+        boolean namespace =
+                field.equals("metadata.namespace") && (served.stored().namespaced() || !ownRules);
+        if (field.equals("metadata.name") || namespace || served.fields().include(field)) {
+            return;
+        }
+        if (!ownRules) {
+            throw ApiException.badRequest(Json.quote(field)
+                    + " is not a known field selector: only \"metadata.name\", \"metadata.namespace\"");
+        }
+        GroupVersionKind kind = definition.kind();
+        throw ApiException.badRequest(
+                switch (definition.custom() ? "" : kind.kind()) {
+                    case "Job" -> "field label " + Json.quote(field) + " not supported for Job";
+                    case "ResourceSlice" ->
+                        "field label not supported for " + kind.apiVersion() + ", Kind=ResourceSlice: " + field;
+                    default -> "field label not supported: " + field;
+                });
+    }
+}

@@ -1,0 +1,123 @@
+package io.davit.apiserver.endpoint;
+
+import io.davit.apiserver.negotiation.MediaTypes;
+import io.davit.apiserver.negotiation.NegotiatedFormat;
+import io.davit.apiserver.negotiation.ResponseSerializer;
+import io.davit.apiserver.negotiation.Transform;
+import io.davit.apiserver.request.CreateOptions;
+import io.davit.apiserver.request.PatchOptions;
+import io.davit.apiserver.request.UpdateOptions;
+import io.davit.apiserver.status.Statuses;
+import io.davit.apiserver.transform.ObjectVersions;
+import io.davit.apiserver.transform.Transformer;
+import io.davit.kinds.table.TablePrinters;
+import io.davit.model.json.Json;
+import io.davit.registry.Registry;
+import io.davit.registry.request.ResourceTarget;
+import io.davit.registry.subresource.TokenSubresource;
+import io.davit.registry.watchcache.CachedObject;
+import io.davit.registry.write.AppliedBody;
+import io.davit.registry.write.Patch;
+import io.davit.registry.write.WriteOptions;
+import io.davit.registry.write.WriteResult;
+import java.time.Clock;
+import reactor.core.publisher.Mono;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/** Serves subresources that have a kind of their own: scale, binding and eviction. */
+final class SubresourceEndpoint {
+
+    private final Registry registry;
+    private final TokenSubresource tokens;
+    private final Clock clock;
+
+    SubresourceEndpoint(Registry registry, TokenSubresource tokens, Clock clock) {
+        this.registry = registry;
+        this.tokens = tokens;
+        this.clock = clock;
+    }
+
+    /** Rejects a read of a subresource that does not support it. */
+    void requireReadable(ResourceTarget target) {
+        if (!target.subresource().equals("scale")) {
+            throw Statuses.noSuchPath();
+        }
+    }
+
+    /** Serves a GET of an object's scale. */
+    Mono<Void> get(ApiRequest request, ResourceTarget target, CachedObject found) {
+        return scale(request, 200, registry.scales().of(target, found));
+    }
+
+    /** PUT or PATCH of a scale. */
+    Mono<Void> write(ApiRequest request, ResourceTarget target, byte[] body) {
+        return scale(request, 200, written(request, target, body).json());
+    }
+
+    private WriteResult written(ApiRequest request, ResourceTarget target, byte[] body) {
+        if (!request.method().equals("PATCH")) {
+            return registry.scales().replace(target, WriteRequests.body(request, target, body), updateOptions(request));
+        }
+        if (WriteRequests.mediaType(request).equals(MediaTypes.APPLY)) {
+            PatchOptions query = PatchOptions.parse(request.query(), true);
+            return registry.scales().apply(target, AppliedBody.read(body), query.force(), patchOptions(request, query));
+        }
+        Patch patch = Patch.parseForScale(WriteRequests.mediaType(request), body, target.served());
+        return registry.scales()
+                .patch(target, patch, patchOptions(request, PatchOptions.parse(request.query(), false)));
+    }
+
+    /** Serves a POST of a Binding or Eviction, which returns a Status, or of a TokenRequest. */
+    Mono<Void> create(ApiRequest request, ResourceTarget target, byte[] body) {
+        CreateOptions query = CreateOptions.parse(request.query());
+        WriteOptions options =
+                WriteRequests.options(request, query.dryRun(), query.fieldValidation(), query.fieldManager());
+        switch (target.subresource()) {
+            case "token" -> {
+                NegotiatedFormat form = request.negotiation().plain();
+                return Responses.tree(
+                        request, 201, tokens.create(target, WriteRequests.body(request, target, body), options), form);
+            }
+            case "binding" ->
+                registry.binding().bind(target, target, WriteRequests.body(request, target, body), options);
+            case "eviction" -> registry.eviction().evict(target, WriteRequests.body(request, target, body), options);
+            default -> throw Statuses.noSuchPath();
+        }
+        return created(request);
+    }
+
+    /** Serves a POST of a Binding to the namespace's {@code bindings} collection. */
+    Mono<Void> bind(ApiRequest request, ResourceTarget bindings, ResourceTarget pods, byte[] body) {
+        CreateOptions query = CreateOptions.parse(request.query());
+        WriteOptions options =
+                WriteRequests.options(request, query.dryRun(), query.fieldValidation(), query.fieldManager());
+        registry.binding().bind(bindings, pods, WriteRequests.body(request, pods, body), options);
+        return created(request);
+    }
+
+    private static Mono<Void> created(ApiRequest request) {
+        ObjectNode status = Statuses.success(null).put("code", 201);
+        return Responses.tree(request, 201, status, request.negotiation().resource());
+    }
+
+    private Mono<Void> scale(ApiRequest request, int code, byte[] json) {
+        NegotiatedFormat form = request.negotiation().resource();
+        JsonNode scale = Json.parse(json);
+        if (!(form.transform() instanceof Transform.None)) {
+            Transformer transformer =
+                    Transformer.of(form.transform(), request.query(), "Scale", TablePrinters.scale(), clock);
+            scale = transformer.object(new ObjectVersions(Json.parseObject(json), Json.parseObject(json)));
+        }
+        return Responses.bytes(request, code, form.contentType(), ResponseSerializer.bytes(scale, form));
+    }
+
+    private static WriteOptions patchOptions(ApiRequest request, PatchOptions query) {
+        return WriteRequests.options(request, query.dryRun(), query.fieldValidation(), query.fieldManager());
+    }
+
+    private static WriteOptions updateOptions(ApiRequest request) {
+        UpdateOptions query = UpdateOptions.parse(request.query());
+        return WriteRequests.options(request, query.dryRun(), query.fieldValidation(), query.fieldManager());
+    }
+}

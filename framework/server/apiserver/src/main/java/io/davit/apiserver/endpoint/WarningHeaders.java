@@ -1,0 +1,60 @@
+package io.davit.apiserver.endpoint;
+
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+
+/** Formats {@code Warning} headers (RFC 7234, code 299 and no agent). */
+final class WarningHeaders {
+
+    /** The maximum total length of the warnings, and the length to which each is truncated if that is exceeded. */
+    private static final int MOST = 4096;
+
+    private static final int MOST_EACH = 256;
+
+    private WarningHeaders() {}
+
+    /**
+     * Returns the header values without duplicates. If the total is too long, warnings are truncated and the last ones
+     * dropped, as in kube-apiserver.
+     */
+    static List<String> headers(List<String> warnings) {
+        Set<String> texts = new LinkedHashSet<>(List.copyOf(warnings));
+        texts.remove("");
+        long all = texts.stream().mapToLong(WarningHeaders::length).sum();
+        if (all <= MOST) {
+            return texts.stream().map(WarningHeaders::header).toList();
+        }
+        List<String> headers = new ArrayList<>();
+        long told = 0;
+        for (String text : texts) {
+            if (told >= MOST) {
+                break;
+            }
+            String cut = length(text) <= MOST_EACH ? text : text.substring(0, text.offsetByCodePoints(0, MOST_EACH));
+            headers.add(header(cut));
+            told += length(cut);
+        }
+        return headers;
+    }
+
+    private static int length(String text) {
+        return text.codePointCount(0, text.length());
+    }
+
+    private static String header(String text) {
+        StringBuilder quoted = new StringBuilder("299 - \"");
+        text.codePoints().forEach(c -> {
+            if (c == '"' || c == '\\') {
+                quoted.append('\\').appendCodePoint(c);
+            } else {
+                quoted.appendCodePoint(Character.isISOControl(c) ? ' ' : c);
+            }
+        });
+        // headers are written as one byte per character
+        byte[] utf8 = quoted.append('"').toString().getBytes(StandardCharsets.UTF_8);
+        return new String(utf8, StandardCharsets.ISO_8859_1);
+    }
+}

@@ -1,0 +1,94 @@
+package io.davit.apiserver.files;
+
+import java.time.Duration;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The parsed content of a file, reloaded within seconds of a change. An invalid change is logged, and the previous
+ * content stays in effect.
+ */
+public final class ReloadingFile<T> implements AutoCloseable {
+
+    /** The default polling interval. */
+    public static final Duration USUAL = Duration.ofSeconds(5);
+
+    private static final Logger LOG = LoggerFactory.getLogger(ReloadingFile.class);
+
+    private final String name;
+    private final Supplier<String> file;
+    private final Function<String, T> reader;
+    private final Thread following;
+    private volatile Content<T> current;
+
+    private record Content<T>(String text, T meaning) {}
+
+    private ReloadingFile(String name, Supplier<String> file, Function<String, T> reader, Duration every) {
+        this.name = name;
+        this.file = file;
+        this.reader = reader;
+        this.current = read(file.get());
+        this.following = Thread.ofVirtual().name("follow " + name).unstarted(() -> follow(every));
+    }
+
+    /**
+     * Loads the file and starts polling it.
+     *
+     * @param name the file's name in the log, such as {@code authentication configuration}
+     * @param file supplies the text, or throws with a descriptive message
+     * @param reader parses the text; a failure of the initial load propagates to the caller
+     */
+    public static <T> ReloadingFile<T> start(
+            String name, Supplier<String> file, Function<String, T> reader, Duration every) {
+        ReloadingFile<T> followed = new ReloadingFile<>(name, file, reader, every);
+        followed.following.start();
+        return followed;
+    }
+
+    /** Returns the current content. */
+    public T now() {
+        return current.meaning;
+    }
+
+    @Override
+    public void close() {
+        following.interrupt();
+    }
+
+    private Content<T> read(String text) {
+        return new Content<>(text, reader.apply(text));
+    }
+
+    private void follow(Duration every) {
+        String refused = "";
+        try {
+            while (true) {
+                Thread.sleep(every);
+                refused = renew(refused);
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /** Reloads the file. Rejected content is not retried until it changes. */
+    private String renew(String refused) {
+        String text = "";
+        try {
+            text = file.get();
+            if (!text.equals(current.text) && !text.equals(refused)) {
+                current = read(text);
+                LOG.info("reloaded the {}", name);
+            }
+            return text.equals(current.text) ? "" : refused;
+        } catch (RuntimeException e) {
+            String problem = text.isEmpty() ? String.valueOf(e.getMessage()) : text;
+            if (!problem.equals(refused)) {
+                LOG.warn("failed to reload the {}, keeping the previous one: {}", name, e.getMessage());
+            }
+            return problem;
+        }
+    }
+}

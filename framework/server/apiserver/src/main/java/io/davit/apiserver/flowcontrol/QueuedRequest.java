@@ -1,0 +1,41 @@
+package io.davit.apiserver.flowcontrol;
+
+import java.util.concurrent.Executor;
+import org.jspecify.annotations.Nullable;
+import reactor.core.publisher.MonoSink;
+
+/** A queued request. All state is guarded by the lock of its priority level, except for the dispatch notification. */
+final class QueuedRequest {
+
+    final FlowMeters cells;
+    final int width;
+    final long since = System.nanoTime();
+    final PriorityLevel.Queue queue;
+
+    private final Executor thread;
+    private final MonoSink<Seat> sink;
+
+    @Nullable
+    Seat seat;
+
+    /**
+     * @param thread the executor on which the request resumes
+     */
+    QueuedRequest(FlowMeters cells, int width, PriorityLevel.Queue queue, Executor thread, MonoSink<Seat> sink) {
+        this.cells = cells;
+        this.width = width;
+        this.queue = queue;
+        this.thread = thread;
+        this.sink = sink;
+    }
+
+    /** Resumes the request on its own executor, not on the thread that freed the seat. */
+    void dispatch(Seat itsSeat) {
+        try {
+            thread.execute(() -> sink.success(itsSeat));
+        } catch (RuntimeException e) {
+            // the server has stopped
+            itsSeat.free();
+        }
+    }
+}

@@ -1,0 +1,97 @@
+package io.davit.apiserver.jwt;
+
+import io.davit.cel.Budget;
+import io.davit.cel.Compilation;
+import io.davit.cel.Compiler;
+import io.davit.cel.Declarations;
+import io.davit.cel.Outcome;
+import io.davit.cel.Program;
+import io.davit.cel.Type;
+import io.davit.cel.Value;
+import io.davit.model.error.FieldErrors;
+import io.davit.model.error.FieldPath;
+import io.davit.policy.PolicyTypes;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+
+/** A CEL expression over a token's claims, or over the user that is mapped from them. */
+final class AuthenticationExpression {
+
+    /** Declares {@code claims} as a map, because claims vary by issuer. */
+    private static final Declarations CLAIMS = Declarations.none().with("claims", Type.map(Type.STRING, Type.DYN));
+
+    private static final Declarations USER = Declarations.none().with("user", PolicyTypes.USER_INFO);
+
+    private final String variable;
+    private final Program program;
+
+    private AuthenticationExpression(String variable, Program program) {
+        this.variable = variable;
+        this.program = program;
+    }
+
+    /** Compiles a claim mapping. Records an error and returns null if it does not compile. */
+    static @Nullable AuthenticationExpression mapping(String text, FieldPath path, FieldErrors errors) {
+        return compile(text, "claims", CLAIMS, List.of(), path, errors);
+    }
+
+    /** Compiles a claim validation rule. */
+    static @Nullable AuthenticationExpression claimRule(String text, FieldPath path, FieldErrors errors) {
+        return compile(text, "claims", CLAIMS, List.of(Type.BOOL), path, errors);
+    }
+
+    /** Compiles a user validation rule. */
+    static @Nullable AuthenticationExpression userRule(String text, FieldPath path, FieldErrors errors) {
+        return compile(text, "user", USER, List.of(Type.BOOL), path, errors);
+    }
+
+    private static @Nullable AuthenticationExpression compile(
+            String text,
+            String variable,
+            Declarations declarations,
+            List<Type> results,
+            FieldPath path,
+            FieldErrors errors) {
+        return switch (Compiler.compile(text, declarations, results)) {
+            case Compilation.Compiled compiled -> new AuthenticationExpression(variable, compiled.program());
+            case Compilation.Mistyped mistyped -> {
+                errors.invalid(path, text, "must evaluate to bool, not " + mistyped.found());
+                yield null;
+            }
+            case Compilation.Rejected rejected -> {
+                errors.invalid(path, text, rejected.message());
+                yield null;
+            }
+        };
+    }
+
+    boolean holds(JsonNode input, Budget budget) {
+        return value(input, budget).isTrue();
+    }
+
+    /** Evaluates the expression to a string. */
+    String text(JsonNode input, Budget budget) {
+        Value value = value(input, budget);
+        String text = value.text();
+        if (text == null) {
+            throw new InvalidTokenException(
+                    "an expression must evaluate to a string, but returned " + value.typeName());
+        }
+        return text;
+    }
+
+    /** Evaluates the expression to a string or a list of strings. An empty string or null yields an empty list. */
+    List<String> texts(JsonNode input, Budget budget) {
+        return Claims.texts(value(input, budget).toJson(), "an expression");
+    }
+
+    private Value value(JsonNode input, Budget budget) {
+        return switch (program.evaluate(Map.of(variable, input), budget)) {
+            case Outcome.Result result -> result.value();
+            case Outcome.Failed failed -> throw new InvalidTokenException("an expression failed: " + failed.message());
+            case Outcome.OverBudget _ -> throw new InvalidTokenException("the expressions exceeded the cost limit");
+        };
+    }
+}

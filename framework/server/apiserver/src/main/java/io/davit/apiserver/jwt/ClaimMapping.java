@@ -1,0 +1,66 @@
+package io.davit.apiserver.jwt;
+
+import io.davit.cel.Budget;
+import io.davit.model.configuration.Section;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * Maps claims to one user attribute, either from a single claim with a prefix or with an expression.
+ *
+ * @param claim empty if an expression is used or nothing is mapped
+ */
+record ClaimMapping(String claim, String prefix, @Nullable AuthenticationExpression expression) {
+
+    private static final String EMAIL = "email";
+    private static final String VERIFIED = "email_verified";
+
+    /**
+     * @param prefixed whether a claim requires a prefix, which may be empty
+     */
+    static ClaimMapping read(Section section, boolean prefixed) {
+        String claim = section.text("claim");
+        String text = section.text("expression");
+        String prefix = prefixed ? section.textOrNull("prefix") : "";
+        section.end();
+        if (!claim.isEmpty() && !text.isEmpty()) {
+            section.errors().invalid(section.path(), "", "claim and expression can't both be set");
+        }
+        if (!claim.isEmpty() && prefix == null) {
+            section.errors()
+                    .required(section.at("prefix"), "prefix is required when claim is set; use \"\" for no prefix");
+        }
+        if (!text.isEmpty() && prefixed && prefix != null) {
+            section.errors().invalid(section.at("prefix"), prefix, "prefix can't be set when expression is set");
+        }
+        AuthenticationExpression expression = text.isEmpty()
+                ? null
+                : AuthenticationExpression.mapping(text, section.at("expression"), section.errors());
+        return new ClaimMapping(claim, prefix == null ? "" : prefix, expression);
+    }
+
+    String text(JsonNode claims, Budget budget) {
+        if (expression != null) {
+            return expression.text(claims, budget);
+        }
+        if (claim.isEmpty()) {
+            return "";
+        }
+        if (claim.equals(EMAIL)
+                && claims.has(VERIFIED)
+                && !claims.path(VERIFIED).asBoolean(false)) {
+            throw new InvalidTokenException("the email address is not verified");
+        }
+        String text = Claims.text(claims, claim);
+        return text.isEmpty() ? "" : prefix + text;
+    }
+
+    List<String> texts(JsonNode claims, Budget budget) {
+        return expression != null
+                ? expression.texts(claims, budget)
+                : Claims.texts(claims.path(claim), "the claim " + claim).stream()
+                        .map(each -> prefix + each)
+                        .toList();
+    }
+}

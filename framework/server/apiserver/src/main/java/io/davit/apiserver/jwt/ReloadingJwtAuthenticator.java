@@ -1,0 +1,75 @@
+package io.davit.apiserver.jwt;
+
+import io.davit.apiserver.configuration.ConfigurationException;
+import io.davit.apiserver.files.ReloadingFile;
+import io.davit.apiserver.security.Authenticator;
+import io.davit.apiserver.security.CachingTokenAuthenticator;
+import io.davit.apiserver.security.Credentials;
+import io.davit.apiserver.security.Identity;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** Authenticates users according to an AuthenticationConfiguration file, which is reloaded when it changes. */
+public final class ReloadingJwtAuthenticator implements Authenticator, AutoCloseable {
+
+    /** The cache TTL of authenticated tokens, as in kube-apiserver. */
+    private static final Duration REMEMBERED = Duration.ofSeconds(10);
+
+    private final ReloadingFile<Current> file;
+
+    private record Current(AuthenticationConfiguration configuration, Authenticator users) {}
+
+    private ReloadingJwtAuthenticator(ReloadingFile<Current> file) {
+        this.file = file;
+    }
+
+    /**
+     * Loads the file and starts polling it.
+     *
+     * @param file supplies the text, or throws with a descriptive message
+     * @throws ConfigurationException listing all errors, if the configuration is invalid
+     */
+    public static ReloadingJwtAuthenticator follow(Supplier<String> file, Clock clock) {
+        return follow(file, clock, ReloadingFile.USUAL);
+    }
+
+    static ReloadingJwtAuthenticator follow(Supplier<String> file, Clock clock, Duration every) {
+        return new ReloadingJwtAuthenticator(
+                ReloadingFile.start("authentication configuration", file, text -> read(text, clock), every));
+    }
+
+    /** Returns whether the file configures anonymous access. */
+    public boolean configuresAnonymous() {
+        return file.now().configuration.anonymous() != null;
+    }
+
+    /** Returns whether anonymous users may request the path; true if the file does not configure anonymous access. */
+    public boolean allowsAnonymous(String path) {
+        Predicate<String> allowed = file.now().configuration.anonymous();
+        return allowed == null || allowed.test(path);
+    }
+
+    @Override
+    public boolean waits(Credentials shown) {
+        return file.now().users.waits(shown);
+    }
+
+    @Override
+    public @Nullable Identity identify(Credentials shown) {
+        return file.now().users.identify(shown);
+    }
+
+    @Override
+    public void close() {
+        file.close();
+    }
+
+    private static Current read(String text, Clock clock) {
+        AuthenticationConfiguration configuration = AuthenticationConfiguration.parse(text, clock);
+        return new Current(
+                configuration, new CachingTokenAuthenticator(configuration, REMEMBERED, Duration.ZERO, clock));
+    }
+}

@@ -1,0 +1,68 @@
+package io.davit.apiserver.metrics;
+
+import io.davit.apiserver.tracing.Span;
+import org.jspecify.annotations.Nullable;
+import org.springframework.http.HttpStatusCode;
+
+/** Measures one request, from parsing until the response completes. */
+public final class RequestObservation {
+
+    private final long began;
+    private @Nullable RequestMeters meters;
+    private long size;
+    private Span span = Span.NONE;
+
+    public RequestObservation() {
+        this(System.nanoTime(), null);
+    }
+
+    private RequestObservation(long began, @Nullable RequestMeters meters) {
+        this.began = began;
+        this.meters = meters;
+    }
+
+    /** Selects the meters for the request. A request is not counted until this is called. */
+    public void begin(RequestMeters alike) {
+        meters = alike;
+        alike.begin();
+    }
+
+    /** Attaches the request's trace span. */
+    public void trace(Span its) {
+        span = its;
+    }
+
+    public Span span() {
+        return span;
+    }
+
+    /** Records the response size. */
+    public void size(long bytes) {
+        size = bytes;
+    }
+
+    /**
+     * Transfers ownership for work that outlives the response, such as a WebSocket. The new owner must end the
+     * measurement.
+     */
+    public RequestObservation takeOver() {
+        RequestObservation rest = new RequestObservation(began, meters);
+        rest.span = span;
+        meters = null;
+        span = Span.NONE;
+        return rest;
+    }
+
+    /**
+     * @param code null if the client disconnected before a status was set
+     */
+    public void end(@Nullable HttpStatusCode code) {
+        span.end(code == null ? 0 : code.value());
+        span = Span.NONE;
+        RequestMeters alike = meters;
+        if (alike != null) {
+            meters = null;
+            alike.end(code, System.nanoTime() - began, size);
+        }
+    }
+}

@@ -1,0 +1,62 @@
+package io.davit.apiserver.metrics;
+
+import io.davit.model.GroupResource;
+import io.davit.registry.resource.Catalog;
+import io.davit.registry.resource.ServedVersion;
+import io.davit.registry.resource.StoredResource;
+import io.davit.storage.Page;
+import io.prometheus.metrics.model.registry.MultiCollector;
+import io.prometheus.metrics.model.snapshots.GaugeSnapshot;
+import io.prometheus.metrics.model.snapshots.GaugeSnapshot.GaugeDataPointSnapshot;
+import io.prometheus.metrics.model.snapshots.Labels;
+import io.prometheus.metrics.model.snapshots.MetricSnapshots;
+import java.util.stream.Stream;
+
+/**
+ * Exports the number of stored objects per resource, under both the current and the deprecated metric name of
+ * kube-apiserver.
+ */
+final class StoredObjectsCollector implements MultiCollector {
+
+    private static final String HELP = "Stored objects.";
+
+    private final Catalog catalog;
+
+    StoredObjectsCollector(Catalog catalog) {
+        this.catalog = catalog;
+    }
+
+    @Override
+    public MetricSnapshots collect() {
+        GaugeSnapshot.Builder byGroup =
+                GaugeSnapshot.builder().name("apiserver_resource_objects").help(HELP);
+        GaugeSnapshot.Builder byName =
+                GaugeSnapshot.builder().name("apiserver_storage_objects").help(HELP);
+        Stream<StoredResource> resources = catalog.all().stream()
+                .filter(served -> served.definition().allows("list"))
+                .map(ServedVersion::stored)
+                .distinct();
+        resources.forEach(stored -> {
+            GroupResource resource = stored.resource();
+            long count = count(stored);
+            byGroup.dataPoint(point(count, Labels.of("group", resource.group(), "resource", resource.resource())));
+            byName.dataPoint(point(count, Labels.of("resource", resource.toString())));
+        });
+        return new MetricSnapshots(byGroup.build(), byName.build());
+    }
+
+    private static long count(StoredResource stored) {
+        if (stored.isCached()) {
+            return stored.cache().size(stored.prefix());
+        }
+        Page first = stored.store().list(stored.prefix(), null, 1, 0);
+        return first.entries().size() + first.remaining();
+    }
+
+    private static GaugeDataPointSnapshot point(long count, Labels labels) {
+        return GaugeDataPointSnapshot.builder()
+                .labels(labels)
+                .value((double) count)
+                .build();
+    }
+}

@@ -1,0 +1,76 @@
+package io.davit.apiserver.published;
+
+import io.davit.apiserver.aggregation.TrustedProxies;
+import io.davit.model.GroupVersionResource;
+import io.davit.model.error.ApiException;
+import io.davit.model.json.Json;
+import io.davit.pki.Pem;
+import io.davit.registry.Registry;
+import java.security.cert.X509Certificate;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * Publishes the trusted CAs and request headers in the ConfigMap that extension API servers read at startup.
+ *
+ * @see <a
+ *     href="https://kubernetes.io/docs/tasks/extend-kubernetes/configure-aggregation-layer/#extension-apiserver-authenticates-the-request">How
+ *     an extension server authenticates a request</a>
+ */
+public final class ClusterAuthenticationTrust {
+
+    private static final Logger LOG = LoggerFactory.getLogger(ClusterAuthenticationTrust.class);
+
+    private static final GroupVersionResource MAPS = new GroupVersionResource("", "v1", "configmaps");
+
+    /** The ConfigMap's name; it is in {@code kube-system}. */
+    public static final String NAME = "extension-apiserver-authentication";
+
+    /** The key of the client CA bundle. */
+    public static final String CLIENTS = "client-ca-file";
+
+    /** The key of the front proxy CA bundle. */
+    public static final String PROXIES = "requestheader-client-ca-file";
+
+    private ClusterAuthenticationTrust() {}
+
+    /**
+     * Creates or updates the ConfigMap.
+     *
+     * @param clients the client CA
+     * @param frontProxy this server's front proxy CA
+     * @param proxies other authenticating proxies to trust; null for none
+     */
+    public static void publish(
+            Registry registry, X509Certificate clients, X509Certificate frontProxy, @Nullable TrustedProxies proxies) {
+        try {
+            new PublishedObject(registry, MAPS, "kube-system", NAME).write(map -> {
+                ObjectNode data = map.withObjectProperty("data");
+                data.put(CLIENTS, Pem.certificates(List.of(clients)));
+                trust(data, TrustedProxies.with(frontProxy, proxies));
+                return map;
+            });
+        } catch (ApiException e) {
+            LOG.warn("failed to publish the authentication ConfigMap for extension API servers reason={}", e.message());
+        }
+    }
+
+    private static void trust(ObjectNode data, TrustedProxies proxies) {
+        data.put(PROXIES, Pem.certificates(proxies.authorities()));
+        data.put("requestheader-allowed-names", list(proxies.names()));
+        data.put("requestheader-username-headers", list(proxies.userHeaders()));
+        data.put("requestheader-uid-headers", list(proxies.uidHeaders()));
+        data.put("requestheader-group-headers", list(proxies.groupHeaders()));
+        data.put("requestheader-extra-headers-prefix", list(proxies.extraPrefixes()));
+    }
+
+    private static String list(List<String> texts) {
+        ArrayNode list = Json.array();
+        texts.forEach(list::add);
+        return Json.text(list);
+    }
+}

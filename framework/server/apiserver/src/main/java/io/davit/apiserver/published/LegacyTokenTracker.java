@@ -1,0 +1,86 @@
+package io.davit.apiserver.published;
+
+import io.davit.model.GroupVersionResource;
+import io.davit.model.error.ApiException;
+import io.davit.registry.Registry;
+import java.time.Clock;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * Records the date on which each legacy, Secret-based service account token was last used, so that unused ones can be
+ * cleaned up.
+ *
+ * @see <a
+ *     href="https://kubernetes.io/docs/reference/access-authn-authz/service-accounts-admin/#legacy-serviceaccount-token-cleaner">Cleaner
+ *     of legacy tokens</a>
+ */
+public final class LegacyTokenTracker {
+
+    private static final Logger LOG = LoggerFactory.getLogger(LegacyTokenTracker.class);
+
+    private static final GroupVersionResource MAPS = new GroupVersionResource("", "v1", "configmaps");
+    private static final GroupVersionResource SECRETS = new GroupVersionResource("", "v1", "secrets");
+    private static final String TRACKING = "kube-apiserver-legacy-service-account-token-tracking";
+    private static final String SINCE = "since";
+    private static final String LAST_USED = "kubernetes.io/legacy-token-last-used";
+
+    private final Registry registry;
+    private final Clock clock;
+
+    /** The last recorded date, by the Secret's namespace and name. */
+    private final Map<String, LocalDate> noted = new ConcurrentHashMap<>();
+
+    public LegacyTokenTracker(Registry registry, Clock clock) {
+        this.registry = registry;
+        this.clock = clock;
+    }
+
+    /** Records in a ConfigMap when tracking began. */
+    public void begin() {
+        try {
+            new PublishedObject(registry, MAPS, "kube-system", TRACKING).write(map -> {
+                ObjectNode data = map.withObjectProperty("data");
+                return data.has(SINCE) ? map : withText(map, data, SINCE);
+            });
+        } catch (ApiException e) {
+            LOG.warn("failed to record the start of legacy token tracking reason={}", e.message());
+        }
+    }
+
+    /** Records a use asynchronously, at most once a day per Secret. */
+    public void note(String namespace, String secret) {
+        LocalDate today = today();
+        if (!today.equals(noted.put(namespace + "/" + secret, today))) {
+            Thread.ofVirtual().name("legacy-token-tracker").start(() -> write(namespace, secret));
+        }
+    }
+
+    private void write(String namespace, String secret) {
+        try {
+            new PublishedObject(registry, SECRETS, namespace, secret)
+                    .change(object -> withText(
+                            object, object.withObjectProperty("metadata").withObjectProperty("labels"), LAST_USED));
+        } catch (ApiException e) {
+            LOG.debug(
+                    "failed to record the use of a legacy token namespace={} secret={} reason={}",
+                    namespace,
+                    secret,
+                    e.message());
+        }
+    }
+
+    private ObjectNode withText(ObjectNode object, ObjectNode part, String field) {
+        part.put(field, today().toString());
+        return object;
+    }
+
+    private LocalDate today() {
+        return LocalDate.ofInstant(clock.instant(), ZoneOffset.UTC);
+    }
+}

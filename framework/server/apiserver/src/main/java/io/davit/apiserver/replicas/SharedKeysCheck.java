@@ -1,0 +1,60 @@
+package io.davit.apiserver.replicas;
+
+import io.davit.apiserver.published.ClusterAuthenticationTrust;
+import io.davit.model.GroupVersionResource;
+import io.davit.pki.Keyring;
+import io.davit.pki.Pem;
+import io.davit.registry.Registry;
+import io.davit.registry.watchcache.CachedObject;
+import io.davit.storage.StoreException;
+import java.nio.charset.StandardCharsets;
+import java.security.GeneralSecurityException;
+import java.security.cert.X509Certificate;
+import java.time.Instant;
+import java.util.List;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * Verifies that this server has the same CAs and service account keys as the other servers on the store. Otherwise only
+ * some servers would authenticate a client. The others' keys are read from their Leases and from what {@link
+ * ClusterAuthenticationTrust} published.
+ */
+public final class SharedKeysCheck {
+
+    private static final GroupVersionResource MAPS = new GroupVersionResource("", "v1", "configmaps");
+
+    private SharedKeysCheck() {}
+
+    /**
+     * @throws StoreException if other running servers use different keys
+     */
+    public static void require(Registry registry, Keyring keyring, Instant now) {
+        CachedObject map = registry.catalog().get(MAPS, "kube-system", ClusterAuthenticationTrust.NAME);
+        List<String> accountKeys = ServerLease.accountKeys(registry, now);
+        if (map == null || accountKeys.isEmpty()) {
+            return;
+        }
+        JsonNode theirs = map.tree().path("data");
+        if (!isOf(
+                        keyring.authority(),
+                        theirs.path(ClusterAuthenticationTrust.CLIENTS).asString(""))
+                || !isOf(
+                        keyring.frontProxy().authority(),
+                        theirs.path(ClusterAuthenticationTrust.PROXIES).asString(""))
+                || !accountKeys.stream().allMatch(keyring.accountKeys()::trusts)) {
+            throw new StoreException(
+                    "the other servers on this store use a different CA or different service account keys. Copy ca.*, front-proxy-ca.* and"
+                            + " sa.* from the pki directory of one of them, and delete the other files in this server's pki directory");
+        }
+    }
+
+    /** Compares public keys, because a renewed certificate keeps its key. */
+    private static boolean isOf(X509Certificate ours, String theirs) {
+        try {
+            List<X509Certificate> known = Pem.certificates(theirs.getBytes(StandardCharsets.US_ASCII));
+            return known.stream().anyMatch(each -> each.getPublicKey().equals(ours.getPublicKey()));
+        } catch (GeneralSecurityException unreadable) {
+            return true; // it will be overwritten
+        }
+    }
+}

@@ -1,0 +1,79 @@
+package io.davit.apiserver.security;
+
+import io.davit.apiserver.aggregation.TrustedProxies;
+import io.davit.registry.request.Caller;
+import java.net.URLDecoder;
+import java.nio.charset.StandardCharsets;
+import java.security.cert.X509Certificate;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+import org.springframework.http.HttpHeaders;
+
+/** Authenticates users from the request headers of a trusted proxy. The headers are ignored for other clients. */
+public final class RequestHeaderAuthenticator implements Authenticator {
+
+    private final TrustedProxies proxies;
+
+    public RequestHeaderAuthenticator(TrustedProxies proxies) {
+        this.proxies = proxies;
+    }
+
+    @Override
+    public @Nullable Identity identify(Credentials shown) {
+        String name = first(shown.headers(), proxies.userHeaders());
+        if (name.isEmpty() || !isProxy(shown)) {
+            return null;
+        }
+        List<String> groups = new ArrayList<>();
+        proxies.groupHeaders().forEach(header -> groups.addAll(shown.headers().getOrEmpty(header)));
+        return Identity.of(
+                new Caller(name, first(shown.headers(), proxies.uidHeaders()), groups, extra(shown.headers())));
+    }
+
+    private boolean isProxy(Credentials shown) {
+        ClientConnection connection = shown.connection();
+        X509Certificate certificate = shown.certificate();
+        return connection != null
+                && certificate != null
+                && connection.secondsLeft() >= 0
+                && (proxies.names().isEmpty() || proxies.names().contains(X509Authenticator.commonName(certificate)))
+                && connection.isSignedBy(proxies.authorities());
+    }
+
+    private static String first(HttpHeaders headers, List<String> names) {
+        return names.stream()
+                .flatMap(name -> headers.getOrEmpty(name).stream())
+                .map(String::strip)
+                .filter(value -> !value.isEmpty())
+                .findFirst()
+                .orElse("");
+    }
+
+    private Map<String, List<String>> extra(HttpHeaders headers) {
+        Map<String, List<String>> extra = new TreeMap<>();
+        for (String header : headers.headerNames()) {
+            for (String prefix : proxies.extraPrefixes()) {
+                if (header.length() > prefix.length() && header.regionMatches(true, 0, prefix, 0, prefix.length())) {
+                    extra.computeIfAbsent(key(header.substring(prefix.length())), key -> new ArrayList<>())
+                            .addAll(headers.getOrEmpty(header));
+                    break;
+                }
+            }
+        }
+        return extra;
+    }
+
+    /** Unescapes an extra key, which may contain characters that are not allowed in header names. */
+    private static String key(String escaped) {
+        String lower = escaped.toLowerCase(Locale.ROOT);
+        try {
+            return URLDecoder.decode(lower.replace("+", "%2B"), StandardCharsets.UTF_8);
+        } catch (IllegalArgumentException notEscaped) {
+            return lower;
+        }
+    }
+}

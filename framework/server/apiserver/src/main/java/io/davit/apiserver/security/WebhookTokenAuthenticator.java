@@ -1,0 +1,80 @@
+package io.davit.apiserver.security;
+
+import io.davit.apiserver.webhook.ReviewClient;
+import io.davit.apiserver.webhook.WebhookTarget;
+import io.davit.model.json.Json;
+import io.davit.registry.request.Caller;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * Authenticates bearer tokens by sending a {@code TokenReview} to a webhook.
+ *
+ * @see <a
+ *     href="https://kubernetes.io/docs/reference/access-authn-authz/authentication/#webhook-token-authentication">Webhook
+ *     Token Authentication</a>
+ */
+public final class WebhookTokenAuthenticator implements Authenticator, AutoCloseable {
+
+    private static final Duration PATIENCE = Duration.ofSeconds(10);
+
+    private final String version;
+    private final ReviewClient client;
+
+    /**
+     * @param version the version of {@code authentication.k8s.io} that the webhook accepts
+     */
+    public WebhookTokenAuthenticator(WebhookTarget target, String version) {
+        this.version = "authentication.k8s.io/" + version;
+        this.client = new ReviewClient(target, PATIENCE);
+    }
+
+    @Override
+    public boolean waits(Credentials shown) {
+        return !shown.token().isEmpty();
+    }
+
+    @Override
+    public @Nullable Identity identify(Credentials shown) {
+        if (shown.token().isEmpty()) {
+            return null;
+        }
+        JsonNode status = client.status(review(shown));
+        JsonNode user = status.path("user");
+        String name = user.path("username").asString("");
+        if (!status.path("authenticated").asBoolean(false) || name.isEmpty()) {
+            return null;
+        }
+        Map<String, List<String>> extra = new TreeMap<>();
+        user.path("extra").properties().forEach(each -> extra.put(each.getKey(), texts(each.getValue())));
+        Caller caller = new Caller(name, user.path("uid").asString(""), texts(user.path("groups")), extra);
+        List<String> audiences = texts(status.path("audiences"));
+        return audiences.isEmpty() ? Identity.of(caller) : new Identity(caller, audiences);
+    }
+
+    @Override
+    public void close() {
+        client.close();
+    }
+
+    private ObjectNode review(Credentials shown) {
+        ObjectNode review = Json.object().put("apiVersion", version).put("kind", "TokenReview");
+        ObjectNode spec = review.putObject("spec").put("token", shown.token());
+        ArrayNode audiences = spec.putArray("audiences");
+        shown.audiences().forEach(audiences::add);
+        return review;
+    }
+
+    private static List<String> texts(JsonNode list) {
+        List<String> texts = new ArrayList<>();
+        list.forEach(each -> texts.add(each.asString("")));
+        return texts;
+    }
+}

@@ -1,0 +1,72 @@
+package io.davit.apiserver.security;
+
+import io.davit.model.name.DistinguishedName;
+import io.davit.pki.PinnedCertificate;
+import io.davit.registry.metrics.Distribution;
+import io.davit.registry.metrics.Metrics;
+import io.davit.registry.request.Caller;
+import java.security.cert.X509Certificate;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+import javax.security.auth.x500.X500Principal;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Authenticates X.509 client certificates. The common name is the user name, the organizations are the groups, and the
+ * fingerprint identifies the credential in audit events.
+ */
+public final class X509Authenticator implements Authenticator {
+
+    private static final String CREDENTIAL = "authentication.kubernetes.io/credential-id";
+
+    private static final Distribution EXPIRATION = Metrics.CLIENT_CERTIFICATE_EXPIRATION.with();
+
+    private final @Nullable Supplier<List<X509Certificate>> authorities;
+
+    /** Creates an authenticator for a server whose TLS layer only accepts certificates of client CAs. */
+    public X509Authenticator() {
+        this.authorities = null;
+    }
+
+    /**
+     * @param authorities the client CAs; certificates of other CAs belong to proxies
+     */
+    public X509Authenticator(Supplier<List<X509Certificate>> authorities) {
+        this.authorities = authorities;
+    }
+
+    @Override
+    public @Nullable Identity identify(Credentials shown) {
+        ClientConnection connection = shown.connection();
+        Identity certified = connection == null ? null : connection.certified();
+        if (connection == null
+                || certified == null
+                || (authorities != null && !connection.isSignedBy(authorities.get()))) {
+            return null;
+        }
+        long secondsLeft = connection.secondsLeft();
+        EXPIRATION.add(secondsLeft);
+        // a connection may outlive its certificate
+        return secondsLeft < 0 ? null : certified;
+    }
+
+    static String commonName(X509Certificate certificate) {
+        Identity owner = owner(certificate);
+        return owner == null ? "" : owner.caller().name();
+    }
+
+    /** Returns null if the certificate names no user. */
+    static @Nullable Identity owner(X509Certificate certificate) {
+        X500Principal subject = certificate.getSubjectX500Principal();
+        String name = DistinguishedName.values(subject, "CN").stream().reduce("", (first, last) -> last);
+        List<String> groups = DistinguishedName.values(subject, "O");
+        return name.isEmpty()
+                ? null
+                : Identity.of(new Caller(
+                        name,
+                        "",
+                        groups,
+                        Map.of(CREDENTIAL, List.of("X509SHA256=" + PinnedCertificate.fingerprint(certificate)))));
+    }
+}

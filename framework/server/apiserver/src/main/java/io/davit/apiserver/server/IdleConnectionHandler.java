@@ -1,0 +1,44 @@
+package io.davit.apiserver.server;
+
+import io.davit.apiserver.endpoint.RequestBodies;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.handler.codec.http2.Http2FrameCodec;
+import io.netty.handler.timeout.IdleStateEvent;
+import io.netty.handler.timeout.IdleStateHandler;
+import java.time.Duration;
+import java.util.concurrent.TimeUnit;
+import reactor.netty.channel.ChannelOperations;
+
+/**
+ * Closes idle connections that have no response in progress. A quiet watch keeps its connection open; a stalled request
+ * body does not.
+ */
+public final class IdleConnectionHandler extends IdleStateHandler {
+
+    /**
+     * Longer than the keep-alive timeout of common clients, so that the client closes first and never writes to a
+     * closing connection.
+     */
+    public static final Duration USUAL = Duration.ofMinutes(10);
+
+    public IdleConnectionHandler(Duration longest) {
+        super(0, 0, longest.toMillis(), TimeUnit.MILLISECONDS);
+    }
+
+    @Override
+    @SuppressWarnings("FutureReturnValueIgnored") // the close future is not needed
+    protected void channelIdle(ChannelHandlerContext context, IdleStateEvent event) {
+        if (!isAnswering(context)) {
+            context.channel().close();
+        }
+    }
+
+    private static boolean isAnswering(ChannelHandlerContext context) {
+        Http2FrameCodec http2 = context.pipeline().get(Http2FrameCodec.class);
+        return http2 == null
+                ? ChannelOperations.get(context.channel()) != null
+                        && !Boolean.TRUE.equals(
+                                context.channel().attr(RequestBodies.AWAITED).get())
+                : http2.connection().numActiveStreams() > 0;
+    }
+}

@@ -1,0 +1,48 @@
+package io.davit.apiserver.server;
+
+import io.davit.apiserver.endpoint.ApiRequest;
+import io.netty.channel.ChannelHandler;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.handler.codec.http.HttpRequest;
+import io.netty.handler.codec.http2.Http2Headers;
+import io.netty.handler.codec.http2.Http2HeadersFrame;
+
+/**
+ * Moves the raw request target to an internal header that clients cannot set. This is needed because {@code
+ * java.net.URI} rejects targets that Kubernetes serves, such as a query with an invalid escape.
+ */
+@ChannelHandler.Sharable
+final class RequestTargetHandler extends ChannelInboundHandlerAdapter {
+
+    static final RequestTargetHandler HANDLER = new RequestTargetHandler();
+
+    private static final String NAME = "davit.requestTarget";
+
+    private RequestTargetHandler() {}
+
+    /** Inserts this handler before the one that reads requests, whose name differs between HTTP/1.1 and HTTP/2. */
+    static void addBefore(ChannelHandlerContext reader) {
+        reader.pipeline().addBefore(reader.name(), NAME, HANDLER);
+    }
+
+    @Override
+    public void channelRead(ChannelHandlerContext context, Object message) {
+        if (message instanceof HttpRequest request) {
+            request.headers().set(ApiRequest.TARGET, request.uri());
+            request.setUri("/");
+        } else if (message instanceof Http2HeadersFrame frame) {
+            setAside(frame.headers());
+        }
+        context.fireChannelRead(message);
+    }
+
+    private static void setAside(Http2Headers headers) {
+        CharSequence target = headers.path();
+        headers.remove(ApiRequest.TARGET);
+        if (target != null) {
+            headers.set(ApiRequest.TARGET, target);
+            headers.path("/");
+        }
+    }
+}

@@ -1,0 +1,31 @@
+package io.davit.apiserver.watch;
+
+import java.time.Duration;
+
+/**
+ * Rate-limits the flushes of one watch, so that the events of a busy resource are batched. Each flush wakes four
+ * threads on its way to the reader, which costs nearly a third as much as the write that caused it. A mostly quiet
+ * watch is never delayed. Not thread-safe.
+ */
+final class FlushRateLimiter {
+
+    /** The maximum delay, which is also the flush interval of a constantly busy watch. */
+    static final long INTERVAL = Duration.ofMillis(8).toNanos();
+
+    /** The number of flushes allowed without delay. */
+    static final int BURST = 50;
+
+    /** The time at which all flushes so far would have finished at the steady rate. */
+    private long paidUntil;
+
+    FlushRateLimiter(long now) {
+        this.paidUntil = now;
+    }
+
+    /** Counts a flush and returns its delay in nanoseconds. */
+    long take(long now) {
+        long debt = Math.clamp(paidUntil - now, 0, BURST * INTERVAL);
+        paidUntil = now + debt + INTERVAL;
+        return Math.max(0, debt - (BURST - 1) * INTERVAL);
+    }
+}

@@ -1,0 +1,104 @@
+package io.davit.apiserver.watch;
+
+import io.davit.apiserver.negotiation.Encoding;
+import io.davit.apiserver.negotiation.ResponseSerializer;
+import io.davit.apiserver.status.Statuses;
+import io.davit.apiserver.transform.ObjectVersions;
+import io.davit.apiserver.transform.Transformer;
+import io.davit.kinds.protobuf.Protobuf;
+import io.davit.model.error.ApiException;
+import io.davit.model.json.Json;
+import io.davit.registry.resource.ServedVersion;
+import io.davit.registry.watchcache.CacheEvent;
+import io.davit.registry.watchcache.CachedObject;
+import io.davit.registry.watchcache.StoredJson;
+import java.io.ByteArrayOutputStream;
+import java.nio.charset.StandardCharsets;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * Encodes the events of one watch as Tables, metadata or protobuf. Only the first Table includes the column
+ * definitions. Errors are not transformed.
+ */
+public final class TransformingWatchEncoder implements WatchEncoder {
+
+    private static final int FRAME = 128;
+
+    private final ServedVersion served;
+    private final Encoding encoding;
+    private final Transformer transformer;
+    private final @Nullable String beforeMetadata;
+    private boolean begun;
+
+    public TransformingWatchEncoder(ServedVersion served, Encoding encoding, Transformer transformer) {
+        this.served = served;
+        this.encoding = encoding;
+        this.transformer = transformer;
+        this.beforeMetadata = transformer.beforeMetadata();
+    }
+
+    @Override
+    public byte[] event(String type, CachedObject object) {
+        byte[] json = served.current().bytes(object);
+        if (encoding == Encoding.PROTOBUF && transformer.changesNothing()) {
+            return Protobuf.watchFrame(type, json);
+        }
+        return encoding != Encoding.PROTOBUF
+                        && beforeMetadata != null
+                        && served.current().showsAsStored(object)
+                ? metadataLine(type, json)
+                : frame(type, ObjectVersions.of(served, object, json));
+    }
+
+    @Override
+    public byte[] event(String type, CachedObject object, CacheEvent from) {
+        return transformer.makesTables()
+                ? event(type, object)
+                : from.frame(
+                        new Shared(served.current().codec().view(), type, encoding, beforeMetadata),
+                        () -> event(type, object));
+    }
+
+    private record Shared(
+            Object view,
+            String type,
+            Encoding encoding,
+            @Nullable String beforeMetadata) {}
+
+    /** Copies the metadata without parsing it, because the garbage collector watches the metadata of every object. */
+    private byte[] metadataLine(String type, byte[] stored) {
+        ByteArrayOutputStream line = new ByteArrayOutputStream(stored.length + FRAME);
+        line.writeBytes(
+                ("{\"type\":\"" + type + "\",\"object\":" + beforeMetadata).getBytes(StandardCharsets.US_ASCII));
+        line.writeBytes(StoredJson.metadata(stored));
+        line.writeBytes("}}\n".getBytes(StandardCharsets.US_ASCII));
+        return line.toByteArray();
+    }
+
+    @Override
+    public byte[] bookmark(long revision, boolean initialEventsEnd) {
+        ObjectNode object = WatchEncoder.bookmarkObject(served, revision, initialEventsEnd);
+        return frame("BOOKMARK", new ObjectVersions(object, object));
+    }
+
+    @Override
+    public byte[] error(ApiException refusal) {
+        return line("ERROR", Statuses.of(refusal));
+    }
+
+    private byte[] frame(String type, ObjectVersions object) {
+        ObjectNode document = transformer.event(object, !begun);
+        begun = true;
+        return line(type, document);
+    }
+
+    private byte[] line(String type, ObjectNode object) {
+        if (encoding == Encoding.PROTOBUF) {
+            return Protobuf.watchFrame(type, Json.bytes(object));
+        }
+        ObjectNode event = Json.object().put("type", type);
+        event.set("object", object);
+        return ResponseSerializer.line(Json.bytes(event));
+    }
+}

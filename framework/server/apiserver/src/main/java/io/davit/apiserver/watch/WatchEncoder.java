@@ -1,0 +1,87 @@
+package io.davit.apiserver.watch;
+
+import io.davit.apiserver.status.Statuses;
+import io.davit.model.error.ApiException;
+import io.davit.model.json.Json;
+import io.davit.registry.resource.ServedVersion;
+import io.davit.registry.watchcache.CacheEvent;
+import io.davit.registry.watchcache.CachedObject;
+import java.nio.charset.StandardCharsets;
+import tools.jackson.databind.node.ObjectNode;
+
+/** Encodes the events of one watch as frames. JSON frames end with a newline. */
+public interface WatchEncoder {
+
+    /** {@code type} is ADDED, MODIFIED or DELETED. */
+    byte[] event(String type, CachedObject object);
+
+    /** Returns a frame that watchers may share, encoded once per event and type. */
+    default byte[] event(String type, CachedObject object, CacheEvent from) {
+        return event(type, object);
+    }
+
+    /**
+     * @param initialEventsEnd whether the bookmark marks the end of the initial events
+     */
+    byte[] bookmark(long revision, boolean initialEventsEnd);
+
+    byte[] error(ApiException refusal);
+
+    /** Returns an encoder for untransformed JSON objects. */
+    static WatchEncoder json(ServedVersion served) {
+        return new JsonFrames(served);
+    }
+
+    /** Returns the object of a bookmark event, which carries the resourceVersion. */
+    static ObjectNode bookmarkObject(ServedVersion served, long revision, boolean initialEventsEnd) {
+        ObjectNode object = Json.object()
+                .put("kind", served.definition().kind().kind())
+                .put("apiVersion", served.definition().groupVersion().toString());
+        ObjectNode metadata = object.putObject("metadata").put("resourceVersion", Long.toString(revision));
+        if (initialEventsEnd) {
+            metadata.putObject("annotations").put("k8s.io/initial-events-end", "true");
+        }
+        return object;
+    }
+
+    /** Plain JSON. */
+    record JsonFrames(ServedVersion served) implements WatchEncoder {
+
+        @Override
+        public byte[] event(String type, CachedObject object) {
+            byte[] json = served.current().bytes(object);
+            byte[] head = ("{\"type\":\"" + type + "\",\"object\":").getBytes(StandardCharsets.US_ASCII);
+            byte[] frame = new byte[head.length + json.length + 2];
+            System.arraycopy(head, 0, frame, 0, head.length);
+            System.arraycopy(json, 0, frame, head.length, json.length);
+            frame[frame.length - 2] = '}';
+            frame[frame.length - 1] = '\n';
+            return frame;
+        }
+
+        @Override
+        public byte[] event(String type, CachedObject object, CacheEvent from) {
+            return from.frame(new Shared(served.current().codec().view(), type), () -> event(type, object));
+        }
+
+        @Override
+        public byte[] bookmark(long revision, boolean initialEventsEnd) {
+            ObjectNode object = bookmarkObject(served, revision, initialEventsEnd);
+            return line(Json.object().put("type", "BOOKMARK").set("object", object));
+        }
+
+        @Override
+        public byte[] error(ApiException refusal) {
+            return line(Json.object().put("type", "ERROR").set("object", Statuses.of(refusal)));
+        }
+
+        private static byte[] line(tools.jackson.databind.JsonNode tree) {
+            byte[] json = Json.bytes(tree);
+            byte[] line = java.util.Arrays.copyOf(json, json.length + 1);
+            line[json.length] = '\n';
+            return line;
+        }
+
+        private record Shared(Object view, String type) {}
+    }
+}

@@ -1,0 +1,131 @@
+package io.davit.apiserver.webhook;
+
+import io.netty.util.HashedWheelTimer;
+import io.netty.util.Timeout;
+import io.netty.util.TimerTask;
+import io.netty.util.concurrent.DefaultThreadFactory;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import org.apache.hc.core5.http.ClassicHttpRequest;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Sends requests over pooled connections. The calling thread does the I/O, which avoids waking an event loop and then
+ * the caller for each request.
+ */
+final class ConnectionPool implements AutoCloseable {
+
+    private static final Duration LONGEST_IDLE = Duration.ofSeconds(60);
+
+    private record Idle(HttpsConnection connection, Timeout expiry) {}
+
+    /** Scheduling a deadline on this timer wakes no thread. The timer's thread starts on first use. */
+    private final HashedWheelTimer timer = new HashedWheelTimer(new DefaultThreadFactory("webhook-deadlines", true));
+
+    /** Ordered most recently used first, so that the extra connections of a burst expire. */
+    private final Map<HttpsConnection.Route, Deque<Idle>> idle = new HashMap<>();
+
+    private boolean closed;
+
+    /**
+     * Sends a request. It may be sent twice, because a pooled connection that the server has closed only fails on use.
+     *
+     * @throws TimeoutException if the complete response does not arrive in time
+     */
+    WebhookHttpResponse send(HttpsConnection.Route route, ClassicHttpRequest request, Duration timeout)
+            throws IOException, TimeoutException {
+        long deadline = System.nanoTime() + timeout.toNanos();
+        HttpsConnection kept = take(route);
+        if (kept != null) {
+            try {
+                return send(kept, request, deadline);
+            } catch (IOException e) {
+                if (kept.hasAnswered()) {
+                    throw e;
+                }
+            }
+        }
+        return send(new HttpsConnection(route), request, deadline);
+    }
+
+    private WebhookHttpResponse send(HttpsConnection connection, ClassicHttpRequest request, long deadline)
+            throws IOException, TimeoutException {
+        Timeout abort = closeAt(deadline, connection);
+        boolean reusable = false;
+        try {
+            WebhookHttpResponse answer = connection.send(request);
+            reusable = connection.isReusable();
+            return answer;
+        } catch (IOException e) {
+            if (abort.isExpired()) {
+                throw new TimeoutException();
+            }
+            throw e;
+        } finally {
+            if (!(abort.cancel() && reusable && keep(connection))) {
+                connection.close();
+            }
+        }
+    }
+
+    private synchronized Timeout closeAt(long deadline, HttpsConnection connection) throws IOException {
+        if (closed) {
+            connection.close();
+            throw new IOException("the API server is stopping");
+        }
+        return timer.newTimeout(
+                (Closing) over -> connection.close(), deadline - System.nanoTime(), TimeUnit.NANOSECONDS);
+    }
+
+    private synchronized @Nullable HttpsConnection take(HttpsConnection.Route route) {
+        Deque<Idle> kept = idle.get(route);
+        if (kept == null) {
+            return null;
+        }
+        Idle last = kept.removeFirst();
+        if (kept.isEmpty()) {
+            idle.remove(route);
+        }
+        return last.expiry().cancel() ? last.connection() : null;
+    }
+
+    private synchronized boolean keep(HttpsConnection connection) {
+        if (!closed) {
+            Timeout expiry =
+                    timer.newTimeout((Closing) over -> expire(connection), LONGEST_IDLE.toSeconds(), TimeUnit.SECONDS);
+            idle.computeIfAbsent(connection.route(), any -> new ArrayDeque<>()).addFirst(new Idle(connection, expiry));
+        }
+        return !closed;
+    }
+
+    private synchronized void expire(HttpsConnection connection) {
+        connection.close();
+        idle.computeIfPresent(connection.route(), (route, kept) -> {
+            kept.removeIf(each -> each.connection() == connection);
+            return kept.isEmpty() ? null : kept;
+        });
+    }
+
+    /** Closes all connections, including those that are in use. */
+    @Override
+    public void close() {
+        synchronized (this) {
+            closed = true;
+        }
+        for (Timeout pending : timer.stop()) {
+            ((Closing) pending.task()).run(pending);
+        }
+    }
+
+    /** A timer task that closes a connection. */
+    private interface Closing extends TimerTask {
+        @Override
+        void run(Timeout timeout);
+    }
+}

@@ -1,0 +1,94 @@
+package io.davit.apiserver;
+
+import io.davit.pki.ClientTls;
+import io.davit.pki.HostNames;
+import io.davit.pki.Keyring;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.InetAddress;
+import java.net.Socket;
+import java.nio.charset.StandardCharsets;
+import java.security.cert.X509Certificate;
+import java.time.Clock;
+import java.util.List;
+import java.util.Locale;
+import javax.net.ssl.SSLServerSocket;
+
+/** An extension API server without resources. Connections that change their protocol get back what they send. */
+final class EchoExtensionServer implements AutoCloseable {
+
+    private static final String NOTHING =
+            "{\"kind\": \"APIResourceList\", \"groupVersion\": \"weather.example.com/v1\", \"resources\": []}";
+
+    private final SSLServerSocket listening;
+    private volatile String upgraded = "";
+
+    /** @param ofClients signs the certificates of those who may come */
+    EchoExtensionServer(X509Certificate ofClients) throws IOException {
+        Keyring keyring = Keyring.inMemory(HostNames.of(List.of("localhost")), Clock.systemUTC());
+        listening = (SSLServerSocket) ClientTls.trusting(List.of(ofClients), keyring.serving())
+                .getServerSocketFactory()
+                .createServerSocket(0, 10, InetAddress.getLoopbackAddress());
+        listening.setNeedClientAuth(true);
+        Thread.ofVirtual().start(this::accept);
+    }
+
+    int port() {
+        return listening.getLocalPort();
+    }
+
+    /** The head of the last request for another protocol. */
+    String upgraded() {
+        return upgraded;
+    }
+
+    private void accept() {
+        while (!listening.isClosed()) {
+            try {
+                Socket client = listening.accept();
+                Thread.ofVirtual().start(() -> serve(client));
+            } catch (IOException e) {
+                // it is closed
+            }
+        }
+    }
+
+    private void serve(Socket client) {
+        try (client) {
+            String head = head(client.getInputStream());
+            if (head.toLowerCase(Locale.ROOT).contains("upgrade: echo")) {
+                upgraded = head;
+                say(client, "HTTP/1.1 101 Switching Protocols\r\nConnection: Upgrade\r\nUpgrade: echo\r\n\r\n");
+                client.getInputStream().transferTo(client.getOutputStream());
+            } else {
+                say(
+                        client,
+                        "HTTP/1.1 200 OK\r\nContent-Type: application/json\r\nConnection: close\r\nContent-Length: %d\r\n\r\n%s"
+                                .formatted(NOTHING.length(), NOTHING));
+            }
+        } catch (IOException e) {
+            // the client is gone
+        }
+    }
+
+    private static void say(Socket client, String text) throws IOException {
+        client.getOutputStream().write(text.getBytes(StandardCharsets.US_ASCII));
+    }
+
+    /** Everything up to an empty line. */
+    static String head(InputStream in) throws IOException {
+        StringBuilder head = new StringBuilder();
+        for (int next = in.read(); next >= 0; next = in.read()) {
+            head.append((char) next);
+            if (head.indexOf("\r\n\r\n") >= 0) {
+                break;
+            }
+        }
+        return head.toString();
+    }
+
+    @Override
+    public void close() throws IOException {
+        listening.close();
+    }
+}

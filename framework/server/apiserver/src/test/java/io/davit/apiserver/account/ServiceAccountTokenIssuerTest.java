@@ -1,0 +1,196 @@
+package io.davit.apiserver.account;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.nimbusds.jose.JWSAlgorithm;
+import com.nimbusds.jose.JWSHeader;
+import com.nimbusds.jose.JWSObject;
+import com.nimbusds.jose.Payload;
+import com.nimbusds.jose.PlainObject;
+import com.nimbusds.jose.crypto.MACSigner;
+import io.davit.model.GroupVersionResource;
+import io.davit.model.json.Json;
+import io.davit.pki.HostNames;
+import io.davit.pki.Keyring;
+import io.davit.registry.Registry;
+import io.davit.registry.request.Caller;
+import io.davit.registry.request.ResourceTarget;
+import io.davit.registry.resource.Body;
+import io.davit.registry.subresource.TokenSubresource;
+import io.davit.registry.write.DeleteRequest;
+import io.davit.registry.write.Precondition;
+import io.davit.registry.write.WriteOptions;
+import io.davit.storage.memory.MemoryStore;
+import java.nio.charset.StandardCharsets;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.time.ZoneOffset;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import tools.jackson.databind.node.ObjectNode;
+
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class ServiceAccountTokenIssuerTest {
+
+    private static final List<String> HERE = List.of(TokenSubresource.API_SERVER);
+    private static final Instant START = Instant.parse("2026-01-02T03:04:05Z");
+
+    private volatile Duration later = Duration.ZERO;
+    private final Clock clock = ((InstantSource) () -> START.plus(later)).withZone(ZoneOffset.UTC);
+    private final Registry registry = Registry.open(MemoryStore.create(), clock);
+    private final Keyring keyring = Keyring.inMemory(HostNames.ofApiServer("10.0.0.1"), clock);
+    private final ServiceAccountTokenIssuer tokens =
+            new ServiceAccountTokenIssuer(keyring.accountKeys(), registry.catalog(), clock);
+
+    @AfterAll
+    void close() {
+        registry.close();
+    }
+
+    @Test
+    void standsForItsAccount() {
+        create("serviceaccounts", "robot", "{}");
+
+        Caller caller = Objects.requireNonNull(caller(token("robot", "{}")));
+
+        assertThat(caller.name()).isEqualTo("system:serviceaccount:default:robot");
+        assertThat(caller.extra().get("authentication.kubernetes.io/credential-id"))
+                .singleElement()
+                .asString()
+                .startsWith("JTI=");
+    }
+
+    @Test
+    void endsWithItsTime() {
+        create("serviceaccounts", "hasty", "{}");
+        String token = token("hasty", "{\"expirationSeconds\":600}");
+        try {
+            later = Duration.ofSeconds(630);
+            assertThat(caller(token)).as("clocks may differ by a minute").isNotNull();
+            later = Duration.ofSeconds(661);
+            assertThat(rejection(token)).isEqualTo("service account token has expired");
+        } finally {
+            later = Duration.ZERO;
+        }
+    }
+
+    @Test
+    void endsWithItsAccountEvenIfThereIsAnotherOfThatName() {
+        create("serviceaccounts", "again", "{}");
+        String token = token("again", "{}");
+        delete("serviceaccounts", "again");
+        assertThat(rejection(token)).isEqualTo("serviceaccounts \"again\" not found");
+        create("serviceaccounts", "again", "{}");
+        assertThat(rejection(token)).matches("service account UID \\(.+\\) does not match claim \\(.+\\)");
+    }
+
+    @Test
+    void endsWithWhatItIsBoundTo() {
+        create("serviceaccounts", "bound", "{}");
+        create("secrets", "s", "{}");
+        String token =
+                token("bound", "{\"boundObjectRef\":{\"apiVersion\":\"v1\",\"kind\":\"Secret\",\"name\":\"s\"}}");
+        assertThat(caller(token)).isNotNull();
+        delete("secrets", "s");
+        assertThat(rejection(token)).isEqualTo("service account token has been invalidated");
+    }
+
+    @Test
+    void isRefusedWhileItsSecretIsMarked() {
+        create("serviceaccounts", "idle", "{}");
+        create(
+                "secrets",
+                "old",
+                "{\"metadata\":{\"labels\":{\"kubernetes.io/legacy-token-invalid-since\":\"2026-01-01\"}}}");
+
+        assertThat(caller(token(
+                        "idle", "{\"boundObjectRef\":{\"apiVersion\":\"v1\",\"kind\":\"Secret\",\"name\":\"old\"}}")))
+                .isNull();
+    }
+
+    @Test
+    void isForItsAudiencesOnly() {
+        create("serviceaccounts", "abroad", "{}");
+        ServiceAccountToken token = read(token("abroad", "{\"audiences\":[\"vault\"]}"));
+
+        assertThat(rejection(token))
+                .isEqualTo(
+                        "token audiences [\"vault\"] is invalid for the target audiences [\"https://kubernetes.default.svc\"]");
+        assertThat(tokens.caller(token, List.of("vault"), _ -> {})).isNotNull();
+    }
+
+    @Test
+    void refusesWhatItHasNotSigned() throws Exception {
+        create("serviceaccounts", "forged", "{}");
+        String token = token("forged", "{}");
+        Payload payload = JWSObject.parse(token).getPayload();
+        JWSObject withPublicKey = new JWSObject(new JWSHeader(JWSAlgorithm.HS256), payload);
+        withPublicKey.sign(
+                new MACSigner(keyring.accountKeys().trusted().getFirst().getEncoded()));
+        Keyring other = Keyring.inMemory(HostNames.ofApiServer("10.0.0.1"), clock);
+
+        assertThat(tokens.read(withPublicKey.serialize())).isNull();
+        assertThat(tokens.read(new PlainObject(payload).serialize())).isNull();
+        assertThat(tokens.read(token + "x")).isNull();
+        assertThat(tokens.read("secret")).isNull();
+        assertThat(new ServiceAccountTokenIssuer(other.accountKeys(), registry.catalog(), clock).read(token))
+                .isNull();
+    }
+
+    private String rejection(String token) {
+        return rejection(read(token));
+    }
+
+    private String rejection(ServiceAccountToken token) {
+        StringBuilder reason = new StringBuilder();
+        assertThat(tokens.caller(token, HERE, reason::append)).isNull();
+        return reason.toString();
+    }
+
+    private ServiceAccountToken read(String token) {
+        return Objects.requireNonNull(tokens.read(token));
+    }
+
+    private @Nullable Caller caller(String token) {
+        return tokens.caller(read(token), HERE, _ -> {});
+    }
+
+    private String token(String account, String spec) {
+        ObjectNode request = Json.object();
+        request.set("spec", Json.parse(spec));
+        ResourceTarget target =
+                new ResourceTarget(target("serviceaccounts", account).served(), "default", account, "token");
+        return registry.tokenRequests(tokens)
+                .create(target, Body.of(request), WriteOptions.system())
+                .path("status")
+                .path("token")
+                .asString("");
+    }
+
+    private void create(String resource, String name, String object) {
+        ObjectNode made = Json.parseObject(object.getBytes(StandardCharsets.UTF_8));
+        made.withObjectProperty("metadata").put("name", name);
+        registry.writer().create(target(resource, ""), Body.of(made), WriteOptions.system());
+    }
+
+    private void delete(String resource, String name) {
+        registry.deleter()
+                .delete(
+                        target(resource, name),
+                        new DeleteRequest(null, null, Precondition.NONE),
+                        WriteOptions.system());
+    }
+
+    private ResourceTarget target(String resource, String name) {
+        return ResourceTarget.of(
+                Objects.requireNonNull(registry.catalog().find(new GroupVersionResource("", "v1", resource))),
+                "default",
+                name);
+    }
+}

@@ -1,0 +1,45 @@
+package io.davit.apiserver.flowcontrol;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+
+class SeatLimitsTest {
+
+    @Test
+    void seatsFollowTheShares() {
+        assertThat(SeatLimits.of(level(40, 25, null), 600, 245)).isEqualTo(new SeatLimits(98, 73, 698));
+        assertThat(SeatLimits.of(level(5, 0, 50), 600, 245)).isEqualTo(new SeatLimits(13, 13, 20));
+        assertThat(SeatLimits.of(level(0, 0, 0), 600, 245)).isEqualTo(new SeatLimits(0, 0, 0));
+    }
+
+    @Test
+    void whatOneDoesNotNeedAnotherMayHave() {
+        List<SeatLimits> shares = List.of(new SeatLimits(50, 10, 100), new SeatLimits(50, 25, 100));
+
+        assertThat(SeatLimits.divide(shares, new int[] {0, 90}, new double[] {0, 90}))
+                .containsExactly(10, 90);
+    }
+
+    @Test
+    void seatsComeBackWhenTheirOwnerNeedsThem() {
+        List<SeatLimits> shares = List.of(new SeatLimits(50, 10, 100), new SeatLimits(50, 25, 100));
+
+        assertThat(SeatLimits.divide(shares, new int[] {60, 90}, new double[] {60, 90}))
+                .containsExactly(50, 50);
+    }
+
+    @Test
+    void nobodyBorrowsMoreThanAllowed() {
+        List<SeatLimits> shares = List.of(new SeatLimits(50, 10, 100), new SeatLimits(50, 25, 60));
+
+        assertThat(SeatLimits.divide(shares, new int[] {0, 90}, new double[] {0, 90}))
+                .containsExactly(40, 60);
+    }
+
+    private static PriorityLevelSpec level(int shares, int lendable, @Nullable Integer borrowing) {
+        return new PriorityLevelSpec("x", "", false, shares, lendable, borrowing, 0, 0, 0);
+    }
+}

@@ -1,0 +1,226 @@
+package io.davit.apiserver.jwt;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.davit.apiserver.configuration.ConfigurationException;
+import io.davit.apiserver.review.TokenReviewer.Owner;
+import io.davit.apiserver.security.UnionAuthenticator;
+import io.davit.await.Await;
+import io.davit.model.json.Json;
+import io.davit.registry.request.Caller;
+import java.nio.charset.StandardCharsets;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.node.ObjectNode;
+
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class ReloadingJwtAuthenticatorTest {
+
+    private static final Duration SOON = Duration.ofMillis(20);
+
+    private TestIssuer issuer;
+
+    @BeforeAll
+    void start() throws Exception {
+        issuer = new TestIssuer();
+    }
+
+    @AfterAll
+    void stop() {
+        issuer.close();
+    }
+
+    @Test
+    void claimsBecomeAUser() {
+        ObjectNode entry = with("""
+                {"claimMappings": {"username": {"claim": "sub", "prefix": "acme:"}, "groups": {"claim": "roles", "prefix": "acme:"},
+                 "uid": {"claim": "id"}, "extra": [{"key": "acme.io/tenant", "valueExpression": "claims.tenant"},
+                  {"key": "acme.io/none", "valueExpression": "claims.?nothing.orValue('')"}]}}
+                """);
+        Caller user = Objects.requireNonNull(
+                user(entry, "{\"roles\": [\"dev\", \"ops\"], \"id\": \"7\", \"tenant\": \"north\"}"));
+
+        assertThat(user.name()).isEqualTo("acme:olga");
+        assertThat(user.uid()).isEqualTo("7");
+        assertThat(user.groups()).containsExactly("acme:dev", "acme:ops", "system:authenticated");
+        assertThat(user.extra()).isEqualTo(Map.of("acme.io/tenant", List.of("north")));
+    }
+
+    @Test
+    void expressionsMayMapAndRefuse() {
+        ObjectNode entry = with("""
+                {"claimMappings": {"username": {"expression": "claims.sub + '@' + claims.realm"},
+                  "groups": {"expression": "claims.roles.split(',').map(r, 'r:' + r)"}},
+                 "claimValidationRules": [{"claim": "hd", "requiredValue": "acme"},
+                  {"expression": "claims.exp - claims.iat < 90", "message": "too long a life"}],
+                 "userValidationRules": [{"expression": "!user.username.startsWith('system:')"},
+                  {"expression": "user.groups.all(g, g != 'r:root')"}]}
+                """);
+        long now = Clock.systemUTC().instant().getEpochSecond();
+        String good = "{\"realm\": \"north\", \"roles\": \"a,b\", \"hd\": \"acme\", \"iat\": " + now + "}";
+
+        assertThat(user(entry, good)).isNotNull().extracting(Caller::name).isEqualTo("olga@north");
+        assertThat(user(entry, good)).extracting(Caller::groups).asString().contains("r:a, r:b");
+        assertThat(user(entry, good, "{\"hd\": \"other\"}")).isNull();
+        assertThat(user(entry, good, "{\"iat\": " + (now - 60) + "}")).isNull();
+        assertThat(user(entry, good, "{\"sub\": \"system:admin\"}")).isNull();
+        assertThat(user(entry, good, "{\"roles\": \"root\"}")).isNull();
+        assertThat(user(entry, "{}")).as("without the claims that are needed").isNull();
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "{\"aud\": \"other\"}",
+                "{\"exp\": 1000}",
+                "{\"exp\": null}",
+                "{\"nbf\": 99999999999}",
+                "{\"iss\": \"https://127.0.0.1:1\"}",
+                "{\"sub\": \"\"}",
+                "{\"sub\": 7}",
+            })
+    void refusesTokensForOthersOrOtherTimes(String claims) {
+        assertThat(user(issuer.entry(), claims)).isNull();
+    }
+
+    @Test
+    void anEmailAddressHasToBeVerified() {
+        ObjectNode entry = with("{\"claimMappings\": {\"username\": {\"claim\": \"email\", \"prefix\": \"\"}}}");
+
+        assertThat(user(entry, "{\"email\": \"o@acme.io\", \"email_verified\": true}"))
+                .isNotNull();
+        assertThat(user(entry, "{\"email\": \"o@acme.io\", \"email_verified\": false}"))
+                .isNull();
+    }
+
+    @Test
+    void keysAreRememberedAndRotated() {
+        try (ReloadingJwtAuthenticator users = following(() -> TestIssuer.configuration(issuer.entry()))) {
+            int before = issuer.asked();
+            assertThat(owner(users, issuer.token("{}"))).isEqualTo("olga");
+            int asked = issuer.asked();
+            assertThat(owner(users, issuer.token("{\"sub\": \"ole\"}"))).isEqualTo("ole");
+            assertThat(issuer.asked()).isEqualTo(asked);
+
+            issuer.rotate();
+            assertThat(owner(users, issuer.token("{\"sub\": \"oda\"}"))).isEqualTo("oda");
+            assertThat(owner(users, issuer.token("{\"jti\": \"2\"}"))).isEqualTo("olga");
+            assertThat(issuer.asked()).as("once more").isEqualTo(asked + asked - before);
+        }
+    }
+
+    @Test
+    void followsTheFileAndKeepsWhatWasThereWhenItIsWrong() throws Exception {
+        String[] file = {TestIssuer.configuration()};
+        try (ReloadingJwtAuthenticator users = following(() -> file[0])) {
+            assertThat(owner(users, issuer.token("{}"))).isNull();
+            assertThat(users.allowsAnonymous("/api")).isTrue();
+
+            file[0] = TestIssuer.configuration(issuer.entry())
+                    .replace(
+                            "\"jwt\"",
+                            "\"anonymous\":{\"enabled\":true,\"conditions\":[{\"path\":\"/livez\"}]},\"jwt\"");
+            await(() -> owner(users, issuer.token("{}")) != null);
+            assertThat(users.allowsAnonymous("/livez")).isTrue();
+            assertThat(users.allowsAnonymous("/api")).isFalse();
+
+            file[0] = "kind: Nonsense";
+            Thread.sleep(SOON.multipliedBy(4));
+            assertThat(owner(users, issuer.token("{}"))).isEqualTo("olga");
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '`',
+            value = {
+                "{\"issuer\": {\"url\": \"http://i\"}} | jwt[0].issuer.url: Invalid value: \"http://i\": URL scheme must be https",
+                "{\"issuer\": {\"url\": \"https://u:p@i\"}} | jwt[0].issuer.url: Invalid value: URL must not contain a username",
+                "{\"issuer\": {\"url\": \"https://kubernetes.default.svc\"}} | must differ from this server's service account issuer",
+                "{\"issuer\": {\"audience\": [\"x\"]}} | jwt[0].issuer.audience: Forbidden: unknown field; known fields are audience",
+                "{\"issuer\": {\"audiences\": []}} | at least one jwt[0].issuer.audiences is required",
+                "{\"issuer\": {\"audiences\": [\"a\", \"b\"]}} | audienceMatchPolicy must be MatchAny for multiple audiences",
+                "{\"issuer\": {\"audiences\": \"a\"}} | jwt[0].issuer.audiences: Invalid value: must be a list",
+                "{\"issuer\": {\"certificateAuthority\": \"/ca.pem\"}} | must contain PEM certificates, not a file name",
+                "{\"claimMappings\": {}} | jwt[0].claimMappings.username: Required value: claim or expression is required",
+                "{\"claimMappings\": {\"username\": {\"claim\": \"sub\"}}} | prefix is required when claim is set",
+                "{\"claimMappings\": {\"username\": {\"expression\": \"claims.\"}}} | jwt[0].claimMappings.username.expression: Invalid value: \"claims.\": compilation failed",
+                "{\"claimMappings\": {\"username\": {\"expression\": \"claims.email\"}}} | claims.email_verified must also be used",
+                "{\"claimValidationRules\": [{\"expression\": \"'a'\"}]} | must evaluate to bool, not string",
+                "{\"claimValidationRules\": [{}]} | jwt[0].claimValidationRules[0]: Required value: claim or expression is required",
+                "{\"userValidationRules\": [{\"expression\": \"user.name == ''\"}]} | undefined field 'name'",
+            })
+    void mistakesAreNamedWithTheirPlace(String change, String problem) {
+        assertThatThrownBy(() ->
+                        AuthenticationConfiguration.parse(TestIssuer.configuration(with(change)), Clock.systemUTC()))
+                .isInstanceOf(ConfigurationException.class)
+                .hasMessageContaining(problem)
+                .hasMessageNotContaining("\n");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "'' | the file contains no AuthenticationConfiguration",
+                "'a: [' | invalid YAML",
+                "'kind: A' | apiVersion: Unsupported value",
+                "'apiVersion: apiserver.config.k8s.io/v1' | kind: Unsupported value",
+            })
+    void whatIsNoConfigurationIsSaidToBeNone(String text, String problem) {
+        assertThatThrownBy(() -> AuthenticationConfiguration.parse(text, Clock.systemUTC()))
+                .hasMessageContaining(problem);
+    }
+
+    @Test
+    void theSameIssuerTwiceIsAMistake() {
+        assertThatThrownBy(() -> AuthenticationConfiguration.parse(
+                        TestIssuer.configuration(issuer.entry(), issuer.entry()), Clock.systemUTC()))
+                .hasMessage("jwt[1].issuer.url: Duplicate value: \"" + issuer.url() + "\"");
+    }
+
+    /** The issuer's entry; the fields of the change take the place of its own, those in {@code issuer} one by one. */
+    private ObjectNode with(String change) {
+        ObjectNode entry = issuer.entry();
+        ObjectNode changes = Json.parseObject(change.getBytes(StandardCharsets.UTF_8));
+        if (changes.remove("issuer") instanceof ObjectNode its) {
+            entry.withObjectProperty("issuer").setAll(its);
+        }
+        entry.setAll(changes);
+        return entry;
+    }
+
+    private @Nullable Caller user(ObjectNode entry, String... claims) {
+        UnionAuthenticator all = new UnionAuthenticator(
+                List.of(AuthenticationConfiguration.parse(TestIssuer.configuration(entry), Clock.systemUTC())));
+        Owner owner = all.owner(issuer.token(claims), List.of(), _ -> {});
+        return owner == null ? null : owner.caller();
+    }
+
+    private static ReloadingJwtAuthenticator following(Supplier<String> file) {
+        return ReloadingJwtAuthenticator.follow(file, Clock.systemUTC(), SOON);
+    }
+
+    private static @Nullable String owner(ReloadingJwtAuthenticator users, String token) {
+        Owner owner = new UnionAuthenticator(List.of(users)).owner(token, List.of(), _ -> {});
+        return owner == null ? null : owner.caller().name();
+    }
+
+    private static void await(Supplier<Boolean> condition) {
+        Await.atMost(Duration.ofSeconds(10)).until(condition::get);
+    }
+}

@@ -1,0 +1,53 @@
+package io.davit.apiserver.published;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.davit.await.Await;
+import io.davit.model.GroupVersionResource;
+import io.davit.model.json.Json;
+import io.davit.registry.Registry;
+import io.davit.storage.memory.MemoryStore;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
+
+class LegacyTokenTrackerTest {
+
+    private static JsonNode read(MemoryStore store, String key) {
+        return Json.parse(store.get("/registry/" + key).orElseThrow().value());
+    }
+
+    private static LegacyTokenTracker on(String day, Registry registry) {
+        return new LegacyTokenTracker(registry, Clock.fixed(Instant.parse(day + "T12:00:00Z"), ZoneOffset.UTC));
+    }
+
+    @Test
+    void notesTheDay() throws Exception {
+        try (MemoryStore store = MemoryStore.create();
+                Registry registry = Registry.open(store, Clock.systemUTC())) {
+            on("2026-01-02", registry).begin();
+            on("2026-03-04", registry).begin();
+            assertThat(read(store, "configmaps/kube-system/kube-apiserver-legacy-service-account-token-tracking")
+                            .at("/data/since")
+                            .asString())
+                    .isEqualTo("2026-01-02");
+
+            new PublishedObject(registry, new GroupVersionResource("", "v1", "secrets"), "default", "robot")
+                    .write(secret -> secret);
+            on("2026-03-04", registry).note("default", "robot");
+
+            Await.atMost(Duration.ofSeconds(10))
+                    .alias("the Secret is labeled")
+                    .until(() -> !read(store, "secrets/default/robot")
+                            .at("/metadata/labels")
+                            .isMissingNode());
+            assertThat(read(store, "secrets/default/robot")
+                            .at("/metadata/labels/kubernetes.io~1legacy-token-last-used")
+                            .asString())
+                    .isEqualTo("2026-03-04");
+        }
+    }
+}

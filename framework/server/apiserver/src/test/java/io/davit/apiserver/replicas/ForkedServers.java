@@ -1,0 +1,153 @@
+package io.davit.apiserver.replicas;
+
+import io.davit.pki.ClientTls;
+import io.davit.pki.HostNames;
+import io.davit.pki.Keyring;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReferenceArray;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Servers in processes of their own, which end without a warning. */
+final class ForkedServers implements Servers {
+
+    private final String etcd;
+    private final Path scratch;
+    private final AtomicReferenceArray<@Nullable Running> all;
+    private final HttpClient client;
+
+    private record Running(Process process, URI url) {}
+
+    /** @param etcd its members, all of which each server knows */
+    ForkedServers(int count, Path scratch, URI... etcd) {
+        this.etcd = Stream.of(etcd).map(URI::toString).collect(Collectors.joining(","));
+        this.scratch = scratch;
+        this.all = new AtomicReferenceArray<>(count);
+        Keyring keyring = Keyring.in(certificates(), HostNames.ofApiServer("10.0.0.1"), Clock.systemUTC());
+        // all processes have one directory, so nobody must have to make it there
+        keyring.frontProxy().authority();
+        keyring.accountKeys().signing();
+        this.client = HttpClient.newBuilder()
+                .sslContext(ClientTls.trusting(List.of(keyring.authority()), null))
+                .build();
+        try {
+            IntStream.range(0, count).forEach(this::start);
+        } catch (RuntimeException e) {
+            close();
+            throw e;
+        }
+    }
+
+    private Path certificates() {
+        return scratch.resolve("pki");
+    }
+
+    @Override
+    public int count() {
+        return all.length();
+    }
+
+    @Override
+    public @Nullable URI url(int number) {
+        Running running = all.get(number);
+        return running == null ? null : running.url();
+    }
+
+    @Override
+    public void start(int number) {
+        try {
+            Process process = new ProcessBuilder(
+                            Path.of(System.getProperty("java.home"), "bin", "java")
+                                    .toString(),
+                            "-XX:TieredStopAtLevel=1",
+                            "-Xmx256m",
+                            "-cp",
+                            System.getProperty("java.class.path"),
+                            ServerMain.class.getName(),
+                            etcd,
+                            certificates().toString())
+                    .redirectErrorStream(true)
+                    .start();
+            CompletableFuture<?> patience = CompletableFuture.runAsync(
+                    process::destroyForcibly, CompletableFuture.delayedExecutor(3, TimeUnit.MINUTES));
+            BufferedReader lines = process.inputReader();
+            StringBuilder said = new StringBuilder();
+            for (String line = lines.readLine(); line != null; line = lines.readLine()) {
+                if (line.startsWith(ServerMain.READY)) {
+                    patience.cancel(false);
+                    String port = line.substring(ServerMain.READY.length());
+                    all.set(number, new Running(process, URI.create("https://127.0.0.1:" + port)));
+                    // what it says later must not stop it
+                    Thread.ofVirtual().start(() -> lines.lines().forEach(any -> {}));
+                    return;
+                }
+                said.append(line).append('\n');
+            }
+            throw new IllegalStateException("server " + number + " did not start:\n" + said);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    @Override
+    public void kill(int number) {
+        Running running = all.getAndSet(number, null);
+        if (running != null) {
+            running.process().destroyForcibly().onExit().join();
+        }
+    }
+
+    /** Starts it again if it has ended by itself, as a service manager would. */
+    void startIfEnded(int number) {
+        Running running = all.get(number);
+        if (running != null && !running.process().isAlive()) {
+            start(number);
+        }
+    }
+
+    /** Stops it in its tracks: its connections stay open, and nobody answers. */
+    void freeze(int number) {
+        signal(number, "STOP");
+    }
+
+    void thaw(int number) {
+        signal(number, "CONT");
+    }
+
+    private void signal(int number, String name) {
+        Running running = Objects.requireNonNull(all.get(number), "the server is away");
+        try {
+            new ProcessBuilder(
+                            "kill", "-" + name, Long.toString(running.process().pid()))
+                    .start()
+                    .waitFor();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    @Override
+    public HttpClient client() {
+        return client;
+    }
+
+    @Override
+    public void close() {
+        IntStream.range(0, count()).forEach(this::kill);
+        client.close();
+    }
+}

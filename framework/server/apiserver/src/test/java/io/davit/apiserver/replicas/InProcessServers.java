@@ -1,0 +1,126 @@
+package io.davit.apiserver.replicas;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.davit.apiserver.DavitServer;
+import io.davit.apiserver.DavitServerOptions;
+import io.davit.apiserver.security.StaticToken;
+import io.davit.model.json.Json;
+import io.davit.pki.ClientTls;
+import io.davit.pki.HostNames;
+import io.davit.pki.Keyring;
+import io.davit.registry.request.Caller;
+import io.davit.storage.ReplicaStore;
+import io.davit.storage.Store;
+import io.davit.storage.memory.MemoryStore;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.atomic.AtomicReferenceArray;
+import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.node.ObjectNode;
+
+/** Servers on one store in memory, each of which learns a little late of what the others write. */
+final class InProcessServers implements Servers {
+
+    static final String ADMIN = "admin-token";
+    static final String ALICE = "alice-token";
+
+    private static final Duration LATEST = Duration.ofMillis(20);
+
+    private final MemoryStore shared = MemoryStore.create();
+    private final Keyring keyring = Keyring.inMemory(HostNames.ofApiServer("10.0.0.1"), Clock.systemUTC());
+    private final UnaryOperator<DavitServerOptions> settings;
+    private final AtomicReferenceArray<@Nullable Replica> replicas;
+    private final HttpClient client = HttpClient.newBuilder()
+            .sslContext(ClientTls.trusting(List.of(keyring.authority()), null))
+            .build();
+
+    private record Replica(Store store, DavitServer server) {}
+
+    InProcessServers(int count) {
+        this(count, options -> options);
+    }
+
+    InProcessServers(int count, UnaryOperator<DavitServerOptions> settings) {
+        this.settings = settings;
+        this.replicas = new AtomicReferenceArray<>(count);
+        IntStream.range(0, count).forEach(this::start);
+    }
+
+    Store store() {
+        return shared;
+    }
+
+    @Override
+    public HttpClient client() {
+        return client;
+    }
+
+    @Override
+    public int count() {
+        return replicas.length();
+    }
+
+    @Override
+    public void start(int number) {
+        Store store = new ReplicaStore(shared, LATEST);
+        DavitServerOptions options = DavitServerOptions.of(store, keyring)
+                .withTokens(List.of(
+                        new StaticToken(ADMIN, Caller.of("admin", "system:masters")),
+                        new StaticToken(ALICE, Caller.of("alice"))));
+        replicas.set(number, new Replica(store, DavitServer.start(settings.apply(options))));
+    }
+
+    /** As when its process ends: the store first, so that it can finish nothing. */
+    @Override
+    public void kill(int number) {
+        Replica killed = replicas.getAndSet(number, null);
+        if (killed != null) {
+            killed.store().close();
+            killed.server().close();
+        }
+    }
+
+    @Override
+    public @Nullable URI url(int number) {
+        Replica replica = replicas.get(number);
+        return replica == null ? null : replica.server().url();
+    }
+
+    HttpResponse<String> send(int number, String method, String path, String body, String token)
+            throws IOException, InterruptedException {
+        URI url = Objects.requireNonNull(url(number), "the server is away");
+        return client.send(
+                HttpRequest.newBuilder(url.resolve(path))
+                        .method(method, HttpRequest.BodyPublishers.ofString(body))
+                        .header("Authorization", "Bearer " + token)
+                        .header("Content-Type", "application/json")
+                        .build(),
+                HttpResponse.BodyHandlers.ofString());
+    }
+
+    /** What the administrator is answered, who must not be refused. */
+    ObjectNode ask(int number, String method, String path, String body) throws IOException, InterruptedException {
+        HttpResponse<String> answer = send(number, method, path, body, ADMIN);
+        assertThat(answer.statusCode())
+                .as("%s %s at server %s: %s", method, path, number, answer.body())
+                .isBetween(200, 299);
+        return (ObjectNode) Json.parse(answer.body());
+    }
+
+    @Override
+    public void close() {
+        IntStream.range(0, count()).forEach(this::kill);
+        client.close();
+        shared.close();
+    }
+}

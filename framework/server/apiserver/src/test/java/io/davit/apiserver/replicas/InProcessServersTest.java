@@ -1,0 +1,273 @@
+package io.davit.apiserver.replicas;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.davit.apiserver.DavitServer;
+import io.davit.apiserver.DavitServerOptions;
+import io.davit.await.Await;
+import io.davit.model.GroupVersionResource;
+import io.davit.model.json.Json;
+import io.davit.pki.HostNames;
+import io.davit.pki.Keyring;
+import io.davit.registry.Registry;
+import io.davit.storage.Change;
+import io.davit.storage.ReplicaStore;
+import io.davit.storage.Store;
+import io.davit.storage.StoreException;
+import io.davit.storage.Subscription;
+import io.davit.storage.memory.MemoryStore;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.function.IntFunction;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/** Three servers on one store answer as one would. */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class InProcessServersTest {
+
+    private static final int SERVERS = 3;
+    private static final String CORE = "/api/v1/namespaces/";
+    private static final String MAPS = CORE + "default/configmaps";
+    private static final String DEFINITIONS = "/apis/apiextensions.k8s.io/v1/customresourcedefinitions";
+    private static final String RIGHTS = "/apis/rbac.authorization.k8s.io/v1/namespaces/default/";
+
+    private InProcessServers servers;
+
+    @BeforeAll
+    void start() {
+        servers = new InProcessServers(SERVERS);
+    }
+
+    @AfterAll
+    void stop() {
+        servers.close();
+    }
+
+    @Test
+    void readsWhatAnotherHasAcknowledged() throws Exception {
+        for (int i = 0; i < 30; i++) {
+            String name = "read-" + i;
+            ObjectNode made = servers.ask(i % SERVERS, "POST", MAPS, map(name, "one"));
+            ObjectNode read = servers.ask((i + 1) % SERVERS, "GET", MAPS + "/" + name, "");
+            assertThat(read).isEqualTo(made);
+
+            read.putObject("data").put("text", "two");
+            ObjectNode changed = servers.ask((i + 2) % SERVERS, "PUT", MAPS + "/" + name, Json.text(read));
+            JsonNode listed = servers.ask(i % SERVERS, "GET", MAPS + "?fieldSelector=metadata.name=" + name, "");
+            assertThat(listed.path("items").path(0).path("data").path("text").asString())
+                    .isEqualTo("two");
+            assertThat(version(listed)).isGreaterThanOrEqualTo(version(changed));
+
+            servers.ask((i + 1) % SERVERS, "DELETE", MAPS + "/" + name, "");
+            assertThat(servers.send((i + 2) % SERVERS, "GET", MAPS + "/" + name, "", InProcessServers.ADMIN)
+                            .statusCode())
+                    .isEqualTo(404);
+        }
+    }
+
+    @Test
+    void writesIntoANamespaceThatAnotherHasJustMade() throws Exception {
+        for (int i = 0; i < 10; i++) {
+            servers.ask(i % SERVERS, "POST", "/api/v1/namespaces", named("new-" + i));
+            servers.ask((i + 1) % SERVERS, "POST", CORE + "new-" + i + "/configmaps", map("first", "one"));
+        }
+    }
+
+    @Test
+    void servesAResourceThatIsEstablishedElsewhere() throws Exception {
+        for (int i = 0; i < 5; i++) {
+            String plural = "things" + i;
+            servers.ask(i % SERVERS, "POST", DEFINITIONS, definition(plural));
+            int server = i % SERVERS;
+            // No interval: the resource must be served everywhere as soon as it is established.
+            Await.atMost(Duration.ofMinutes(1))
+                    .pollInterval(Duration.ZERO)
+                    .alias(plural + " is established")
+                    .until(() ->
+                            isEstablished(servers.ask(server, "GET", DEFINITIONS + "/" + plural + ".example.com", "")));
+            String path = "/apis/example.com/v1/namespaces/default/" + plural;
+            servers.ask(
+                    (i + 1) % SERVERS,
+                    "POST",
+                    path,
+                    "{\"apiVersion\":\"example.com/v1\",\"kind\":\"Things" + i + "\",\"metadata\":{\"name\":\"one\"}}");
+            assertThat(servers.ask((i + 2) % SERVERS, "GET", path, "").path("items"))
+                    .hasSize(1);
+        }
+    }
+
+    @Test
+    void rightsCountEverywhereAtOnce() throws Exception {
+        servers.ask(0, "POST", RIGHTS + "roles", """
+                {"metadata": {"name": "reader"}, "rules": [{"apiGroups": [""], "resources": ["configmaps"], "verbs": ["list"]}]}""");
+        for (int i = 0; i < 10; i++) {
+            servers.ask(i % SERVERS, "POST", RIGHTS + "rolebindings", """
+                    {"metadata": {"name": "alice"},
+                     "roleRef": {"apiGroup": "rbac.authorization.k8s.io", "kind": "Role", "name": "reader"},
+                     "subjects": [{"apiGroup": "rbac.authorization.k8s.io", "kind": "User", "name": "alice"}]}""");
+            assertThat(asAlice((i + 1) % SERVERS)).isEqualTo(200);
+            servers.ask((i + 2) % SERVERS, "DELETE", RIGHTS + "rolebindings/alice", "");
+            assertThat(asAlice(i % SERVERS)).isEqualTo(403);
+        }
+    }
+
+    private int asAlice(int server) throws Exception {
+        return servers.send(server, "GET", MAPS, "", InProcessServers.ALICE).statusCode();
+    }
+
+    @Test
+    void givesEachAddressAndNodePortOnce() throws Exception {
+        Set<String> addresses = new HashSet<>();
+        Set<Integer> ports = new HashSet<>();
+        for (ObjectNode service : atOnce(
+                60,
+                i -> () -> servers.ask(
+                        i % SERVERS,
+                        "POST",
+                        CORE + "default/services",
+                        "{\"metadata\":{\"name\":\"s-" + i
+                                + "\"},\"spec\":{\"type\":\"NodePort\",\"ports\":[{\"port\":80}]}}"))) {
+            addresses.add(service.path("spec").path("clusterIP").asString());
+            ports.add(
+                    service.path("spec").path("ports").path(0).path("nodePort").asInt());
+        }
+        assertThat(addresses).hasSize(60);
+        assertThat(ports).hasSize(60);
+    }
+
+    @Test
+    void givesAPortThatManyWantToOne() throws Exception {
+        List<Integer> answers = atOnce(
+                12,
+                i -> () -> servers.send(
+                                i % SERVERS,
+                                "POST",
+                                CORE + "default/services",
+                                "{\"metadata\":{\"name\":\"wanted-" + i
+                                        + "\"},\"spec\":{\"type\":\"NodePort\",\"ports\":[{\"port\":80,\"nodePort\":31999}]}}",
+                                InProcessServers.ADMIN)
+                        .statusCode());
+        assertThat(answers).containsOnlyOnce(201).contains(422);
+    }
+
+    @Test
+    void keepsAQuotaTogether() throws Exception {
+        servers.ask(0, "POST", "/api/v1/namespaces", named("limited"));
+        String quotas = CORE + "limited/resourcequotas";
+        ObjectNode quota = servers.ask(
+                0, "POST", quotas, "{\"metadata\":{\"name\":\"few\"},\"spec\":{\"hard\":{\"count/secrets\":\"10\"}}}");
+        quota.set("status", Json.parse("{\"hard\":{\"count/secrets\":\"10\"},\"used\":{\"count/secrets\":\"0\"}}"));
+        servers.ask(1, "PUT", quotas + "/few/status", Json.text(quota));
+
+        List<Integer> answers = atOnce(
+                40,
+                i -> () -> servers.send(
+                                i % SERVERS, "POST", CORE + "limited/secrets", named("s-" + i), InProcessServers.ADMIN)
+                        .statusCode());
+
+        assertThat(answers.stream().filter(code -> code == 201)).hasSize(10);
+        assertThat(answers.stream().filter(code -> code == 403)).hasSize(30);
+        assertThat(servers.ask(2, "GET", CORE + "limited/secrets", "").path("items"))
+                .hasSize(10);
+    }
+
+    @Test
+    void makesWhatEveryClusterHasOnceThoughAllStartTogether() throws Exception {
+        Queue<Change> all = new ConcurrentLinkedQueue<>();
+        try (MemoryStore shared = MemoryStore.create();
+                Subscription _ = shared.watch("/registry/", 0, all::add)) {
+            List<Registry> started = atOnce(
+                    SERVERS,
+                    i -> () -> Registry.open(new ReplicaStore(shared, Duration.ofMillis(20)), Clock.systemUTC()));
+
+            assertThat(all.stream().filter(Change::isCreate).map(Change::key))
+                    .contains("/registry/namespaces/default", "/registry/clusterroles/admin")
+                    .doesNotHaveDuplicates();
+            assertThat(all.stream().filter(Change::isDelete)).isEmpty();
+            for (Registry each : started) {
+                each.catchUp();
+                assertThat(each.catalog().get(new GroupVersionResource("", "v1", "services"), "default", "kubernetes"))
+                        .isNotNull();
+                each.close();
+                each.store().close();
+            }
+        }
+    }
+
+    @Test
+    void refusesAServerWithAnotherAuthority() {
+        Keyring other = Keyring.inMemory(HostNames.ofApiServer("10.0.0.1"), Clock.systemUTC());
+        try (Store store = new ReplicaStore(servers.store(), Duration.ZERO)) {
+            assertThatThrownBy(() -> DavitServer.start(DavitServerOptions.of(store, other)))
+                    .rootCause()
+                    .isInstanceOf(StoreException.class)
+                    .hasMessageContaining("use a different CA");
+        }
+    }
+
+    @Test
+    void eachServerHasALease() throws Exception {
+        JsonNode leases = servers.ask(
+                0,
+                "GET",
+                "/apis/coordination.k8s.io/v1/namespaces/kube-system/leases?labelSelector=apiserver.kubernetes.io/identity",
+                "");
+        assertThat(leases.path("items")).hasSize(SERVERS);
+    }
+
+    private <T> List<T> atOnce(int count, IntFunction<Callable<T>> tasks) throws Exception {
+        try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            List<Future<T>> all =
+                    threads.invokeAll(IntStream.range(0, count).mapToObj(tasks).toList());
+            return all.stream().map(Future::resultNow).toList();
+        }
+    }
+
+    private static boolean isEstablished(JsonNode definition) {
+        for (JsonNode condition : definition.path("status").path("conditions")) {
+            if (condition.path("type").asString().equals("Established")) {
+                return condition.path("status").asString().equals("True");
+            }
+        }
+        return false;
+    }
+
+    private static long version(JsonNode object) {
+        return Long.parseLong(object.path("metadata").path("resourceVersion").asString());
+    }
+
+    private static String named(String name) {
+        return "{\"metadata\":{\"name\":\"" + name + "\"}}";
+    }
+
+    private static String map(String name, String text) {
+        return "{\"metadata\":{\"name\":\"" + name + "\"},\"data\":{\"text\":\"" + text + "\"}}";
+    }
+
+    private static String definition(String plural) {
+        String kind = Character.toUpperCase(plural.charAt(0)) + plural.substring(1);
+        return """
+                {"apiVersion": "apiextensions.k8s.io/v1", "kind": "CustomResourceDefinition",
+                 "metadata": {"name": "%s.example.com"},
+                 "spec": {"group": "example.com", "scope": "Namespaced",
+                          "names": {"plural": "%s", "kind": "%s"},
+                          "versions": [{"name": "v1", "served": true, "storage": true,
+                                        "schema": {"openAPIV3Schema": {"type": "object"}}}]}}""".formatted(plural, plural, kind);
+    }
+}

@@ -1,0 +1,102 @@
+package io.davit.apiserver.replicas;
+
+import io.davit.storage.Change;
+import io.davit.storage.Store;
+import io.davit.storage.Subscription;
+import io.davit.storage.WatchListener;
+import java.time.Duration;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.locks.LockSupport;
+import org.jspecify.annotations.Nullable;
+
+/** What has really happened under a prefix, as the store itself tells it. */
+final class RecordedHistory implements WatchListener, AutoCloseable {
+
+    private static final Duration PATIENCE = Duration.ofSeconds(5);
+
+    private final ConcurrentSkipListMap<Long, String> changes = new ConcurrentSkipListMap<>();
+    private final Store store;
+    private final Subscription subscription;
+    private volatile long known;
+
+    RecordedHistory(Store store, String prefix) {
+        this.store = store;
+        subscription = store.watch(prefix, store.revision(), this);
+    }
+
+    /** A store may tell a server, and the server its clients, before it tells this listener. */
+    private void reach(long revision) {
+        if (known < revision) {
+            store.catchUp();
+        }
+        long end = System.nanoTime() + PATIENCE.toNanos();
+        while (known < revision && System.nanoTime() < end) {
+            LockSupport.parkNanos(Duration.ofMillis(1).toNanos());
+        }
+    }
+
+    @Override
+    public void progress(long revision) {
+        known = revision;
+    }
+
+    @Override
+    public void changed(Change change) {
+        String name = change.key().substring(change.key().lastIndexOf('/') + 1);
+        changes.put(
+                change.revision(),
+                event(change.isCreate() ? "ADDED" : change.isDelete() ? "DELETED" : "MODIFIED", name));
+        known = change.revision();
+    }
+
+    static String event(String type, String name) {
+        return type + " " + name;
+    }
+
+    /**
+     * What a watch must tell next after a revision; null when nothing more has happened.
+     *
+     * @param told what it has told
+     */
+    Map.@Nullable Entry<Long, String> after(long revision, long told) {
+        reach(told);
+        return changes.higherEntry(revision);
+    }
+
+    /** What there was at a revision, by name, with the revision of its last change. */
+    Map<String, Long> present(long revision) {
+        reach(revision);
+        Map<String, Long> present = new TreeMap<>();
+        changes.headMap(revision, true).forEach((at, event) -> {
+            String name = event.substring(event.indexOf(' ') + 1);
+            if (event.startsWith("DELETED")) {
+                present.remove(name);
+            } else {
+                present.put(name, at);
+            }
+        });
+        return present;
+    }
+
+    /** Null when nothing was written at this revision. */
+    @Nullable
+    String at(long revision) {
+        reach(revision);
+        return changes.get(revision);
+    }
+
+    long newest() {
+        return changes.isEmpty() ? 0 : changes.lastKey();
+    }
+
+    int size() {
+        return changes.size();
+    }
+
+    @Override
+    public void close() {
+        subscription.close();
+    }
+}

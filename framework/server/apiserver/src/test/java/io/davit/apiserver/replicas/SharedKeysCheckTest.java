@@ -1,0 +1,63 @@
+package io.davit.apiserver.replicas;
+
+import static org.assertj.core.api.Assertions.assertThatCode;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.davit.apiserver.published.ClusterAuthenticationTrust;
+import io.davit.apiserver.published.KubernetesEndpoints.Address;
+import io.davit.pki.HostNames;
+import io.davit.pki.Keyring;
+import io.davit.registry.Registry;
+import io.davit.storage.StoreException;
+import io.davit.storage.memory.MemoryStore;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Clock;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class SharedKeysCheckTest {
+
+    private static final Clock CLOCK = Clock.systemUTC();
+
+    @TempDir
+    private Path scratch;
+
+    @Test
+    void aServerNeedsTheKeysOfTheOthers() throws IOException {
+        Keyring first = keyring("first");
+        try (MemoryStore store = MemoryStore.create();
+                Registry registry = Registry.open(store, CLOCK)) {
+            ClusterAuthenticationTrust.publish(
+                    registry, first.authority(), first.frontProxy().authority(), null);
+            new ServerLease(registry, new Address("", 0), first.accountKeys(), CLOCK, System::nanoTime).renew();
+
+            copy("second", "ca.crt", "ca.key");
+            assertThatThrownBy(() -> SharedKeysCheck.require(registry, keyring("second"), CLOCK.instant()))
+                    .isInstanceOf(StoreException.class)
+                    .hasMessageContaining("Copy ca.*, front-proxy-ca.* and sa.*");
+
+            copy("third", "ca.crt", "ca.key", "front-proxy-ca.crt", "front-proxy-ca.key");
+            assertThatThrownBy(() -> SharedKeysCheck.require(registry, keyring("third"), CLOCK.instant()))
+                    .isInstanceOf(StoreException.class)
+                    .hasMessageContaining("different service account keys");
+
+            copy("third", "sa.key", "sa.pub");
+            assertThatCode(() -> SharedKeysCheck.require(registry, keyring("third"), CLOCK.instant()))
+                    .doesNotThrowAnyException();
+        }
+    }
+
+    private Keyring keyring(String name) {
+        return Keyring.in(scratch.resolve(name), HostNames.ofApiServer("10.0.0.1"), CLOCK);
+    }
+
+    private void copy(String to, String... files) throws IOException {
+        Files.createDirectories(scratch.resolve(to));
+        for (String file : files) {
+            Files.copy(
+                    scratch.resolve("first").resolve(file), scratch.resolve(to).resolve(file));
+        }
+    }
+}

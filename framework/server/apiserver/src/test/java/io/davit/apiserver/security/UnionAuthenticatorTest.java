@@ -1,0 +1,102 @@
+package io.davit.apiserver.security;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.davit.apiserver.DavitServer;
+import io.davit.apiserver.DavitServerOptions;
+import io.davit.apiserver.review.TokenReviewer.Owner;
+import io.davit.pki.ClientTls;
+import io.davit.pki.HostNames;
+import io.davit.pki.Keyring;
+import io.davit.registry.request.Caller;
+import io.davit.storage.memory.MemoryStore;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.time.Clock;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+
+class UnionAuthenticatorTest {
+
+    private static final Authenticator KNOWS_T =
+            shown -> shown.token().equals("t") ? Identity.of(Caller.of("tina", "staff")) : null;
+
+    @Test
+    void theFirstWhoKnowsTheTokenAnswers() {
+        Authenticator second = shown -> Identity.of(Caller.of("second"));
+
+        assertThat(owner("t", KNOWS_T, second)).isEqualTo("tina");
+        assertThat(owner("x", KNOWS_T, second)).isEqualTo("second");
+        assertThat(owner("x", KNOWS_T, new AnonymousAuthenticator(path -> true)))
+                .isNull();
+    }
+
+    @Test
+    void aTokenStartsAfterOneSpaceAndEndsAtTheNext() {
+        assertThat(owner("t more", KNOWS_T)).isEqualTo("tina");
+        assertThat(owner(" t", KNOWS_T)).isNull();
+        assertThat(owner("\tt", KNOWS_T)).isNull();
+    }
+
+    @Test
+    void oneThatFailsKnowsNobody() {
+        Authenticator broken = shown -> {
+            throw new IllegalStateException("the directory is away");
+        };
+        assertThat(owner("t", broken, KNOWS_T)).isEqualTo("tina");
+        assertThat(owner("x", broken, KNOWS_T)).isNull();
+    }
+
+    @Test
+    void tokensAreForTheirAudiencesOnly() {
+        Authenticator forVault = shown -> new Identity(Caller.of("v"), List.of("vault", "safe"));
+        UnionAuthenticator all = new UnionAuthenticator(List.of(KNOWS_T, forVault));
+
+        assertThat(all.owner("x", List.of(), _ -> {})).isNull();
+        assertThat(all.owner("x", List.of("bank", "vault"), _ -> {}))
+                .isEqualTo(new Owner(Caller.of("v", "system:authenticated"), List.of("vault")));
+        assertThat(all.owner("t", List.of("bank"), _ -> {})).isNull();
+    }
+
+    @Test
+    void anotherWayInMayTakeItsTime() throws Exception {
+        Authenticator badges = new Authenticator() {
+            @Override
+            public @Nullable Identity identify(Credentials shown) {
+                String badge = shown.headers().getFirst("Badge");
+                return badge == null || !Thread.currentThread().isVirtual() ? null : Identity.of(Caller.of(badge));
+            }
+
+            @Override
+            public boolean waits(Credentials shown) {
+                return shown.headers().containsHeader("Badge");
+            }
+        };
+        Keyring keyring = Keyring.inMemory(HostNames.ofApiServer("10.0.0.1"), Clock.systemUTC());
+        try (MemoryStore store = MemoryStore.create();
+                DavitServer server =
+                        DavitServer.start(DavitServerOptions.of(store, keyring).withAuthenticators(List.of(badges)));
+                HttpClient client = HttpClient.newBuilder()
+                        .sslContext(ClientTls.trusting(List.of(keyring.authority()), null))
+                        .build()) {
+            HttpRequest.Builder request = HttpRequest.newBuilder(
+                            server.url().resolve("/apis/authentication.k8s.io/v1/selfsubjectreviews"))
+                    .header("Content-Type", "application/json")
+                    .POST(HttpRequest.BodyPublishers.ofString(
+                            "{\"apiVersion\":\"authentication.k8s.io/v1\",\"kind\":\"SelfSubjectReview\"}"));
+
+            assertThat(client.send(request.build(), BodyHandlers.ofString()).body())
+                    .contains("system:anonymous");
+            assertThat(client.send(request.header("Badge", "bo").build(), BodyHandlers.ofString())
+                            .body())
+                    .contains("\"username\":\"bo\",\"groups\":[\"system:authenticated\"]");
+        }
+    }
+
+    private static @Nullable String owner(String token, Authenticator... all) {
+        Owner owner = new UnionAuthenticator(List.of(all)).owner(token, List.of(), _ -> {});
+        return owner == null ? null : owner.caller().name();
+    }
+}

@@ -1,0 +1,104 @@
+package io.davit.bench;
+
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * Measures the cost of CEL validation by creating objects of two kinds that differ only in ten rules. The runs are
+ * interleaved and medians are reported, because a machine's speed varies.
+ */
+final class CelRuleLoad {
+
+    private static final int RULES = 10;
+    private static final int TURNS = 5;
+    private static final List<String> KINDS = List.of("Plain", "Ruled");
+    private static final String FILL = "0123456789abcdef".repeat(60);
+
+    private final LoadTarget target;
+    private final String namespace;
+    private final String group;
+    private final AtomicInteger made = new AtomicInteger();
+
+    CelRuleLoad(LoadTarget target, SampleObjects samples) {
+        this.target = target;
+        this.namespace = samples.namespace();
+        this.group = samples.group();
+    }
+
+    /** Measures both rates and adds them to the figures. */
+    void run(Figures figures, int clients, Duration slice) {
+        define("Plain", 0);
+        define("Ruled", RULES);
+        Duration turn = slice.dividedBy(TURNS);
+        create("Plain", clients, slice.dividedBy(2));
+        create("Ruled", clients, slice.dividedBy(2));
+        List<Double> plain = new ArrayList<>();
+        List<Double> ruled = new ArrayList<>();
+        for (int i = 0; i < TURNS; i++) {
+            plain.add(create("Plain", clients, turn));
+            ruled.add(create("Ruled", clients, turn));
+        }
+        figures.put(Figure.CREATE_UNRULED, median(plain));
+        figures.put(Figure.CREATE_RULED, median(ruled));
+    }
+
+    /** Returns the collection paths. */
+    Stream<String> collections() {
+        return KINDS.stream().map(this::objects);
+    }
+
+    Stream<String> definitions() {
+        return KINDS.stream().map(kind -> BenchCrds.path(group, kind));
+    }
+
+    private double create(String kind, int clients, Duration time) {
+        return ClosedLoopLoad.run(target.usage(), clients, time, client -> target.create(objects(kind), object(kind)))
+                .perSecond();
+    }
+
+    private String objects(String kind) {
+        return BenchCrds.collection(group, kind, namespace);
+    }
+
+    private byte[] object(String kind) {
+        return """
+                {"apiVersion":"%s/v1","kind":"%s","metadata":{"name":"object-%d"},\
+                "spec":{"replicas":3,"image":"registry.example.com/app:1.0","ports":[80,443],"tags":{"tier":"a"},"text":"%s"}}""".formatted(group, kind, made.getAndIncrement(), FILL).getBytes(StandardCharsets.UTF_8);
+    }
+
+    private void define(String kind, int rules) {
+        String validations = IntStream.range(0, rules)
+                .mapToObj(CelRuleLoad::rule)
+                .collect(Collectors.joining(",", "\"x-kubernetes-validations\":[", "],"));
+        BenchCrds.create(target, group, kind, """
+                {"type":"object","properties":{"spec":{"type":"object",\
+                %s"properties":{"replicas":{"type":"integer"},"image":{"type":"string","maxLength":200},\
+                "ports":{"type":"array","maxItems":20,"items":{"type":"integer"}},\
+                "tags":{"type":"object","maxProperties":20,"additionalProperties":{"type":"string","maxLength":63}},\
+                "text":{"type":"string","maxLength":2000}}}}}""".formatted(rules == 0 ? "" : validations));
+    }
+
+    /** Returns a typical rule, cycling through several patterns. */
+    private static String rule(int number) {
+        List<String> rules = List.of(
+                "self.replicas >= 0 && self.replicas < 1000",
+                "self.image.startsWith('registry.example.com/')",
+                "self.ports.all(port, port > 0 && port < 65536)",
+                "!has(self.tags) || self.tags.all(key, key.size() < 64)",
+                "self.replicas < 2 || self.ports.exists(port, port == 443)");
+        return "{\"rule\":\"%s\",\"message\":\"rule %d\"}".formatted(rules.get(number % rules.size()), number);
+    }
+
+    private static double median(List<Double> values) {
+        double[] sorted = values.stream().mapToDouble(Double::doubleValue).toArray();
+        Arrays.sort(sorted);
+        return sorted[sorted.length / 2];
+    }
+}

@@ -1,0 +1,22 @@
+package io.davit.bench;
+
+import java.util.stream.Stream;
+
+/** Reads GC pause times from a JVM's {@code -Xlog:gc} output. */
+final class GcPauses {
+
+    private static final String UNIT = "ms";
+
+    private GcPauses() {}
+
+    /** Returns the longest pause in milliseconds, excluding full GCs that the benchmark triggered. */
+    static double longest(Stream<String> log) {
+        return log.filter(line -> line.contains(" Pause ") && line.endsWith(UNIT))
+                .filter(line -> !line.contains("Diagnostic Command"))
+                .mapToDouble(line ->
+                        Double.parseDouble(line.substring(line.lastIndexOf(' ') + 1, line.length() - UNIT.length())
+                                .replace(',', '.')))
+                .max()
+                .orElse(Double.NaN);
+    }
+}

@@ -1,0 +1,63 @@
+package io.davit.bench;
+
+import java.nio.charset.StandardCharsets;
+import java.util.Random;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/**
+ * Creates CRDs as large as those of well-known operators: 500 documented fields and 10 CEL rules, 130 KB each. Each
+ * kind is used once.
+ */
+final class LargeCrds {
+
+    private static final int KINDS_PER_GROUP = 10;
+    private static final int SECTIONS = 10;
+    private static final int PARTS = 5;
+    private static final int FIELDS = 10;
+    private static final int WORDS = 30;
+
+    private final Random random = new Random(1);
+
+    void create(LoadTarget target, int count) {
+        for (int number = 0; number < count; number++) {
+            String group = "group" + number / KINDS_PER_GROUP + ".bench.davit.io";
+            String kind = "Kind" + number;
+            BenchCrds.create(target, group, kind, schema());
+            String object = """
+                    {"apiVersion":"%s/v1","kind":"%s","metadata":{"name":"one"},"spec":{"section0":{"part0":{"field0":"a"}}}}""".formatted(group, kind);
+            target.create(BenchCrds.collection(group, kind, "default"), object.getBytes(StandardCharsets.UTF_8))
+                    .block(LoadTarget.PATIENCE);
+        }
+        target.read("/apis").block(LoadTarget.PATIENCE);
+        target.read("/openapi/v3").block(LoadTarget.PATIENCE);
+    }
+
+    private String schema() {
+        return "{\"type\":\"object\",\"properties\":{\"spec\":" + object("section", SECTIONS, "") + "}}";
+    }
+
+    private String object(String name, int count, String more) {
+        return IntStream.range(0, count)
+                .mapToObj(number -> "\"" + name + number + "\":" + member(name))
+                .collect(Collectors.joining(",", "{\"type\":\"object\"," + more + "\"properties\":{", "}}"));
+    }
+
+    private String member(String name) {
+        return switch (name) {
+            case "section" ->
+                object(
+                        "part",
+                        PARTS,
+                        "\"x-kubernetes-validations\":[{\"rule\":\"has(self.part0) || has(self.part1)\"}],");
+            case "part" -> object("field", FIELDS, "");
+            default -> "{\"type\":\"string\",\"description\":\"" + description() + "\"}";
+        };
+    }
+
+    private String description() {
+        return IntStream.range(0, WORDS)
+                .mapToObj(word -> Integer.toString(random.nextInt(Integer.MAX_VALUE), Character.MAX_RADIX))
+                .collect(Collectors.joining(" "));
+    }
+}

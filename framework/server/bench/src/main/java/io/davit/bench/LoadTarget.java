@@ -1,0 +1,221 @@
+package io.davit.bench;
+
+import io.davit.pki.Credential;
+import io.netty.buffer.Unpooled;
+import io.netty.handler.codec.http.HttpHeaderNames;
+import io.netty.handler.codec.http.HttpMethod;
+import io.netty.handler.ssl.ApplicationProtocolConfig;
+import io.netty.handler.ssl.ApplicationProtocolConfig.Protocol;
+import io.netty.handler.ssl.ApplicationProtocolConfig.SelectedListenerFailureBehavior;
+import io.netty.handler.ssl.ApplicationProtocolConfig.SelectorFailureBehavior;
+import io.netty.handler.ssl.ApplicationProtocolNames;
+import io.netty.handler.ssl.SslContext;
+import io.netty.handler.ssl.SslContextBuilder;
+import io.netty.handler.ssl.SslProvider;
+import io.netty.handler.ssl.util.InsecureTrustManagerFactory;
+import java.io.ByteArrayInputStream;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.List;
+import javax.net.ssl.SSLException;
+import org.jspecify.annotations.Nullable;
+import reactor.core.publisher.Mono;
+import reactor.netty.http.HttpProtocol;
+import reactor.netty.http.client.HttpClient;
+import reactor.netty.resources.ConnectionProvider;
+
+/** A server under load: its address, the client's credentials and its resource usage. */
+final class LoadTarget implements AutoCloseable {
+
+    static final Duration PATIENCE = Duration.ofSeconds(60);
+
+    private static final ApplicationProtocolConfig HTTP2 = new ApplicationProtocolConfig(
+            Protocol.ALPN,
+            SelectorFailureBehavior.NO_ADVERTISE,
+            SelectedListenerFailureBehavior.ACCEPT,
+            ApplicationProtocolNames.HTTP_2);
+
+    private final URI address;
+    private final String token;
+    private final SslContext tls;
+    private final ConnectionProvider connections;
+    private final HttpClient client;
+    private final ConnectionProvider single = connections("bench-http2", 1);
+    private final HttpClient http2;
+    private final ProcessUsage usage;
+
+    LoadTarget(URI address, String token, @Nullable String authority, int clients, ProcessUsage usage) {
+        this(address, new ClientCredentials(token, null, authority), clients, usage);
+    }
+
+    /**
+     * @param clients the maximum number of connections
+     */
+    LoadTarget(URI address, ClientCredentials credentials, int clients, ProcessUsage usage) {
+        this.address = address;
+        this.token = credentials.token();
+        this.tls = tls(tlsOf(credentials));
+        this.usage = usage;
+        this.connections = connections("bench", clients);
+        this.client = client(connections);
+        SslContext multiplexed = tls(tlsOf(credentials).applicationProtocolConfig(HTTP2));
+        this.http2 = client(single)
+                .protocol(HttpProtocol.H2)
+                .secure(spec -> spec.sslContext(multiplexed).handshakeTimeout(PATIENCE));
+    }
+
+    static ConnectionProvider connections(String name, int most) {
+        return ConnectionProvider.builder(name)
+                .maxConnections(most)
+                .pendingAcquireMaxCount(-1)
+                .pendingAcquireTimeout(PATIENCE)
+                .build();
+    }
+
+    /** Returns a client for this server that uses another connection pool. */
+    HttpClient client(ConnectionProvider provider) {
+        return HttpClient.create(provider)
+                .baseUrl(address.toString())
+                .headers(headers -> {
+                    headers.set(HttpHeaderNames.CONTENT_TYPE, "application/json")
+                            .set(HttpHeaderNames.ACCEPT, "application/json");
+                    if (!token.isEmpty()) {
+                        headers.set(HttpHeaderNames.AUTHORIZATION, "Bearer " + token);
+                    }
+                })
+                .secure(spec -> spec.sslContext(tls).handshakeTimeout(PATIENCE));
+    }
+
+    ProcessUsage usage() {
+        return usage;
+    }
+
+    /** Sends a GET, expects 200 and returns the body. */
+    Mono<byte[]> get(String path) {
+        return get(client, path);
+    }
+
+    /** Like {@link #get}, over a single HTTP/2 connection that all clients share. */
+    Mono<byte[]> getOverHttp2(String path) {
+        return get(http2, path);
+    }
+
+    private static Mono<byte[]> get(HttpClient by, String path) {
+        return by.get()
+                .uri(path)
+                .responseSingle((response, body) -> expect(response.status().code(), 200, path)
+                        .then(body.asByteArray().defaultIfEmpty(new byte[0])));
+    }
+
+    /** Sends a GET, expects 200 and returns the length of the discarded body. */
+    Mono<Long> read(String path) {
+        return read(client, path);
+    }
+
+    Mono<Long> read(String path, String mediaType) {
+        return read(client.headers(headers -> headers.set(HttpHeaderNames.ACCEPT, mediaType)), path);
+    }
+
+    /** Returns whether the path exists. */
+    boolean serves(String path) {
+        Integer code = client.get()
+                .uri(path)
+                .responseSingle((response, body) ->
+                        body.then(Mono.just(response.status().code())))
+                .block(PATIENCE);
+        if (code == null || (code != 200 && code != 404)) {
+            throw unexpected(code == null ? 0 : code, address + path, "");
+        }
+        return code == 200;
+    }
+
+    private static Mono<Long> read(HttpClient by, String path) {
+        return by.get()
+                .uri(path)
+                .response((response, body) -> expect(response.status().code(), 200, path)
+                        .thenMany(body.map(part -> (long) part.readableBytes())))
+                .reduce(0L, Long::sum);
+    }
+
+    Mono<Void> create(String path, byte[] object) {
+        return send(client, HttpMethod.POST, path, object, List.of(201));
+    }
+
+    /** Sends an AdmissionReview and expects 200, regardless of the decision. */
+    Mono<Void> review(String path, byte[] review) {
+        return send(client, HttpMethod.POST, path, review, List.of(200));
+    }
+
+    /** Replaces an existing object and returns the result. */
+    Mono<byte[]> update(String path, byte[] object) {
+        return client.put()
+                .uri(path)
+                .send(Mono.fromSupplier(() -> Unpooled.wrappedBuffer(object)))
+                .responseSingle((response, body) ->
+                        expect(response.status().code(), 200, path).then(body.asByteArray()));
+    }
+
+    /** Sends a server-side apply, which creates or updates the object. */
+    Mono<Void> apply(String path, byte[] object) {
+        HttpClient yaml =
+                client.headers(headers -> headers.set(HttpHeaderNames.CONTENT_TYPE, "application/apply-patch+yaml"));
+        return send(yaml, HttpMethod.PATCH, path, object, List.of(200, 201));
+    }
+
+    private static Mono<Void> send(HttpClient by, HttpMethod method, String path, byte[] object, List<Integer> wanted) {
+        return by.request(method)
+                .uri(path)
+                .send(Mono.fromSupplier(() -> Unpooled.wrappedBuffer(object)))
+                .responseSingle((response, body) ->
+                        wanted.contains(response.status().code())
+                                ? body.then()
+                                : body.asString()
+                                        .defaultIfEmpty("")
+                                        .flatMap(text -> Mono.error(
+                                                unexpected(response.status().code(), path, text))));
+    }
+
+    /** Sends a DELETE and returns the status code, ignoring the body. */
+    Mono<Integer> delete(String path) {
+        return client.request(HttpMethod.DELETE)
+                .uri(path)
+                .response((response, body) ->
+                        body.then(Mono.just(response.status().code())))
+                .next();
+    }
+
+    @Override
+    public void close() {
+        connections.disposeLater().block(PATIENCE);
+        single.disposeLater().block(PATIENCE);
+    }
+
+    private static Mono<Void> expect(int code, int wanted, String path) {
+        return code == wanted ? Mono.empty() : Mono.error(unexpected(code, path, ""));
+    }
+
+    private static BenchException unexpected(int code, String path, String text) {
+        return new BenchException(path + " returned HTTP " + code + (text.isEmpty() ? "" : ": " + text.strip()));
+    }
+
+    private static SslContextBuilder tlsOf(ClientCredentials credentials) {
+        SslContextBuilder builder = SslContextBuilder.forClient().sslProvider(SslProvider.JDK);
+        Credential own = credentials.certificate();
+        if (own != null) {
+            builder.keyManager(own.key(), own.chain());
+        }
+        String authority = credentials.authority();
+        return authority == null
+                ? builder.trustManager(InsecureTrustManagerFactory.INSTANCE).endpointIdentificationAlgorithm(null)
+                : builder.trustManager(new ByteArrayInputStream(authority.getBytes(StandardCharsets.US_ASCII)));
+    }
+
+    private static SslContext tls(SslContextBuilder builder) {
+        try {
+            return builder.build();
+        } catch (SSLException e) {
+            throw new BenchException("cannot set up TLS: " + e.getMessage(), e);
+        }
+    }
+}

@@ -1,0 +1,27 @@
+package io.davit.bench;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+
+class MetadataScannerTest {
+
+    private static final String ITEMS =
+            "\"items\":[{\"data\":\"" + "x".repeat(5000) + "\",\"metadata\":{\"resourceVersion\":\"3\"}}]";
+    private static final String OF_LIST = "\"metadata\":{\"continue\":\"abc-_1\",\"resourceVersion\":\"7\"}";
+
+    @Test
+    void findsThatOfAListBeforeAndAfterItsItems() {
+        for (String list : new String[] {"{" + OF_LIST + "," + ITEMS + "}", "{" + ITEMS + "," + OF_LIST + "}"}) {
+            assertThat(MetadataScanner.continueToken(list.getBytes(UTF_8))).isEqualTo("abc-_1");
+            assertThat(MetadataScanner.versionOfList(list.getBytes(UTF_8))).isEqualTo("7");
+        }
+    }
+
+    @Test
+    void theLastPageHasNoToken() {
+        assertThat(MetadataScanner.continueToken(("{\"metadata\":{}," + ITEMS + "}").getBytes(UTF_8)))
+                .isEmpty();
+    }
+}

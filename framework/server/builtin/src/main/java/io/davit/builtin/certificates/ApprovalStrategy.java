@@ -1,0 +1,35 @@
+package io.davit.builtin.certificates;
+
+import io.davit.builtin.rules.Defaulting;
+import io.davit.builtin.rules.Field;
+import io.davit.builtin.rules.FieldValidator;
+import io.davit.kinds.Strategy;
+import io.davit.model.error.FieldErrors;
+import java.util.List;
+import tools.jackson.databind.node.ObjectNode;
+
+/** The strategy for the {@code approval} subresource, which changes only the approval conditions. */
+record ApprovalStrategy(CertificateRequestStrategy main) implements Strategy {
+
+    @Override
+    public void prepareForUpdate(ObjectNode object, ObjectNode old) {
+        Defaulting.keep("spec", object, old);
+        ObjectNode status = Defaulting.object(object, "status");
+        ObjectNode before = Defaulting.existing(old, "status");
+        Defaulting.keep("certificate", status, before);
+        CertificateConditions.stamp(status, before, main.now());
+    }
+
+    @Override
+    public void validateUpdate(ObjectNode object, ObjectNode old, FieldErrors errors) {
+        Field now = Field.of(object).get("status", "conditions");
+        CertificateConditions.check(now, FieldValidator.into(errors));
+        CertificateConditions.checkChange(
+                now, Field.of(old).get("status", "conditions"), true, FieldValidator.into(errors));
+    }
+
+    @Override
+    public List<String> checkName(String name, boolean prefix) {
+        return main.checkName(name, prefix);
+    }
+}

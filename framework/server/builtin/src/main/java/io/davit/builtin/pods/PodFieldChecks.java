@@ -1,0 +1,110 @@
+package io.davit.builtin.pods;
+
+import io.davit.builtin.rules.Field;
+import io.davit.builtin.rules.FieldValidator;
+import io.davit.model.name.Labels;
+import java.util.Arrays;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+
+/** Field checks shared by the pod validators. */
+final class PodFieldChecks {
+
+    private PodFieldChecks() {}
+
+    /** Returns the error message for a value outside this range. */
+    static String between(long least, long most) {
+        return "must be between " + least + " and " + most + ", inclusive";
+    }
+
+    static void inRange(Field number, long least, long most, FieldValidator fieldValidator) {
+        if (number.number() < least || number.number() > most) {
+            fieldValidator.errors().invalid(number.path(), number.number(), between(least, most));
+        }
+    }
+
+    /** Validates a user or group ID. */
+    static void id(Field id, FieldValidator fieldValidator) {
+        if (id.isPresent()) {
+            inRange(id, 0, Integer.MAX_VALUE, fieldValidator);
+        }
+    }
+
+    /** Validates a file mode between 0 and 0777. */
+    static void mode(Field mode, FieldValidator fieldValidator) {
+        if (mode.isPresent() && (mode.number() < 0 || mode.number() > 0777)) {
+            fieldValidator.invalid(mode, "must be a number between 0 and 0777 (octal), both inclusive");
+        }
+    }
+
+    /** Requires one of the supported values if the field is set. */
+    static void oneOfIfSet(Field text, FieldValidator fieldValidator, String... supported) {
+        if (text.isPresent()) {
+            fieldValidator.oneOf(text, supported);
+        }
+    }
+
+    /** Requires one of the supported values. An empty string is reported as missing. */
+    static void neededOneOf(Field text, FieldValidator fieldValidator, String... supported) {
+        if (fieldValidator.requireNonEmpty(text)) {
+            fieldValidator.oneOf(text, supported);
+        }
+    }
+
+    static void forbidIfSet(Field field, String detail, FieldValidator fieldValidator) {
+        if (field.isPresent()) {
+            fieldValidator.forbidden(field, detail);
+        }
+    }
+
+    static void relative(Field place, FieldValidator fieldValidator) {
+        relative(place, place.text(), fieldValidator);
+    }
+
+    /** Requires a relative path without {@code ..} segments. */
+    static void relative(Field place, String path, FieldValidator fieldValidator) {
+        if (path.startsWith("/")) {
+            fieldValidator.errors().invalid(place.path(), path, "must be a relative path");
+        }
+        noBacksteps(place, path, fieldValidator);
+    }
+
+    static void noBacksteps(Field place, String path, FieldValidator fieldValidator) {
+        if (hasBacksteps(path)) {
+            fieldValidator.errors().invalid(place.path(), path, "must not contain '..'");
+        }
+    }
+
+    static boolean hasBacksteps(String path) {
+        return Arrays.asList(path.split("/", -1)).contains("..");
+    }
+
+    /** Like {@link #relative}, and rejects a leading {@code ..} prefix, which the kubelet reserves. */
+    static void relativeAndNotReserved(Field place, FieldValidator fieldValidator) {
+        relative(place, fieldValidator);
+        String path = place.text();
+        if (path.startsWith("..") && !path.startsWith("../")) {
+            fieldValidator.errors().invalid(place.path(), path, "must not start with '..'");
+        }
+    }
+
+    /** Validates a qualified name. An empty string yields two errors. */
+    static void qualifiedName(Field place, String name, FieldValidator fieldValidator) {
+        Labels.key(name).forEach(wrong -> fieldValidator.errors().invalid(place.path(), name, wrong));
+    }
+
+    static boolean isBlankPadded(String text) {
+        return !text.equals(text.strip());
+    }
+
+    static boolean is(@Nullable JsonNode value, boolean expected) {
+        return value != null && value.isBoolean() && value.booleanValue() == expected;
+    }
+
+    static final List<String> PULL_POLICIES = List.of("Always", "IfNotPresent", "Never");
+
+    static void pullPolicy(Field policy, FieldValidator fieldValidator) {
+        neededOneOf(policy, fieldValidator, PULL_POLICIES.toArray(String[]::new));
+    }
+}

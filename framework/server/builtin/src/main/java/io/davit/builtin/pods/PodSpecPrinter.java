@@ -1,0 +1,43 @@
+package io.davit.builtin.pods;
+
+import io.davit.builtin.rules.Defaulting;
+import io.davit.builtin.rules.GoStructFormat;
+import io.davit.model.json.Json;
+import java.util.List;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/** Formats pod specs for error messages as kube-apiserver does. */
+public final class PodSpecPrinter {
+
+    private static final List<String> MOVED =
+            List.of("hostNetwork", "hostPID", "hostIPC", "shareProcessNamespace", "hostUsers");
+
+    private PodSpecPrinter() {}
+
+    public static JsonNode spec(JsonNode spec) {
+        return GoStructFormat.of("PodSpec", moved(spec));
+    }
+
+    public static JsonNode template(JsonNode template) {
+        ObjectNode copy = template instanceof ObjectNode object ? object.deepCopy() : Json.object();
+        copy.set("spec", moved(copy.path("spec")));
+        return GoStructFormat.of("PodTemplateSpec", copy);
+    }
+
+    /** Returns a line-by-line diff of two specs. */
+    static String difference(JsonNode before, JsonNode after) {
+        return GoStructFormat.difference("PodSpec", moved(before), moved(after));
+    }
+
+    private static ObjectNode moved(JsonNode spec) {
+        ObjectNode copy = spec instanceof ObjectNode object ? object.deepCopy() : Json.object();
+        for (String field : MOVED) {
+            JsonNode value = copy.get(field);
+            if (value != null && !value.isNull()) {
+                Defaulting.object(copy, "securityContext").set(field, value);
+            }
+        }
+        return copy;
+    }
+}

@@ -1,0 +1,52 @@
+package io.davit.builtin.pods;
+
+import io.davit.builtin.rules.Defaulting;
+import io.davit.builtin.rules.Field;
+import io.davit.builtin.rules.FieldValidator;
+import io.davit.model.meta.Meta;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.node.ObjectNode;
+
+/** The {@code status} subresource of a pod. It can also change labels and annotations. */
+record PodStatusSubresource() implements PodSubresourceStrategy.PodSubresource {
+
+    @Override
+    public void prepare(ObjectNode pod, ObjectNode old) {
+        Defaulting.keep("spec", pod, old);
+        Defaulting.keep("ownerReferences", Meta.of(pod).node(), Meta.of(old).node());
+        Defaulting.keep("deletionTimestamp", Meta.of(pod).node(), Meta.of(old).node());
+        ObjectNode status = Defaulting.object(pod, "status");
+        AlphaFields.dropFromStatus(pod, old);
+        if (status.path("qosClass").asString("").isEmpty()) {
+            Defaulting.keep("qosClass", status, Defaulting.existing(old, "status"));
+        }
+        keepObservedGenerations(status, Defaulting.existing(old, "status"));
+    }
+
+    /** Clients that predate {@code observedGeneration} omit it. Conditions of one type are matched in order. */
+    private static void keepObservedGenerations(ObjectNode status, @Nullable ObjectNode oldStatus) {
+        keepObservedGeneration(status, oldStatus);
+        List<ObjectNode> unmatched = Defaulting.objects(oldStatus, "conditions");
+        for (ObjectNode condition : Defaulting.objects(status, "conditions")) {
+            for (int i = 0; i < unmatched.size(); i++) {
+                if (unmatched.get(i).path("type").equals(condition.path("type"))) {
+                    keepObservedGeneration(condition, unmatched.remove(i));
+                    break;
+                }
+            }
+        }
+    }
+
+    private static void keepObservedGeneration(ObjectNode object, @Nullable ObjectNode old) {
+        if (Field.of(object).get("observedGeneration").isZero()) {
+            Defaulting.keep("observedGeneration", object, old);
+        }
+    }
+
+    @Override
+    public void check(Field pod, Field old, FieldValidator fieldValidator) {
+        PodStrategy.annotationUpdate(pod, old, fieldValidator);
+        PodStatusRules.check(pod, old, fieldValidator);
+    }
+}

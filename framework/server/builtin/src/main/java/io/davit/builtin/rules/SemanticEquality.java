@@ -1,0 +1,113 @@
+package io.davit.builtin.rules;
+
+import io.davit.kinds.codec.ZeroValues;
+import io.davit.kinds.type.GoType;
+import io.davit.kinds.type.StructType;
+import io.davit.kinds.type.TypeTable;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * Compares JSON trees like Kubernetes' {@code equality.Semantic}: numbers by value, and absent, null, an empty list and
+ * an empty map as equal.
+ */
+public final class SemanticEquality {
+
+    private SemanticEquality() {}
+
+    /** Tells maps from structs, of which an empty one is a value. Where both have the same name, the sibling fields decide. */
+    private static final class MapNames {
+
+        private static final Set<String> MAPS = new HashSet<>();
+
+        /** For each name of a struct that can be empty, the field names of the types that have it. */
+        private static final Map<String, List<Set<String>>> STRUCT_SIBLINGS = new HashMap<>();
+
+        static {
+            TypeTable.get().structs().forEach(MapNames::add);
+            // Only RuntimeClass has a struct of this name, and it is never compared.
+            STRUCT_SIBLINGS.remove("overhead");
+        }
+
+        private static void add(StructType struct) {
+            Set<String> names = new HashSet<>();
+            struct.fields().forEach(field -> {
+                names.add(field.name());
+                if (field.type() instanceof GoType.MapOf) {
+                    MAPS.add(field.name());
+                } else if (canBeEmpty(field.type())) {
+                    STRUCT_SIBLINGS
+                            .computeIfAbsent(field.name(), _ -> new ArrayList<>())
+                            .add(names);
+                }
+            });
+        }
+
+        private static boolean isMap(String name, Set<String> siblings) {
+            return MAPS.contains(name)
+                    && STRUCT_SIBLINGS.getOrDefault(name, List.of()).stream()
+                            .noneMatch(fields -> fields.containsAll(siblings));
+        }
+
+        private static boolean canBeEmpty(GoType type) {
+            return switch (type) {
+                case GoType.Pointer pointer -> canBeEmpty(pointer.target());
+                case StructType struct -> struct.fields().stream().allMatch(field -> ZeroValues.ofField(field) == null);
+                case GoType.Custom _, GoType.Any _ -> true;
+                default -> false;
+            };
+        }
+    }
+
+    public static boolean same(@Nullable JsonNode a, @Nullable JsonNode b) {
+        if (a == null || b == null || nothing(a) || nothing(b)) {
+            return nothing(a) && nothing(b);
+        }
+        if (a.isNumber() && b.isNumber()) {
+            return a.decimalValue().compareTo(b.decimalValue()) == 0;
+        }
+        if (a.isObject() && b.isObject()) {
+            return sameFields(a, b);
+        }
+        if (a.isArray() && b.isArray()) {
+            return sameItems(a, b);
+        }
+        return a.equals(b);
+    }
+
+    private static boolean sameFields(JsonNode a, JsonNode b) {
+        Set<String> names = new TreeSet<>(a.propertyNames());
+        names.addAll(b.propertyNames());
+        return names.stream()
+                .allMatch(name -> same(a.get(name), b.get(name))
+                        || (noEntries(a, name) && noEntries(b, name) && MapNames.isMap(name, names)));
+    }
+
+    private static boolean noEntries(JsonNode object, String name) {
+        JsonNode map = object.get(name);
+        return nothing(map) || (map != null && map.isObject() && map.isEmpty());
+    }
+
+    private static boolean sameItems(JsonNode a, JsonNode b) {
+        if (a.size() != b.size()) {
+            return false;
+        }
+        for (int i = 0; i < a.size(); i++) {
+            if (!same(a.get(i), b.get(i))) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private static boolean nothing(@Nullable JsonNode node) {
+        return node == null || node.isNull() || node.isMissingNode() || (node.isArray() && node.isEmpty());
+    }
+}

@@ -1,0 +1,70 @@
+package io.davit.kinds.generator;
+
+import java.io.IOException;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * Applies the overlay file {@code descriptions.yaml}, which corrects descriptions whose wording or line breaks differ
+ * between the published libraries and the API.
+ */
+final class DescriptionOverrides {
+
+    private final Map<String, String> texts = new HashMap<>();
+    private final Map<String, Map<Integer, String>> gaps = new HashMap<>();
+    private final Set<String> unused = new HashSet<>();
+
+    DescriptionOverrides(JsonNode overlay) {
+        overlay.path("texts")
+                .properties()
+                .forEach(text -> texts.put(text.getKey(), text.getValue().asString()));
+        overlay.path("gaps").properties().forEach(entry -> {
+            Map<Integer, String> ofText = gaps.computeIfAbsent(entry.getKey(), _ -> new HashMap<>());
+            entry.getValue()
+                    .properties()
+                    .forEach(gap -> ofText.put(
+                            Integer.valueOf(gap.getKey()), gap.getValue().asString()));
+        });
+        unused.addAll(texts.keySet());
+        unused.addAll(gaps.keySet());
+    }
+
+    static DescriptionOverrides read() throws IOException {
+        return new DescriptionOverrides(Overlay.yaml("descriptions.yaml"));
+    }
+
+    /**
+     * @param name a definition name, optionally followed by a dot and a field name
+     */
+    String corrected(String name, String text) {
+        String whole = texts.get(name);
+        Map<Integer, String> known = gaps.get(name);
+        String corrected = whole != null ? whole : known != null ? spaced(text, known) : text;
+        if (!corrected.equals(text)) {
+            unused.remove(name);
+        }
+        return corrected;
+    }
+
+    /** Returns the overlay entries that were never looked up or have no effect. */
+    Set<String> unused() {
+        return Set.copyOf(unused);
+    }
+
+    /**
+     * @param gaps the whitespace to put before each zero-based word index; the index after the last word sets trailing
+     *     whitespace
+     */
+    private static String spaced(String text, Map<Integer, String> gaps) {
+        String[] words = text.split("\\s+");
+        String[] between = text.split("\\S+");
+        StringBuilder spaced = new StringBuilder(words[0]);
+        for (int i = 1; i < words.length; i++) {
+            spaced.append(gaps.getOrDefault(i, between[i])).append(words[i]);
+        }
+        return spaced.append(gaps.getOrDefault(words.length, "")).toString();
+    }
+}

@@ -1,0 +1,83 @@
+package io.davit.kinds.generator;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * Appends the list of possible enum values to field descriptions. The value descriptions come from the overlay file if
+ * it has the field, and otherwise from {@linkplain LegacyClientModels the legacy client models}: from the same field, or
+ * from the only enum with the same values.
+ */
+final class EnumDescriptions {
+
+    private final LegacyClientModels earlier;
+    private final Map<String, Map<String, String>> overlay = new HashMap<>();
+    private final Set<String> unused = new HashSet<>();
+
+    EnumDescriptions(LegacyClientModels earlier, JsonNode overlay) {
+        this.earlier = earlier;
+        for (JsonNode entry : overlay) {
+            Map<String, String> texts = new HashMap<>();
+            entry.path("texts")
+                    .properties()
+                    .forEach(text -> texts.put(text.getKey(), text.getValue().asString()));
+            entry.path("fields").forEach(field -> this.overlay.put(field.asString(), texts));
+        }
+        unused.addAll(this.overlay.keySet());
+    }
+
+    /** Reads the sources on the class path and the overlay file. */
+    static EnumDescriptions read() throws IOException {
+        return new EnumDescriptions(LegacyClientModels.read(), Overlay.yaml("enum-texts.yaml"));
+    }
+
+    /**
+     * Returns the description followed by the list of values.
+     *
+     * @throws IllegalStateException if neither source has the field
+     */
+    String withValues(String description, String definition, String field, List<String> values) {
+        if (values.isEmpty()) {
+            return description;
+        }
+        Map<String, String> texts = texts(definition, field, new HashSet<>(values))
+                .orElseThrow(() ->
+                        new IllegalStateException("enum-texts.yaml has no entry for " + definition + "." + field));
+        List<String> lines = new ArrayList<>();
+        lines.add(description.isEmpty() ? "Possible enum values:" : description + "\n\nPossible enum values:");
+        for (String value : values) {
+            lines.add((" - `\"" + value + "\"` " + text(texts, value)).stripTrailing());
+        }
+        return String.join("\n", lines);
+    }
+
+    /** Returns the overlay fields that were never looked up, or that the client models already describe. */
+    Set<String> unused() {
+        return Set.copyOf(unused);
+    }
+
+    private Optional<Map<String, String>> texts(String definition, String field, Set<String> values) {
+        String name = definition + "." + field;
+        Map<String, String> own = overlay.get(name);
+        Optional<Map<String, String>> told = earlier.texts(definition, field, values);
+        if (own == null) {
+            return told;
+        }
+        if (told.isEmpty()
+                || values.stream().anyMatch(value -> !text(own, value).equals(text(told.get(), value)))) {
+            unused.remove(name);
+        }
+        return Optional.of(own);
+    }
+
+    private static String text(Map<String, String> texts, String value) {
+        return texts.getOrDefault(value, "");
+    }
+}

@@ -1,0 +1,105 @@
+package io.davit.kinds.generator;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
+
+/** Reads the OpenAPI attributes that Go types do not express from the two overlay files. */
+final class SchemaAttributes {
+
+    private static final JsonMapper JSON = JsonMapper.shared();
+
+    private final JsonNode facts;
+    private final JsonNode onlyInV3;
+    private final JsonNode elementEnums;
+
+    /** Maps each embedded struct that is not itself a definition to a struct that embeds it. */
+    private final Map<String, String> takers = new HashMap<>();
+
+    SchemaAttributes(JsonNode facts, JsonNode onlyInV3, JsonNode elementEnums, Collection<GoTypes.Type> types) {
+        this.facts = facts;
+        this.onlyInV3 = onlyInV3;
+        this.elementEnums = elementEnums;
+        for (GoTypes.Type type : types) {
+            type.fields().stream()
+                    .filter(field -> field.inline() && !covers(field.type()))
+                    .forEach(field -> takers.putIfAbsent(field.type(), type.name()));
+        }
+    }
+
+    /** Reads the overlay files, given all known types. */
+    static SchemaAttributes read(Collection<GoTypes.Type> types) throws IOException {
+        return new SchemaAttributes(
+                Overlay.yaml("schema-facts.yaml"),
+                Overlay.yaml("schema-facts-v3.yaml"),
+                Overlay.yaml("element-enums.yaml"),
+                types);
+    }
+
+    boolean covers(String definition) {
+        return facts.has(definition);
+    }
+
+    List<String> required(String definition) {
+        return texts(facts.path(told(definition)).path("required"));
+    }
+
+    /** Returns the enum values of a field; empty if any value is allowed. */
+    List<String> values(String definition, String field) {
+        JsonNode v3 = onlyInV3.path(definition).path(field).path("enum");
+        return texts(
+                v3.isArray()
+                        ? v3
+                        : facts.path(definition).path("fields").path(field).path("enum"));
+    }
+
+    /** Returns a definition's attributes as a JSON object: map type, type, format, kinds and unions. */
+    ObjectNode ofDefinition(String definition) {
+        ObjectNode own = JSON.createObjectNode();
+        for (Map.Entry<String, JsonNode> fact : facts.path(definition).properties()) {
+            if (!fact.getKey().equals("required") && !fact.getKey().equals("fields")) {
+                own.set(fact.getKey(), fact.getValue());
+            }
+        }
+        return own;
+    }
+
+    /**
+     * Returns a field's attributes as a JSON object. {@code default3} and {@code enum3} are the OpenAPI v3 values if
+     * they differ, and {@code elementEnum} applies to the elements of a list or map.
+     */
+    ObjectNode ofField(String definition, String field, String type) {
+        ObjectNode own = JSON.createObjectNode();
+        JsonNode both = facts.path(told(definition)).path("fields").path(field);
+        if (both instanceof ObjectNode object) {
+            own.setAll(object);
+        }
+        JsonNode v3 = onlyInV3.path(told(definition)).path(field);
+        for (Map.Entry<String, JsonNode> fact : v3.properties()) {
+            if (!fact.getValue().equals(own.get(fact.getKey()))) {
+                own.set(fact.getKey() + "3", fact.getValue());
+            }
+        }
+        String element = type.replaceFirst("^(\\[\\]|map\\[.*\\])", "");
+        if (!element.equals(type) && elementEnums.has(element)) {
+            own.set("elementEnum", elementEnums.path(element));
+        }
+        return own;
+    }
+
+    private String told(String definition) {
+        return covers(definition) ? definition : takers.getOrDefault(definition, definition);
+    }
+
+    private static List<String> texts(JsonNode array) {
+        List<String> texts = new ArrayList<>();
+        array.forEach(element -> texts.add(element.asString()));
+        return texts;
+    }
+}

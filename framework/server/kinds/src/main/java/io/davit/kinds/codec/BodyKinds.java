@@ -1,0 +1,221 @@
+package io.davit.kinds.codec;
+
+import io.davit.kinds.type.StructType;
+import io.davit.kinds.type.TypeTable;
+import io.davit.model.GroupVersion;
+import io.davit.model.GroupVersionKind;
+import io.davit.model.error.ApiException;
+import io.davit.model.json.Json;
+import io.davit.model.json.JsonDocument;
+import java.nio.charset.StandardCharsets;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * Checks the {@code apiVersion} and {@code kind} of request bodies, and builds the errors for malformed bodies and
+ * unexpected kinds.
+ */
+final class BodyKinds {
+
+    static final String NO_KIND = "couldn't get version/kind; json parse error: ";
+
+    private static final int SUMMARY_BYTES = 30;
+    private static final String META_PACKAGE = ".meta.v1.";
+    private static final GroupVersionKind OLD_EVICTION = new GroupVersionKind("policy", "v1beta1", "Eviction");
+    private static final List<String> TEXTS = List.of("apiVersion", "kind");
+    private static final Set<String> META_VERSIONS = Set.of("v1", "meta.k8s.io/v1");
+
+    /** The {@code apiVersion} and {@code kind} of a body. */
+    record RootTexts(String apiVersion, String kind, byte[] body) {}
+
+    private BodyKinds() {}
+
+    /** Reads only the fields that {@link #checkKind} needs, from a body whose decoding failed. */
+    static RootTexts rootTexts(byte[] body) {
+        JsonNode root;
+        try {
+            root = JsonDocument.read(body).root();
+        } catch (ApiException e) {
+            // YAML must be parsed completely to find its kind.
+            return new RootTexts("", "", body);
+        }
+        return new RootTexts(
+                root.path("apiVersion").asString(""), root.path("kind").asString(""), body);
+    }
+
+    /** Rejects a body whose {@code apiVersion} or {@code kind} is not a string, which kube-apiserver checks first. */
+    static void checkTexts(GroupVersionKind expected, byte[] body) {
+        try (JsonParser json = Json.mapper().createParser(body)) {
+            json.nextToken();
+            for (String name = json.nextName(); name != null; name = json.nextName()) {
+                checkText(expected, name, json.nextToken(), body);
+                json.skipChildren();
+            }
+        } catch (JacksonException e) {
+            // Syntax errors are reported by the decoder.
+        }
+    }
+
+    /** Like {@link #checkTexts(GroupVersionKind, byte[])}, for a body that is already parsed. */
+    static void checkTexts(GroupVersionKind expected, JsonNode root, byte[] body) {
+        for (Map.Entry<String, JsonNode> field : root.properties()) {
+            checkText(expected, field.getKey(), field.getValue().asToken(), body);
+        }
+    }
+
+    private static void checkText(GroupVersionKind expected, String name, JsonToken value, byte[] body) {
+        if (value == JsonToken.VALUE_STRING || value == JsonToken.VALUE_NULL) {
+            return;
+        }
+        for (String field : TEXTS) {
+            if (field.equalsIgnoreCase(name)) {
+                throw unrecognized(
+                        expected,
+                        NO_KIND + "json: cannot unmarshal " + goType(value) + " into Go struct field ." + field
+                                + " of type string",
+                        body);
+            }
+        }
+    }
+
+    /** Returns the body's kind, with omitted parts taken from the expected kind. Any other kind is a bad request. */
+    static GroupVersionKind checkKind(GroupVersionKind expected, StructType type, RootTexts said) {
+        GroupVersionKind actual = withDefaults(expected, said);
+        if (actual.equals(expected)) {
+            return actual;
+        }
+        TypeTable table = TypeTable.get();
+        boolean sameKind = actual.kind().equals(expected.kind());
+        if (sameKind && type.name().contains(META_PACKAGE) && knows(table, actual.groupVersion())) {
+            return actual;
+        }
+        if (actual.equals(OLD_EVICTION) && sameKind) {
+            return expected;
+        }
+        if (sameKind && sameObject(actual, expected) && (table.kind(actual) != null || formerVersion(actual))) {
+            throw ApiException.badRequest("the API version in the data (" + actual.apiVersion()
+                    + ") does not match the expected API version (" + expected.apiVersion() + ")");
+        }
+        if (!registered(table, actual)) {
+            throw mismatch(
+                    expected,
+                    actual,
+                    "no kind \"" + actual.kind() + "\" is registered for version \"" + actual.apiVersion()
+                            + "\" in scheme \"pkg/runtime/scheme.go:111\"");
+        }
+        throw mismatch(
+                expected,
+                actual,
+                "converting (" + actual.version() + "." + actual.kind() + ") to (" + internalPackage(expected.group())
+                        + "." + expected.kind() + "): unknown conversion");
+    }
+
+    /**
+     * Returns whether the kind is registered. Options kinds are registered in every group and version, and other {@code
+     * meta/v1} kinds in none.
+     */
+    private static boolean registered(TypeTable table, GroupVersionKind kind) {
+        StructType type = table.kind(kind);
+        boolean everywhere = type != null
+                && (!type.name().contains(META_PACKAGE) || kind.kind().endsWith("Options"));
+        return everywhere && knows(table, kind.groupVersion());
+    }
+
+    /**
+     * Returns whether the version is no longer served but still recognized, such as {@code
+     * apiextensions.k8s.io/v1beta1}.
+     */
+    private static boolean formerVersion(GroupVersionKind kind) {
+        return !kind.group().isEmpty() && kind.version().matches("v\\d+(alpha|beta)\\d+");
+    }
+
+    private static boolean knows(TypeTable table, GroupVersion groupVersion) {
+        return META_VERSIONS.contains(groupVersion.toString()) || table.knows(groupVersion);
+    }
+
+    /** Returns whether both kinds represent the same object: versions of one group, or Events in their two groups. */
+    private static boolean sameObject(GroupVersionKind one, GroupVersionKind other) {
+        return one.group().equals(other.group()) || one.kind().equals("Event");
+    }
+
+    private static GroupVersionKind withDefaults(GroupVersionKind expected, RootTexts said) {
+        GroupVersion groupVersion = groupVersion(expected, said.apiVersion, said.body);
+        String kind = said.kind.isEmpty() ? expected.kind() : said.kind;
+        return said.apiVersion.isEmpty() ? expected.groupVersion().kind(kind) : groupVersion.kind(kind);
+    }
+
+    static GroupVersion groupVersion(GroupVersionKind expected, String apiVersion, byte[] body) {
+        try {
+            return GroupVersion.parse(apiVersion);
+        } catch (IllegalArgumentException e) {
+            throw unrecognized(expected, "unexpected GroupVersion string: " + apiVersion, body);
+        }
+    }
+
+    private static String internalPackage(String group) {
+        int dot = group.indexOf('.');
+        return group.isEmpty() ? "core" : dot < 0 ? group : group.substring(0, dot);
+    }
+
+    private static ApiException mismatch(GroupVersionKind expected, GroupVersionKind actual, String why) {
+        return ApiException.badRequest(actual.kind() + " in version \"" + actual.version()
+                + "\" cannot be handled as a " + expected.kind() + ": " + why);
+    }
+
+    static ApiException unrecognized(GroupVersionKind expected, String why, byte[] body) {
+        return ApiException.badRequest("the object provided is unrecognized (must be of type " + expected.kind() + "): "
+                + why + " (" + summary(body) + ")");
+    }
+
+    /** Describes the body's JSON syntax error. */
+    static String syntaxProblem(byte[] body) {
+        if (body.length > 0 && notUtf8Json(body)) {
+            return "invalid character '" + (char) (body[0] & 0xff) + "' looking for beginning of value";
+        }
+        try {
+            JsonDocument.read(body);
+            return "not a JSON text";
+        } catch (ApiException e) {
+            return e.message();
+        }
+    }
+
+    private static String goType(JsonToken token) {
+        return switch (token) {
+            case VALUE_STRING -> "string";
+            case VALUE_NUMBER_INT, VALUE_NUMBER_FLOAT -> "number";
+            case VALUE_TRUE, VALUE_FALSE -> "bool";
+            case START_OBJECT -> "object";
+            default -> "array";
+        };
+    }
+
+    static String wrongRoot(JsonToken token) {
+        return "json: cannot unmarshal " + goType(token) + " into Go value of type struct { APIVersion string "
+                + "\"json:\\\"apiVersion,omitempty\\\"\"; Kind string \"json:\\\"kind,omitempty\\\"\" }";
+    }
+
+    /** Detects byte order marks and UTF-16, which Jackson accepts but kube-apiserver does not. */
+    static boolean notUtf8Json(byte[] body) {
+        int first = body.length == 0 ? 0 : body[0] & 0xff;
+        return first == 0 || first >= 0x80 || (body.length > 1 && body[1] == 0);
+    }
+
+    /** Returns the start of a body for an error message: as text if it is a JSON object, otherwise in hexadecimal. */
+    private static String summary(byte[] body) {
+        if (body.length == 0) {
+            return "<empty>";
+        }
+        int shown = Math.min(body.length, SUMMARY_BYTES);
+        String text = body[0] == '{'
+                ? new String(body, 0, shown, StandardCharsets.UTF_8)
+                : HexFormat.of().formatHex(body, 0, shown);
+        return body.length > SUMMARY_BYTES ? text + " ..." : text;
+    }
+}

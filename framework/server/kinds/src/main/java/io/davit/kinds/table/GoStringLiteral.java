@@ -1,0 +1,72 @@
+package io.davit.kinds.table;
+
+/** Unquotes a Go string literal, which in JSONPath may also use single quotes. */
+final class GoStringLiteral {
+
+    private static final String NAMED = "abfnrtv";
+    private static final String MEANT = "\u0007\b\f\n\r\t\u000b";
+
+    private final String text;
+    private final char quote;
+    private int at;
+
+    private GoStringLiteral(String text, char quote) {
+        this.text = text;
+        this.quote = quote;
+    }
+
+    /**
+     * @param text the characters between the quotes
+     */
+    static String of(String text, char quote) throws JsonPathException {
+        return text.indexOf('\\') < 0 ? text : new GoStringLiteral(text, quote).read();
+    }
+
+    private String read() throws JsonPathException {
+        StringBuilder out = new StringBuilder();
+        while (at < text.length()) {
+            char c = text.charAt(at++);
+            if (c == '\\') {
+                out.appendCodePoint(escape());
+            } else {
+                out.append(c);
+            }
+        }
+        return out.toString();
+    }
+
+    private int escape() throws JsonPathException {
+        char c = at < text.length() ? text.charAt(at++) : 0;
+        if (NAMED.indexOf(c) >= 0) {
+            return MEANT.charAt(NAMED.indexOf(c));
+        }
+        if (c == '\\' || c == quote) {
+            return c;
+        }
+        return switch (c) {
+            case 'x' -> digits(2, 16, 0xff);
+            case 'u' -> digits(4, 16, Character.MAX_CODE_POINT);
+            case 'U' -> digits(8, 16, Character.MAX_CODE_POINT);
+            case '0', '1', '2', '3', '4', '5', '6', '7' -> {
+                at--;
+                yield digits(3, 8, 0xff);
+            }
+            default -> throw new JsonPathException("invalid syntax");
+        };
+    }
+
+    private int digits(int count, int radix, int most) throws JsonPathException {
+        long value = 0;
+        for (int i = 0; i < count; i++) {
+            int digit = at < text.length() ? Character.digit(text.charAt(at++), radix) : -1;
+            if (digit < 0) {
+                throw new JsonPathException("invalid syntax");
+            }
+            value = value * radix + digit;
+        }
+        if (value > most || value >= Character.MIN_SURROGATE && value <= Character.MAX_SURROGATE) {
+            throw new JsonPathException("invalid syntax");
+        }
+        return (int) value;
+    }
+}

@@ -1,0 +1,88 @@
+package io.davit.registry.admission;
+
+import io.davit.model.GroupVersionResource;
+import io.davit.registry.resource.Catalog;
+import io.davit.registry.resource.ServedVersion;
+import io.davit.registry.watchcache.CachedObject;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.node.ObjectNode;
+
+/** Gives admission plugins read access to cached objects. */
+public record AdmissionLister(Catalog catalog) {
+
+    /** A cluster-scoped object; null when there is none. */
+    @Nullable
+    ObjectNode find(GroupVersionResource resource, String name) {
+        return find(resource, "", name);
+    }
+
+    /** An object; null when there is none. */
+    @Nullable
+    ObjectNode find(GroupVersionResource resource, String namespace, String name) {
+        CachedObject found = catalog.get(resource, namespace, name);
+        return found == null ? null : found.tree();
+    }
+
+    /** The labels of a cluster-scoped object; null when there is none. */
+    @Nullable
+    Map<String, String> labels(GroupVersionResource resource, String name) {
+        CachedObject found = catalog.get(resource, "", name);
+        return found == null ? null : found.labels();
+    }
+
+    List<ObjectNode> all(GroupVersionResource resource) {
+        ServedVersion served = catalog.find(resource);
+        return served == null
+                ? List.of()
+                : served.stored().cache().list(served.stored().prefix()).objects().stream()
+                        .map(CachedObject::tree)
+                        .toList();
+    }
+
+    /** Returns the objects in a namespace. */
+    List<ObjectNode> in(GroupVersionResource resource, String namespace) {
+        ServedVersion served = catalog.find(resource);
+        return served == null
+                ? List.of()
+                : served.stored().cache().list(served.stored().under(namespace)).objects().stream()
+                        .map(CachedObject::tree)
+                        .toList();
+    }
+
+    /** Returns the objects in a namespace, each parsed lazily. */
+    List<Supplier<ObjectNode>> later(GroupVersionResource resource, String namespace) {
+        ServedVersion served = catalog.find(resource);
+        return served == null
+                ? List.of()
+                : served.stored().cache().list(served.stored().under(namespace)).objects().stream()
+                        .<Supplier<ObjectNode>>map(object -> object::tree)
+                        .toList();
+    }
+
+    /** Returns the newest object that is marked as default, breaking ties by name. */
+    @Nullable
+    ObjectNode newest(GroupVersionResource resource, Predicate<ObjectNode> isDefault) {
+        return all(resource).stream()
+                .filter(isDefault)
+                .min(Comparator.comparing((ObjectNode each) ->
+                                each.path("metadata").path("creationTimestamp").asString(""))
+                        .reversed()
+                        .thenComparing(
+                                each -> each.path("metadata").path("name").asString("")))
+                .orElse(null);
+    }
+
+    /** Returns a predicate that tests whether an annotation is {@code true}. */
+    static Predicate<ObjectNode> annotated(String annotation) {
+        return object -> object.path("metadata")
+                .path("annotations")
+                .path(annotation)
+                .asString("")
+                .equals("true");
+    }
+}

@@ -1,0 +1,48 @@
+package io.davit.registry.admission;
+
+import java.util.HashSet;
+import java.util.Objects;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * Tracks which calls of a mutating plugin must be reinvoked because the object changed after them.
+ *
+ * @param <C> the key that identifies a call
+ */
+public class PluginReinvocationState<C> {
+
+    private final Set<C> made = new HashSet<>();
+    private final Set<C> wanted = new HashSet<>();
+    private @Nullable ObjectNode left;
+
+    /** Begins a pass. Changes by other plugins since the first pass count as changes by this one. */
+    public void begin(Attributes attributes) {
+        if (attributes.reinvocation().isReinvocation() && !Objects.equals(left, attributes.object())) {
+            changed();
+        }
+    }
+
+    /** Ends a pass. */
+    public void end(Attributes attributes) {
+        ObjectNode object = attributes.object();
+        left = object == null ? null : object.deepCopy();
+    }
+
+    /** Returns whether the second pass must repeat this call. */
+    public boolean wants(C call) {
+        return wanted.contains(call);
+    }
+
+    /** Registers a call for reinvocation if the object changes later. */
+    public void made(C call) {
+        made.add(call);
+    }
+
+    /** Records that the object changed, which marks the registered calls for reinvocation. */
+    public void changed() {
+        wanted.addAll(made);
+        made.clear();
+    }
+}

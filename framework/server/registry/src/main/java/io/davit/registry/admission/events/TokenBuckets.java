@@ -1,0 +1,43 @@
+package io.davit.registry.admission.events;
+
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.function.LongSupplier;
+
+/** An LRU cache of token buckets that share one rate. Evicted buckets would be full or nearly full anyway. */
+final class TokenBuckets {
+
+    private static final double SECOND = 1e9;
+
+    private final EventLimit limit;
+    private final LongSupplier nanos;
+    private final Map<String, Bucket> buckets;
+
+    /** The remaining tokens at a point in time. */
+    private record Bucket(double left, long at) {}
+
+    TokenBuckets(EventLimit limit, LongSupplier nanos) {
+        this.limit = limit;
+        this.nanos = nanos;
+        this.buckets = new LinkedHashMap<>(16, 0.75f, true) {
+            @Override
+            protected boolean removeEldestEntry(Map.Entry<String, Bucket> eldest) {
+                return size() > limit.remembered();
+            }
+        };
+    }
+
+    EventLimit limit() {
+        return limit;
+    }
+
+    /** Takes one token; false when there is none. */
+    synchronized boolean take(String key) {
+        long now = nanos.getAsLong();
+        Bucket before = buckets.getOrDefault(key, new Bucket(limit.burst(), now));
+        double left = Math.min(limit.burst(), before.left + (now - before.at) / SECOND * limit.perSecond());
+        boolean enough = left >= 1;
+        buckets.put(key, new Bucket(enough ? left - 1 : left, now));
+        return enough;
+    }
+}

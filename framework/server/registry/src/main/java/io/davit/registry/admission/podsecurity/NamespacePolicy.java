@@ -1,0 +1,113 @@
+package io.davit.registry.admission.podsecurity;
+
+import io.davit.model.error.Cause;
+import io.davit.model.error.FieldErrors;
+import io.davit.model.error.FieldPath;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The Pod Security policy in a namespace's labels. An invalid label makes enforce use the strictest level and latest
+ * version, and makes audit and warn report nothing.
+ *
+ * @param enforce violations cause rejection
+ * @param audit violations cause an audit annotation
+ * @param warn violations cause a warning; defaults to at least {@code enforce}
+ * @param errors the invalid labels
+ * @see <a
+ *     href="https://kubernetes.io/docs/concepts/security/pod-security-admission/#pod-security-admission-labels-for-namespaces">Labels
+ *     for namespaces</a>
+ */
+public record NamespacePolicy(LevelVersion enforce, LevelVersion audit, LevelVersion warn, List<Cause> errors) {
+
+    /** The prefix of labels and audit annotations such as {@code enforce} and {@code audit-version}. */
+    public static final String PREFIX = "pod-security.kubernetes.io/";
+
+    private static final String ENFORCE = PREFIX + "enforce";
+    private static final String AUDIT = PREFIX + "audit";
+    private static final String WARN = PREFIX + "warn";
+    private static final String VERSION = "-version";
+
+    /** The default policy for unlabeled namespaces. */
+    public static final NamespacePolicy NONE =
+            new NamespacePolicy(LevelVersion.PRIVILEGED, LevelVersion.PRIVILEGED, LevelVersion.PRIVILEGED, List.of());
+
+    public static NamespacePolicy of(Map<String, String> labels) {
+        return of(labels, NONE);
+    }
+
+    /**
+     * @param usual the defaults for missing labels
+     */
+    static NamespacePolicy of(Map<String, String> labels, NamespacePolicy usual) {
+        if (labels.keySet().stream().noneMatch(label -> label.startsWith(PREFIX))) {
+            return usual;
+        }
+        FieldErrors errors = new FieldErrors();
+        LevelVersion enforce = read(labels, ENFORCE, usual.enforce, Level.RESTRICTED, errors);
+        LevelVersion audit = read(labels, AUDIT, usual.audit, Level.PRIVILEGED, errors);
+        LevelVersion warn = read(labels, WARN, usual.warn, Level.PRIVILEGED, errors);
+        String enforced = labels.get(ENFORCE);
+        if (enforced != null
+                && Level.parse(enforced) != null
+                && !labels.containsKey(WARN)
+                && enforce.level().isStricterThan(warn.level())) {
+            warn = new LevelVersion(
+                    enforce.level(), labels.containsKey(WARN + VERSION) ? warn.version() : enforce.version());
+        }
+        return new NamespacePolicy(enforce, audit, warn, errors.causes());
+    }
+
+    private static LevelVersion read(
+            Map<String, String> labels, String mode, LevelVersion usual, Level whenWrong, FieldErrors errors) {
+        String level = labels.get(mode);
+        Level wanted = usual.level();
+        if (level != null) {
+            wanted = orElse(
+                    Level.parse(level),
+                    whenWrong,
+                    () -> errors.invalid(path(mode), level, "must be one of privileged, baseline, restricted"));
+        }
+        String version = labels.get(mode + VERSION);
+        Version since = usual.version();
+        if (version != null) {
+            since = orElse(
+                    Version.parse(version),
+                    Version.LATEST,
+                    () -> errors.invalid(path(mode + VERSION), version, "must be \"latest\" or \"v1.x\""));
+        }
+        return new LevelVersion(wanted, since);
+    }
+
+    private static <T> T orElse(@Nullable T parsed, T whenWrong, Runnable complain) {
+        if (parsed != null) {
+            return parsed;
+        }
+        complain.run();
+        return whenWrong;
+    }
+
+    private static FieldPath path(String label) {
+        return FieldPath.of("metadata", "labels").key(label);
+    }
+
+    /** Returns whether all modes allow every pod. */
+    public boolean allowsEverything() {
+        return errors.isEmpty() && enforce.isPrivileged() && neverWarnsOrAudits();
+    }
+
+    /** Returns whether an admitted pod never causes a warning or an audit annotation. */
+    public boolean neverWarnsOrAudits() {
+        return errors.isEmpty() && audit.isPrivileged() && warn.isPrivileged();
+    }
+
+    /** Formats the label errors; empty if there are none. */
+    String problems() {
+        List<String> texts = errors.stream()
+                .map(error -> error.field() + ": " + error.message())
+                .toList();
+        String all = String.join(", ", texts);
+        return texts.size() > 1 ? "[" + all + "]" : all;
+    }
+}

@@ -1,0 +1,35 @@
+package io.davit.registry.admission.podsecurity;
+
+import io.davit.model.GroupResource;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JsonPointer;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/** Extracts the pod templates of workload resources. */
+public final class PodTemplates {
+
+    private static final Map<GroupResource, JsonPointer> PLACES = Map.of(
+            new GroupResource("", "podtemplates"), JsonPointer.compile("/template"),
+            new GroupResource("", "replicationcontrollers"), JsonPointer.compile("/spec/template"),
+            new GroupResource("apps", "replicasets"), JsonPointer.compile("/spec/template"),
+            new GroupResource("apps", "deployments"), JsonPointer.compile("/spec/template"),
+            new GroupResource("apps", "statefulsets"), JsonPointer.compile("/spec/template"),
+            new GroupResource("apps", "daemonsets"), JsonPointer.compile("/spec/template"),
+            new GroupResource("batch", "jobs"), JsonPointer.compile("/spec/template"),
+            new GroupResource("batch", "cronjobs"), JsonPointer.compile("/spec/jobTemplate/spec/template"));
+
+    private PodTemplates() {}
+
+    public static boolean has(GroupResource resource) {
+        return PLACES.containsKey(resource);
+    }
+
+    /** The template in an object of a resource; null when there is none. */
+    public static @Nullable EvaluatedPod find(GroupResource resource, ObjectNode object) {
+        JsonPointer place = PLACES.get(resource);
+        JsonNode template = place == null ? object.missingNode() : object.at(place);
+        return EvaluatedPod.isSet(template) ? EvaluatedPod.of(template) : null;
+    }
+}

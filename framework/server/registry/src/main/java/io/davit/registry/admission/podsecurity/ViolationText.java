@@ -1,0 +1,45 @@
+package io.davit.registry.admission.podsecurity;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+
+/** Formatting helpers for violation messages. */
+final class ViolationText {
+
+    private ViolationText() {}
+
+    /** Quotes each item, without escaping. */
+    static String quoted(Collection<String> items) {
+        return items.isEmpty() ? "" : "\"" + String.join("\", \"", items) + "\"";
+    }
+
+    static String plural(String word, int count) {
+        return count == 1 ? word : word + "s";
+    }
+
+    /** {@code container "a"} or {@code containers "a", "b"}. */
+    static String named(String word, Collection<String> names) {
+        return plural(word, names.size()) + " " + quoted(names);
+    }
+
+    static String uses(int count) {
+        return count == 1 ? "uses" : "use";
+    }
+
+    /** Lists where a field is set: on the pod, on containers, on both or on neither. */
+    static List<String> setters(boolean pod, List<String> containers) {
+        List<String> setters = new ArrayList<>();
+        if (pod) {
+            setters.add("pod");
+        }
+        if (!containers.isEmpty()) {
+            setters.add(named("container", containers));
+        }
+        return setters;
+    }
+
+    static String and(List<String> items) {
+        return String.join(" and ", items);
+    }
+}

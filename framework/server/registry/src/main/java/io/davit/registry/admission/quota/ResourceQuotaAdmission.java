@@ -1,0 +1,170 @@
+package io.davit.registry.admission.quota;
+
+import io.davit.model.GroupVersionResource;
+import io.davit.model.error.ApiException;
+import io.davit.model.error.Reason;
+import io.davit.quota.Quota;
+import io.davit.quota.QuotaEvaluator;
+import io.davit.quota.ResourceList;
+import io.davit.registry.admission.AdmissionPlugin;
+import io.davit.registry.admission.Attributes;
+import io.davit.registry.admission.Operation;
+import io.davit.registry.resource.Catalog;
+import io.davit.registry.resource.ServedVersion;
+import io.davit.registry.watchcache.CachedObject;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * Enforces a namespace's ResourceQuotas. A request's usage is charged to every matching quota before the object is
+ * stored. If the write then fails, the charge remains until usage is recalculated. A quota takes effect once its status
+ * has {@code hard} and {@code used}.
+ *
+ * @see <a href="https://kubernetes.io/docs/concepts/policy/resource-quotas/">Resource quotas</a>
+ */
+public final class ResourceQuotaAdmission implements AdmissionPlugin {
+
+    private static final GroupVersionResource QUOTAS = new GroupVersionResource("", "v1", "resourcequotas");
+
+    private final ServedVersion quotas;
+    private final QuotaStatusWriter status;
+    private final CoveringQuotas needed;
+
+    /**
+     * @param status writes quota usage
+     * @param limited the resources that require a covering quota
+     */
+    public ResourceQuotaAdmission(Catalog catalog, QuotaStatusWriter status, List<LimitedResource> limited) {
+        ServedVersion served = catalog.find(QUOTAS);
+        if (served == null) {
+            throw new IllegalStateException("resourcequotas are not served");
+        }
+        this.quotas = served;
+        this.status = status;
+        this.needed = new CoveringQuotas(limited);
+    }
+
+    @Override
+    public String name() {
+        return "ResourceQuota";
+    }
+
+    @Override
+    public void validate(Attributes attributes) {
+        ObjectNode object = attributes.object();
+        String namespace = attributes.target().namespace();
+        if (object == null || namespace.isEmpty()) {
+            return;
+        }
+        if (!UsageChanges.includes(attributes)) {
+            return;
+        }
+        String under = quotas.stored().under(namespace);
+        if (needed.isEmpty() && quotas.stored().cache().size(under) == 0) {
+            return;
+        }
+        QuotaEvaluator quotaEvaluator = QuotaEvaluator.of(attributes.target().groupResource());
+        List<Quota> present = quotas.stored().cache().list(under).objects().stream()
+                .map(CachedObject::tree)
+                .map(Quota::of)
+                .toList();
+        needed.require(attributes, quotaEvaluator, object, present);
+        List<Charge> due = new ArrayList<>();
+        for (Quota quota : present) {
+            if (quota.concerns(quotaEvaluator, object)) {
+                requireAmounts(attributes, quota, quotaEvaluator, object);
+                ResourceList delta = delta(attributes, quota, quotaEvaluator, object)
+                        .only(quota.hard().names());
+                if (!delta.isEmpty()) {
+                    refuseExcess(attributes, quota, delta);
+                    due.add(new Charge(quota.name(), delta));
+                }
+            }
+        }
+        if (!attributes.dryRun()) {
+            charge(attributes, due);
+        }
+    }
+
+    /** Requires the object to specify the resources that the quota tracks, and the quota's usage to be calculated. */
+    private static void requireAmounts(
+            Attributes attributes, Quota quota, QuotaEvaluator quotaEvaluator, ObjectNode object) {
+        Set<String> counted = quota.counted(quotaEvaluator);
+        String missing = quotaEvaluator.missing(counted, object);
+        if (!missing.isEmpty()) {
+            throw attributes.forbidden("failed quota: " + quota.name() + ": must specify " + missing);
+        }
+        if (!quota.used().names().containsAll(counted)) {
+            throw attributes.forbidden("status unknown for quota: " + quota.name() + ", resources: "
+                    + String.join(",", new TreeSet<>(counted)));
+        }
+        Set<String> negative = quotaEvaluator.usage(object).negative();
+        if (!negative.isEmpty()) {
+            throw attributes.forbidden("quota usage is negative for resource(s): " + String.join(",", negative));
+        }
+    }
+
+    /**
+     * Returns the usage that the request adds. An update adds only its increase, unless the object newly matches the
+     * quota.
+     */
+    private static ResourceList delta(
+            Attributes attributes, Quota quota, QuotaEvaluator quotaEvaluator, ObjectNode object) {
+        ResourceList usage = quotaEvaluator.usage(object);
+        ObjectNode old = attributes.old();
+        if (attributes.operation() != Operation.UPDATE || old == null || !quota.concerns(quotaEvaluator, old)) {
+            return usage.withoutZeros();
+        }
+        return usage.growthFrom(quotaEvaluator.usage(old)).withoutZeros();
+    }
+
+    private static void refuseExcess(Attributes attributes, Quota quota, ResourceList delta) {
+        Set<String> exceeded = quota.exceededBy(delta);
+        if (!exceeded.isEmpty() && !attributes.target().subresource().equals("status")) {
+            throw attributes.forbidden("exceeded quota: " + quota.name()
+                    + ", requested: " + delta.only(exceeded)
+                    + ", used: " + quota.used().only(exceeded)
+                    + ", limited: " + quota.hard().only(exceeded));
+        }
+    }
+
+    /** Charges all quotas or none, since a concurrent request may exhaust one of them. */
+    private void charge(Attributes attributes, List<Charge> due) {
+        List<Charge> made = new ArrayList<>();
+        try {
+            for (Charge charge : due) {
+                if (write(attributes, charge.quota, now -> {
+                    refuseExcess(attributes, Quota.of(now), charge.delta);
+                    return Quota.of(now).used().plus(charge.delta);
+                })) {
+                    made.add(charge);
+                }
+            }
+        } catch (ApiException e) {
+            made.forEach(charge -> giveBack(attributes, charge));
+            throw e;
+        }
+    }
+
+    private void giveBack(Attributes attributes, Charge charge) {
+        write(attributes, charge.quota, now -> Quota.of(now).used().minus(charge.delta));
+    }
+
+    /** Returns false if the quota was just deleted, in which case it no longer applies. */
+    private boolean write(Attributes attributes, String quota, QuotaStatusWriter.Used used) {
+        try {
+            status.write(attributes.target().namespace(), quota, used);
+            return true;
+        } catch (ApiException e) {
+            if (e.reason() == Reason.NOT_FOUND) {
+                return false;
+            }
+            throw e;
+        }
+    }
+
+    private record Charge(String quota, ResourceList delta) {}
+}

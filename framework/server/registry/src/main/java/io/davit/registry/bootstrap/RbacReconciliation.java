@@ -1,0 +1,71 @@
+package io.davit.registry.bootstrap;
+
+import io.davit.rbac.Binding;
+import io.davit.rbac.Rights;
+import io.davit.rbac.Rule;
+import io.davit.rbac.Subject;
+import java.util.List;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * Restores missing rules, subjects and labels in the default roles and bindings at each start. Additions are kept, and
+ * objects whose {@code rbac.authorization.kubernetes.io/autoupdate} annotation is {@code false} are left unchanged.
+ *
+ * @see <a
+ *     href="https://kubernetes.io/docs/reference/access-authn-authz/rbac/#auto-reconciliation">Auto-reconciliation</a>
+ */
+final class RbacReconciliation {
+
+    private static final String GROUP = "rbac.authorization.k8s.io/";
+    private static final String AUTOUPDATE = "rbac.authorization.kubernetes.io/autoupdate";
+
+    private RbacReconciliation() {}
+
+    /** Returns whether a bootstrap object is a role or a binding. */
+    static boolean include(ObjectNode expected) {
+        return expected.path("apiVersion").asString("").startsWith(GROUP);
+    }
+
+    /** Returns the existing object with any missing parts added. */
+    static ObjectNode completed(ObjectNode present, ObjectNode expected) {
+        ObjectNode next = present.deepCopy();
+        if (present.path("metadata")
+                .path("annotations")
+                .path(AUTOUPDATE)
+                .asString("")
+                .equals("false")) {
+            return next;
+        }
+        for (String field : List.of("labels", "annotations")) {
+            expected.path("metadata").path(field).properties().forEach(each -> {
+                ObjectNode there = next.withObjectProperty("metadata").withObjectProperty(field);
+                if (!there.has(each.getKey())) {
+                    there.set(each.getKey(), each.getValue());
+                }
+            });
+        }
+        if (!present.path("rules").equals(expected.path("rules"))) {
+            Rights rights = new Rights(Rule.all(present.path("rules")), "");
+            for (JsonNode rule : expected.path("rules")) {
+                if (!rights.include(Rule.of(rule))) {
+                    list(next, "rules").add(rule);
+                }
+            }
+        }
+        String namespace = present.path("metadata").path("namespace").asString("");
+        List<Subject> subjects = Binding.of(present).subjects();
+        for (JsonNode subject : expected.path("subjects")) {
+            if (!subjects.contains(Subject.of(subject, namespace))) {
+                list(next, "subjects").add(subject);
+            }
+        }
+        return next;
+    }
+
+    /** Returns the array in a field, which may be absent or null. */
+    private static ArrayNode list(ObjectNode object, String field) {
+        return object.get(field) instanceof ArrayNode present ? present : object.putArray(field);
+    }
+}

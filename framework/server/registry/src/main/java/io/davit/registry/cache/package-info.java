@@ -1,5 +1,0 @@
-/** The watch cache: serialized objects in memory, and a change log for watchers. */
-@NullMarked
-package io.davit.registry.cache;
-
-import org.jspecify.annotations.NullMarked;

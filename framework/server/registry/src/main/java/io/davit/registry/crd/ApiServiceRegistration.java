@@ -1,0 +1,156 @@
+package io.davit.registry.crd;
+
+import io.davit.model.GroupVersion;
+import io.davit.model.GroupVersionResource;
+import io.davit.model.error.ApiException;
+import io.davit.model.error.Reason;
+import io.davit.model.json.Json;
+import io.davit.model.meta.Meta;
+import io.davit.registry.request.ResourceTarget;
+import io.davit.registry.resource.Body;
+import io.davit.registry.resource.Catalog;
+import io.davit.registry.resource.Decoded;
+import io.davit.registry.resource.ServedVersion;
+import io.davit.registry.watchcache.CachedObject;
+import io.davit.registry.watchcache.ChangeSignal;
+import io.davit.registry.write.DeleteRequest;
+import io.davit.registry.write.Deleter;
+import io.davit.registry.write.Precondition;
+import io.davit.registry.write.WriteOptions;
+import io.davit.registry.write.Writer;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Function;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * Maintains an APIService for each group version that a CRD serves, whether or not the CRD's names are accepted.
+ *
+ * <p>Only APIServices with the label {@value #LABEL}{@code =true} are updated or deleted. Removing the label leaves the
+ * object unmanaged.
+ *
+ * @see <a href="https://kubernetes.io/docs/concepts/extend-kubernetes/api-extension/apiserver-aggregation/">The
+ *     aggregation layer</a>
+ */
+final class ApiServiceRegistration {
+
+    private static final Logger LOG = System.getLogger(ApiServiceRegistration.class.getName());
+    private static final GroupVersionResource API_SERVICES =
+            new GroupVersionResource("apiregistration.k8s.io", "v1", "apiservices");
+    private static final String LABEL = "kube-aggregator.kubernetes.io/automanaged";
+    private static final int GROUP_PRIORITY = 1000;
+    private static final int VERSION_PRIORITY = 100;
+
+    /** The write options, which name the field manager. */
+    private static final WriteOptions OPTIONS = WriteOptions.system("kube-apiserver");
+
+    private static final Function<ObjectNode, ObjectNode> SPEC = object -> object.withObject("spec");
+
+    private final ServedVersion served;
+    private final Writer writer;
+    private final Deleter deleter;
+    private final ChangeSignal changes;
+
+    /** {@code changed} is called when an APIService changes. */
+    ApiServiceRegistration(Catalog catalog, Writer writer, Deleter deleter, Runnable changed) {
+        ServedVersion found = catalog.find(API_SERVICES);
+        if (found == null) {
+            throw new IllegalStateException("APIServices are not served");
+        }
+        this.served = found;
+        this.writer = writer;
+        this.deleter = deleter;
+        this.changes = new ChangeSignal(found.stored().cache(), changed);
+    }
+
+    /** Creates, updates and deletes APIServices to match the given versions. Returns true if a retry is needed. */
+    boolean keep(Set<GroupVersion> versions) {
+        changes.seen();
+        Map<String, GroupVersion> missing = new HashMap<>();
+        versions.forEach(version -> missing.put(name(version), version));
+        boolean left = false;
+        for (CachedObject present :
+                served.stored().cache().list(served.stored().prefix()).objects()) {
+            GroupVersion wanted = missing.remove(present.name());
+            if ("true".equals(present.labels().get(LABEL))) {
+                left |= wanted == null
+                        ? isLeft(present.name(), () -> delete(present))
+                        : !Json.same(present.read(SPEC), spec(wanted))
+                                && isLeft(present.name(), () -> correct(present, wanted));
+            }
+        }
+        for (GroupVersion version : missing.values()) {
+            left |= isLeft(name(version), () -> create(version));
+        }
+        return left;
+    }
+
+    void close() {
+        changes.close();
+    }
+
+    /**
+     * Returns whether a write must be retried. A conflict need not be, because the winning write triggers another sync.
+     */
+    private static boolean isLeft(String name, Runnable write) {
+        try {
+            write.run();
+            return false;
+        } catch (ApiException e) {
+            if (e.reason() == Reason.ALREADY_EXISTS
+                    || e.reason() == Reason.NOT_FOUND
+                    || e.reason() == Reason.CONFLICT) {
+                return false;
+            }
+            LOG.log(Level.WARNING, "failed to sync the APIService " + name + ": " + e.getMessage());
+            return true;
+        }
+    }
+
+    private void create(GroupVersion version) {
+        ObjectNode object = Json.object()
+                .put("apiVersion", API_SERVICES.groupVersion().toString())
+                .put("kind", "APIService");
+        object.putObject("metadata").put("name", name(version));
+        Meta.of(object).label(LABEL, "true");
+        object.set("spec", spec(version));
+        writer.create(target(name(version)), Body.of(object), OPTIONS);
+    }
+
+    private void correct(CachedObject present, GroupVersion version) {
+        Precondition same = new Precondition(Meta.of(present.tree()).uid(), "");
+        writer.update(
+                target(present.name()),
+                object -> {
+                    object.set("spec", spec(version));
+                    return Decoded.clean(object);
+                },
+                same,
+                false,
+                OPTIONS);
+    }
+
+    private void delete(CachedObject present) {
+        Precondition same = new Precondition(Meta.of(present.tree()).uid(), "");
+        deleter.delete(target(present.name()), new DeleteRequest(null, null, same), OPTIONS);
+    }
+
+    private ResourceTarget target(String name) {
+        return ResourceTarget.of(served, "", name);
+    }
+
+    private static String name(GroupVersion version) {
+        return version.version() + "." + version.group();
+    }
+
+    private static ObjectNode spec(GroupVersion version) {
+        return Json.object()
+                .put("group", version.group())
+                .put("version", version.version())
+                .put("groupPriorityMinimum", GROUP_PRIORITY)
+                .put("versionPriority", VERSION_PRIORITY);
+    }
+}

@@ -1,0 +1,264 @@
+package io.davit.registry.crd;
+
+import io.davit.model.GroupVersion;
+import io.davit.model.GroupVersionResource;
+import io.davit.model.json.Json;
+import io.davit.model.meta.Meta;
+import io.davit.patch.fields.FieldSet;
+import io.davit.patch.managed.ManagedFields;
+import io.davit.patch.managed.Manager;
+import io.davit.patch.managed.SingleVersion;
+import io.davit.registry.crd.ServedCrds.Known;
+import io.davit.registry.meta.Conditions;
+import io.davit.registry.resource.Catalog;
+import io.davit.registry.resource.ServedVersion;
+import io.davit.registry.resource.StoredResource;
+import io.davit.registry.retry.RetryLoop;
+import io.davit.registry.watchcache.CachedObject;
+import io.davit.registry.watchcache.ChangeSignal;
+import io.davit.registry.watchcache.StoredJson;
+import io.davit.registry.webhook.WebhookClient;
+import io.davit.registry.write.Deleter;
+import io.davit.registry.write.WriteHook;
+import io.davit.registry.write.Writer;
+import io.davit.schema.crd.ApprovalPolicy;
+import io.davit.schema.crd.Condition;
+import io.davit.schema.crd.NamesDecision;
+import io.davit.storage.Store;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * Manages the lifecycle of CRDs: accepts names, establishes and serves the resource, applies schema changes, registers
+ * APIServices, and deletes the custom resources of a deleted CRD.
+ *
+ * <p>It watches CRDs and syncs on a single thread. Each sync starts from the stored state, so an interrupted one is
+ * simply repeated.
+ *
+ * @see <a
+ *     href="https://kubernetes.io/docs/tasks/extend-kubernetes/custom-resources/custom-resource-definitions/">Custom
+ *     resources</a>
+ */
+public final class CrdController implements AutoCloseable {
+
+    private static final Logger LOG = System.getLogger(CrdController.class.getName());
+    private static final Duration SHORTEST_WAIT = Duration.ofMillis(100);
+    private static final Duration LONGEST_WAIT = Duration.ofSeconds(30);
+    static final String CLEANUP = "customresourcecleanup.apiextensions.k8s.io";
+    static final GroupVersionResource DEFINITIONS =
+            new GroupVersionResource("apiextensions.k8s.io", "v1", "customresourcedefinitions");
+
+    /** The field manager for the status of CRDs. */
+    private static final Manager MANAGER =
+            Manager.updater("kube-apiserver", DEFINITIONS.groupVersion().toString(), "status");
+
+    private final Clock clock;
+    private final StoredResource definitions;
+    private final ServedCrds served;
+    private final CrdFinalizer instances;
+    private final RetryLoop loop = new RetryLoop("crd-life", this::step, SHORTEST_WAIT, LONGEST_WAIT);
+    private final SingleVersion written;
+
+    /** The revision at which each CRD was last synced. Confined to the controller thread. */
+    private final Map<String, Long> done = new HashMap<>();
+
+    private final ChangeSignal changes;
+    private final ApiServiceRegistration apiServices;
+
+    public CrdController(
+            Store store, Catalog catalog, Writer writer, Deleter deleter, WebhookClient webhooks, Clock clock) {
+        ServedVersion own = catalog.find(DEFINITIONS);
+        if (own == null) {
+            throw new IllegalStateException("CustomResourceDefinitions are not served");
+        }
+        this.clock = clock;
+        this.definitions = own.stored();
+        this.served = new ServedCrds(store, catalog, definitions, webhooks);
+        this.instances = new CrdFinalizer(deleter, served, loop::wake);
+        this.changes = new ChangeSignal(definitions.cache(), loop::wake);
+        this.apiServices = new ApiServiceRegistration(catalog, writer, deleter, loop::wake);
+        this.written = new SingleVersion(MANAGER.apiVersion(), own.codec().type(), FieldSet.ofFields("spec"));
+    }
+
+    /** Returns the hook that updates the served resources before a CRD update is acknowledged. */
+    public WriteHook hook() {
+        return new WriteHook() {
+            @Override
+            public void updated(ObjectNode object, ObjectNode old) {
+                served.refresh();
+            }
+        };
+    }
+
+    /** Serves the CRDs that other servers have established, without waiting for the next sync. */
+    public void catchUp() {
+        served.refreshIfChanged();
+    }
+
+    /** Serves the established CRDs and starts watching for changes. */
+    public void start() {
+        served.refresh();
+        loop.wake();
+    }
+
+    @Override
+    public void close() {
+        loop.close();
+        changes.close();
+        apiServices.close();
+        served.close();
+    }
+
+    private boolean step() {
+        instances.stopWaiting();
+        changes.seen();
+        served.refresh();
+        boolean again = advanceAll();
+        served.refresh();
+        return again | keepApiServices();
+    }
+
+    private boolean keepApiServices() {
+        Set<GroupVersion> versions = new HashSet<>();
+        served.all().values().forEach(each -> versions.addAll(each.outline().served()));
+        return apiServices.keep(versions);
+    }
+
+    private boolean advanceAll() {
+        Map<String, Known> all = served.all();
+        boolean again = false;
+        for (Map.Entry<String, Known> each : all.entrySet()) {
+            CrdSummary crdSummary = each.getValue().outline();
+            long revision = crdSummary.state().revision();
+            if (!crdSummary.isSettled() || done.getOrDefault(each.getKey(), 0L) != revision) {
+                again |= tryToAdvance(each.getKey(), each.getValue(), all.values());
+                done.put(each.getKey(), revision);
+            }
+        }
+        done.keySet().retainAll(all.keySet());
+        return again;
+    }
+
+    /** A failure for one CRD does not block the others. */
+    private boolean tryToAdvance(String name, Known one, Collection<Known> all) {
+        try {
+            return advance(one, all);
+        } catch (RuntimeException e) {
+            LOG.log(Level.WARNING, "failed to sync the CRD " + name + ", will retry", e);
+            return true;
+        }
+    }
+
+    /** Syncs one CRD. Returns true if it needs another sync. */
+    private boolean advance(Known one, Collection<Known> all) {
+        CrdSummary crdSummary = one.outline();
+        ObjectNode crd = crdSummary.crd();
+        if (crdSummary.isTerminating()) {
+            return Meta.of(crd).finalizers().contains(CLEANUP) && cleanUp(one);
+        }
+        List<ObjectNode> sameGroup = all.stream()
+                .map(Known::outline)
+                .filter(crdSummary::inGroupOf)
+                .map(CrdSummary::crd)
+                .toList();
+        NamesDecision names = NamesDecision.of(crd, sameGroup);
+        ObjectNode next = crd.deepCopy();
+        status(next).set("acceptedNames", names.acceptedNames());
+        set(next, names.namesAccepted());
+        if (!Conditions.isTrue(crd, "Established")) {
+            set(next, establishing(crd, names.established()));
+        }
+        ApprovalPolicy.condition(crd).ifPresent(condition -> set(next, condition));
+        if (!next.equals(crd)) {
+            ObjectNode whole = crdSummary.state().tree();
+            whole.set("status", next.get("status"));
+            write(crdSummary.state(), whole);
+        }
+        return false;
+    }
+
+    /** A CRD is established one sync after its names are accepted. */
+    private static Condition establishing(ObjectNode crd, Condition wanted) {
+        boolean installing =
+                Conditions.find(crd, "Established").path("reason").asString("").equals("Installing");
+        return installing || !wanted.status().equals("True")
+                ? wanted
+                : new Condition(wanted.type(), "False", "Installing", wanted.message());
+    }
+
+    private void set(ObjectNode crd, Condition condition) {
+        boolean value = condition.status().equals("True");
+        Conditions.set(crd, condition.type(), value, condition.reason(), condition.message(), now());
+    }
+
+    /** Deletes the custom resources of a terminating CRD, and removes its finalizer when none remain. */
+    private boolean cleanUp(Known one) {
+        CachedObject state = one.outline().state();
+        ObjectNode crd = state.tree();
+        if (Conditions.find(crd, "Terminating").path("reason").asString("").equals("InstanceDeletionPending")) {
+            Conditions.set(
+                    crd,
+                    "Terminating",
+                    true,
+                    "InstanceDeletionInProgress",
+                    "CustomResource deletion is in progress",
+                    now());
+            write(state, crd);
+            return true;
+        }
+        StoredResource storedResource = one.storedResource();
+        if (storedResource != null) {
+            String problem = instances.deleteAll(one, storedResource);
+            if (!problem.isEmpty()) {
+                Conditions.set(
+                        crd,
+                        "Terminating",
+                        true,
+                        "InstanceDeletionFailed",
+                        "could not issue all deletes: " + problem,
+                        now());
+                if (!crd.equals(state.tree())) {
+                    write(state, crd);
+                }
+            }
+            if (!CrdFinalizer.isEmpty(storedResource)) {
+                return true;
+            }
+        }
+        Conditions.set(crd, "Terminating", false, "InstanceDeletionCompleted", "removed all instances", now());
+        List<String> finalizers = new ArrayList<>(Meta.of(crd).finalizers());
+        finalizers.remove(CLEANUP);
+        Meta.of(crd).finalizers(finalizers);
+        if (finalizers.isEmpty()) {
+            definitions.store().compareAndSet(state.key(), state.revision(), null);
+        } else {
+            write(state, crd);
+        }
+        return false;
+    }
+
+    /** A conflict is resolved by the next sync, which the winning write triggers. */
+    private void write(CachedObject state, ObjectNode next) {
+        ManagedFields.update(state.tree(), next, written, MANAGER, now());
+        definitions.store().compareAndSet(state.key(), state.revision(), Json.bytes(StoredJson.ordered(next)));
+    }
+
+    private static ObjectNode status(ObjectNode crd) {
+        return crd.get("status") instanceof ObjectNode present ? present : crd.putObject("status");
+    }
+
+    private String now() {
+        return clock.instant().truncatedTo(ChronoUnit.SECONDS).toString();
+    }
+}

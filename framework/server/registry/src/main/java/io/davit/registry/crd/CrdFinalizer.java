@@ -1,0 +1,69 @@
+package io.davit.registry.crd;
+
+import io.davit.model.error.ApiException;
+import io.davit.model.error.Reason;
+import io.davit.registry.crd.ServedCrds.Known;
+import io.davit.registry.request.ResourceTarget;
+import io.davit.registry.resource.ServedVersion;
+import io.davit.registry.resource.StoredResource;
+import io.davit.registry.watchcache.CacheWatcher;
+import io.davit.registry.watchcache.CachedObject;
+import io.davit.registry.watchcache.WatchCache;
+import io.davit.registry.write.DeleteRequest;
+import io.davit.registry.write.Deleter;
+import io.davit.registry.write.WriteOptions;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+
+/** Deletes the custom resources of a terminating CRD. Not thread-safe. */
+final class CrdFinalizer {
+
+    private final Deleter deleter;
+    private final ServedCrds definitions;
+    private final Runnable wake;
+    private final List<CacheWatcher> watchers = new ArrayList<>();
+
+    /**
+     * @param wake called when a custom resource changes or is deleted
+     */
+    CrdFinalizer(Deleter deleter, ServedCrds definitions, Runnable wake) {
+        this.deleter = deleter;
+        this.definitions = definitions;
+        this.wake = wake;
+    }
+
+    /** Stops the watch that {@link #deleteAll} started. */
+    void stopWaiting() {
+        watchers.forEach(CacheWatcher::close);
+        watchers.clear();
+    }
+
+    /**
+     * Deletes all objects in their stored version, so that a broken conversion webhook cannot prevent it. Returns the errors as text; empty
+     * when there were none.
+     */
+    String deleteAll(Known one, StoredResource storedResource) {
+        WatchCache cache = storedResource.cache();
+        watchers.add(cache.watch(cache.revision(), wake));
+        ServedVersion stored = definitions.asStored(one, storedResource);
+        Set<String> problems = new LinkedHashSet<>();
+        for (CachedObject object : cache.list(storedResource.prefix()).objects()) {
+            ResourceTarget target = ResourceTarget.of(stored, storedResource.namespaceOf(object.key()), object.name());
+            try {
+                deleter.delete(target, DeleteRequest.PLAIN, WriteOptions.system());
+            } catch (ApiException e) {
+                if (e.reason() != Reason.NOT_FOUND) {
+                    problems.add(e.message());
+                }
+            }
+        }
+        String all = String.join(", ", problems);
+        return problems.size() > 1 ? "[" + all + "]" : all;
+    }
+
+    static boolean isEmpty(StoredResource storedResource) {
+        return storedResource.cache().list(storedResource.prefix()).objects().isEmpty();
+    }
+}

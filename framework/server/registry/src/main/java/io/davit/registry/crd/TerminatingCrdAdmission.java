@@ -1,0 +1,66 @@
+package io.davit.registry.crd;
+
+import io.davit.model.GroupVersionResource;
+import io.davit.model.error.ApiException;
+import io.davit.model.meta.Meta;
+import io.davit.registry.admission.AdmissionPlugin;
+import io.davit.registry.admission.Attributes;
+import io.davit.registry.admission.Operation;
+import io.davit.registry.resource.Catalog;
+import io.davit.registry.resource.ServedVersion;
+import io.davit.registry.resource.StoredResource;
+import io.davit.registry.watchcache.CachedObject;
+import java.util.Collections;
+import java.util.Map;
+import java.util.WeakHashMap;
+
+/** Rejects creating custom resources while their CRD is terminating. */
+public final class TerminatingCrdAdmission implements AdmissionPlugin {
+
+    private static final GroupVersionResource DEFINITIONS =
+            new GroupVersionResource("apiextensions.k8s.io", "v1", "customresourcedefinitions");
+
+    private final StoredResource definitions;
+
+    /** Cached per CRD revision, because CRDs are too large to parse for each create. */
+    private final Map<CachedObject, Boolean> terminating = Collections.synchronizedMap(new WeakHashMap<>());
+
+    public TerminatingCrdAdmission(Catalog catalog) {
+        ServedVersion served = catalog.find(DEFINITIONS);
+        if (served == null) {
+            throw new IllegalStateException("CustomResourceDefinitions are not served");
+        }
+        this.definitions = served.stored();
+    }
+
+    @Override
+    public String name() {
+        return "CustomResourceDefinitionTerminating";
+    }
+
+    @Override
+    public boolean isOptional() {
+        return false;
+    }
+
+    @Override
+    public void admit(Attributes attributes) {
+        ServedVersion served = attributes.target().served();
+        if (attributes.operation() != Operation.CREATE || !served.definition().custom()) {
+            return;
+        }
+        CachedObject crd = definitions
+                .cache()
+                .get(definitions.key("", served.groupResource().toString()));
+        if (crd != null && terminating.computeIfAbsent(crd, TerminatingCrdAdmission::isTerminating)) {
+            throw ApiException.forbidden(
+                    served.groupResource(),
+                    attributes.target().name(),
+                    "create not allowed while custom resource definition is terminating");
+        }
+    }
+
+    private static boolean isTerminating(CachedObject crd) {
+        return Meta.of(crd.tree()).isTerminating();
+    }
+}

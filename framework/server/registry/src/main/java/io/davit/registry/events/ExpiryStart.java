@@ -1,0 +1,27 @@
+package io.davit.registry.events;
+
+import io.davit.model.json.Json;
+import io.davit.storage.Entry;
+import io.davit.storage.Store;
+import java.time.Instant;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * The time at which Event expiry was first enabled for a store.
+ *
+ * @param revision the last revision that was written before then
+ */
+record ExpiryStart(Instant time, long revision) {
+
+    private static final String KEY = "/registry/davit/events-expire";
+
+    /** Reads the record from the store, creating it if it is missing. */
+    static ExpiryStart of(Store store, Instant now) {
+        if (store.get(KEY).isEmpty()) {
+            store.compareAndSet(KEY, 0, Json.bytes(Json.object().put("since", now.toString())));
+        }
+        Entry note = store.get(KEY).orElseThrow();
+        ObjectNode since = Json.parseObject(note.value());
+        return new ExpiryStart(Instant.parse(since.path("since").asString()), note.createRevision());
+    }
+}

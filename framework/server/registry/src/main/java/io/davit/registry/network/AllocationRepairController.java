@@ -1,0 +1,120 @@
+package io.davit.registry.network;
+
+import io.davit.builtin.services.AllocatedValues;
+import io.davit.model.GroupVersionResource;
+import io.davit.model.error.ApiException;
+import io.davit.registry.resource.Catalog;
+import io.davit.registry.resource.StoredResource;
+import io.davit.registry.watchcache.CachedObject;
+import io.davit.registry.write.Deleter;
+import io.davit.registry.write.Writer;
+import io.davit.storage.Store;
+import io.davit.storage.StoreException;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+import java.util.random.RandomGenerator;
+
+/**
+ * Releases leaked cluster IPs and node ports, such as those of a Service whose deletion was interrupted by a crash.
+ *
+ * <p>An unused allocation may belong to a Service that is still being written, so it is only released after several
+ * rounds.
+ */
+public final class AllocationRepairController implements AutoCloseable {
+
+    private static final Logger LOG = System.getLogger(AllocationRepairController.class.getName());
+    private static final GroupVersionResource SERVICES = new GroupVersionResource("", "v1", "services");
+
+    /** The interval and the number of rounds, as in kube-apiserver. */
+    private static final Duration PAUSE = Duration.ofMinutes(3);
+
+    private static final int ROUNDS = 3;
+
+    private final Store store;
+    private final StoredResource services;
+    private final ClusterIpAllocator addresses;
+    private final NodePortAllocator ports;
+    private final LeakDetector<String> idleAddresses = new LeakDetector<>(ROUNDS);
+    private final LeakDetector<Integer> idlePorts = new LeakDetector<>(ROUNDS);
+
+    private final BooleanSupplier chosen;
+    private final Thread thread = Thread.ofVirtual().name("unused-allocations").unstarted(this::run);
+
+    AllocationRepairController(Catalog catalog, Writer writer, Deleter deleter, Store store, BooleanSupplier chosen) {
+        this.chosen = chosen;
+        RandomGenerator random = new SecureRandom();
+        this.store = store;
+        this.services = catalog.require(SERVICES).stored();
+        this.addresses = new ClusterIpAllocator(catalog, writer, deleter, random);
+        this.ports = new NodePortAllocator(store, random);
+    }
+
+    /**
+     * Checks for leaks every few minutes, until closed.
+     *
+     * @param chosen whether this server is the one that runs the check, among all that share the store
+     */
+    public static AllocationRepairController free(
+            Catalog catalog, Writer writer, Deleter deleter, Store store, BooleanSupplier chosen) {
+        AllocationRepairController unused = new AllocationRepairController(catalog, writer, deleter, store, chosen);
+        unused.thread.start();
+        return unused;
+    }
+
+    private void run() {
+        try {
+            while (true) {
+                Thread.sleep(PAUSE);
+                if (chosen.getAsBoolean()) {
+                    tryToLook();
+                }
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private void tryToLook() {
+        try {
+            look();
+        } catch (ApiException | StoreException e) {
+            LOG.log(
+                    Level.WARNING,
+                    "failed to check for leaked cluster IPs and node ports, will retry: " + e.getMessage());
+        }
+    }
+
+    /** Runs one round. */
+    void look() {
+        // Allocation precedes the write of a Service, so read the allocations before the Services.
+        Map<String, Long> takenAddresses = addresses.taken();
+        Map<Integer, Long> takenPorts = ports.taken();
+        store.catchUp();
+        Set<String> usedAddresses = new HashSet<>();
+        Set<Integer> usedPorts = new HashSet<>();
+        for (CachedObject service : services.cache().list(services.prefix()).objects()) {
+            AllocatedValues holdings = AllocatedValues.of(service.tree());
+            usedAddresses.addAll(holdings.addresses());
+            usedPorts.addAll(holdings.ports());
+        }
+        idleAddresses.find(takenAddresses, usedAddresses).forEach((address, revision) -> {
+            LOG.log(Level.INFO, "releasing a leaked cluster IP address={0}", address);
+            addresses.release(address, revision);
+        });
+        idlePorts.find(takenPorts, usedPorts).forEach((port, revision) -> {
+            LOG.log(Level.INFO, "releasing a leaked node port port={0}", port.toString());
+            ports.release(port, revision);
+        });
+    }
+
+    @Override
+    public void close() {
+        thread.interrupt();
+    }
+}

@@ -1,0 +1,167 @@
+package io.davit.registry.network;
+
+import io.davit.model.GroupVersionResource;
+import io.davit.model.error.ApiException;
+import io.davit.model.error.Reason;
+import io.davit.model.json.Json;
+import io.davit.model.meta.Meta;
+import io.davit.registry.request.ResourceTarget;
+import io.davit.registry.resource.Body;
+import io.davit.registry.resource.Catalog;
+import io.davit.registry.resource.ServedVersion;
+import io.davit.registry.resource.StoredResource;
+import io.davit.registry.watchcache.CachedObject;
+import io.davit.registry.write.DeleteRequest;
+import io.davit.registry.write.Deleter;
+import io.davit.registry.write.Precondition;
+import io.davit.registry.write.WriteOptions;
+import io.davit.registry.write.Writer;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.random.RandomGenerator;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * Allocates the cluster IPs of Services. Each allocation is an IPAddress object, whose creation resolves races.
+ *
+ * @see <a href="https://kubernetes.io/docs/concepts/services-networking/cluster-ip-allocation/">Service ClusterIP
+ *     allocation</a>
+ */
+final class ClusterIpAllocator {
+
+    private static final GroupVersionResource ADDRESSES =
+            new GroupVersionResource("networking.k8s.io", "v1", "ipaddresses");
+    private static final GroupVersionResource RANGES =
+            new GroupVersionResource("networking.k8s.io", "v1", "servicecidrs");
+    private static final String MANAGED_BY = "ipaddress.kubernetes.io/managed-by";
+    private static final String ALLOCATOR = "ipallocator.k8s.io";
+    private static final int RANDOM_TRIES = 32;
+
+    private final Catalog catalog;
+    private final Writer writer;
+    private final Deleter deleter;
+    private final RandomGenerator random;
+
+    ClusterIpAllocator(Catalog catalog, Writer writer, Deleter deleter, RandomGenerator random) {
+        this.catalog = catalog;
+        this.writer = writer;
+        this.deleter = deleter;
+        this.random = random;
+    }
+
+    /** Returns the ranges that are ready for allocation. */
+    List<AddressRange> ranges() {
+        List<AddressRange> ranges = new ArrayList<>();
+        ServedVersion served = catalog.require(RANGES);
+        for (CachedObject object :
+                served.stored().cache().list(served.stored().prefix()).objects()) {
+            ObjectNode range = object.tree();
+            if (isReady(range) && !Meta.of(range).isTerminating()) {
+                for (JsonNode cidr : range.path("spec").path("cidrs")) {
+                    if (cidr.asString("").indexOf(':') < 0) {
+                        ranges.add(AddressRange.parse(cidr.asString("")));
+                    }
+                }
+            }
+        }
+        return ranges;
+    }
+
+    boolean take(String address, String namespace, String service) {
+        ServedVersion served = catalog.require(ADDRESSES);
+        ObjectNode object =
+                Json.object().put("apiVersion", "networking.k8s.io/v1").put("kind", "IPAddress");
+        ObjectNode metadata = object.putObject("metadata").put("name", address);
+        metadata.putObject("labels")
+                .put("ipaddress.kubernetes.io/ip-family", "IPv4")
+                .put(MANAGED_BY, ALLOCATOR);
+        object.putObject("spec")
+                .putObject("parentRef")
+                .put("group", "")
+                .put("resource", "services")
+                .put("namespace", namespace)
+                .put("name", service);
+        try {
+            writer.create(ResourceTarget.of(served, "", address), Body.of(object), WriteOptions.system());
+            return true;
+        } catch (ApiException e) {
+            if (e.reason() == Reason.ALREADY_EXISTS) {
+                return false;
+            }
+            throw e;
+        }
+    }
+
+    /** Allocates any free address. Returns an empty string if all ranges are full. */
+    String takeAny(String namespace, String service) {
+        for (AddressRange range : ranges()) {
+            for (int i = 0; i < RANDOM_TRIES; i++) {
+                String address = range.address(random.nextLong(range.size()));
+                if (take(address, namespace, service)) {
+                    return address;
+                }
+            }
+            for (long n = 0; n < range.size(); n++) {
+                String address = range.address(n);
+                if (isFree(address) && take(address, namespace, service)) {
+                    return address;
+                }
+            }
+        }
+        return "";
+    }
+
+    void release(String address) {
+        release(address, DeleteRequest.PLAIN);
+    }
+
+    /** Releases an address, unless it was reallocated after the given revision. */
+    void release(String address, long revision) {
+        release(address, new DeleteRequest(null, null, new Precondition("", Long.toString(revision))));
+    }
+
+    private void release(String address, DeleteRequest how) {
+        ServedVersion served = catalog.require(ADDRESSES);
+        try {
+            deleter.delete(ResourceTarget.of(served, "", address), how, WriteOptions.system());
+        } catch (ApiException e) {
+            boolean taken = e.reason() == Reason.CONFLICT && how != DeleteRequest.PLAIN;
+            if (e.reason() != Reason.NOT_FOUND && !taken) {
+                throw e;
+            }
+        }
+    }
+
+    /**
+     * Returns the addresses that are allocated to Services, with their revisions. IPAddress objects of other managers
+     * are ignored.
+     */
+    Map<String, Long> taken() {
+        StoredResource stored = catalog.require(ADDRESSES).stored();
+        Map<String, Long> taken = new HashMap<>();
+        for (CachedObject object : stored.cache().list(stored.prefix()).objects()) {
+            boolean ours = ALLOCATOR.equals(object.labels().get(MANAGED_BY));
+            if (ours) {
+                taken.put(Meta.of(object.tree()).name(), object.revision());
+            }
+        }
+        return taken;
+    }
+
+    private boolean isFree(String address) {
+        ServedVersion served = catalog.require(ADDRESSES);
+        return served.stored().cache().get(served.stored().key("", address)) == null;
+    }
+
+    private static boolean isReady(ObjectNode range) {
+        for (JsonNode condition : range.path("status").path("conditions")) {
+            if (condition.path("type").asString("").equals("Ready")) {
+                return condition.path("status").asString("").equals("True");
+            }
+        }
+        return false;
+    }
+}

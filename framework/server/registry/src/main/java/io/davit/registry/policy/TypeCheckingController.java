@@ -1,0 +1,194 @@
+package io.davit.registry.policy;
+
+import io.davit.cel.Type;
+import io.davit.kinds.ResourceDefinition;
+import io.davit.model.error.ApiException;
+import io.davit.model.error.Reason;
+import io.davit.model.json.Json;
+import io.davit.model.meta.Meta;
+import io.davit.policy.ParamKind;
+import io.davit.policy.PolicyTypeCheck;
+import io.davit.registry.request.ResourceTarget;
+import io.davit.registry.resource.Catalog;
+import io.davit.registry.resource.ServedVersion;
+import io.davit.registry.resource.StoredResource;
+import io.davit.registry.retry.RetryLoop;
+import io.davit.registry.watchcache.CacheWatcher;
+import io.davit.registry.watchcache.CachedObject;
+import io.davit.registry.watchcache.WatchCache;
+import io.davit.registry.write.AppliedBody;
+import io.davit.registry.write.WriteOptions;
+import io.davit.registry.write.Writer;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * Type-checks the expressions of ValidatingAdmissionPolicies and writes the results to their status.
+ *
+ * <p>It watches policies and syncs on a single thread. Each generation is checked once, after a few seconds without
+ * writes, to avoid conflicts with a client that is still updating the policy. Resources that are served later do not
+ * trigger another check. The result is applied to the exact revision that was checked, so if several servers share a
+ * store, the first one wins. Nothing is compiled while all policies are checked.
+ *
+ * @see <a
+ *     href="https://kubernetes.io/docs/reference/access-authn-authz/validating-admission-policy/#type-checking">Type
+ *     checking</a>
+ */
+public final class TypeCheckingController implements AutoCloseable {
+
+    private static final Logger LOG = System.getLogger(TypeCheckingController.class.getName());
+    private static final Duration SHORTEST_WAIT = Duration.ofSeconds(1);
+    private static final Duration LONGEST_WAIT = Duration.ofSeconds(5);
+
+    /** How long a policy must be unchanged before it is checked. */
+    static final Duration REST = Duration.ofSeconds(3);
+
+    /** The field manager for the status. */
+    private static final String MANAGER = "validatingadmissionpolicy-status";
+
+    private final Catalog catalog;
+    private final Writer writer;
+    private final InstantSource clock;
+    private final ServedVersion policies;
+    private final RetryLoop loop = new RetryLoop("policy-types", this::step, SHORTEST_WAIT, LONGEST_WAIT);
+    private volatile @Nullable CacheWatcher watcher;
+
+    /** The unchecked policies, and when each last changed. Confined to the controller thread. */
+    private Map<String, Unchecked> unchecked = Map.of();
+
+    public TypeCheckingController(Catalog catalog, Writer writer, InstantSource clock) {
+        this.catalog = catalog;
+        this.writer = writer;
+        this.clock = clock;
+        this.policies = PolicyResources.served(catalog, "validatingadmissionpolicies");
+    }
+
+    /** Checks pending policies and starts watching for changes. */
+    public void start() {
+        loop.wake();
+    }
+
+    @Override
+    public void close() {
+        loop.close();
+        CacheWatcher open = watcher;
+        if (open != null) {
+            open.close();
+        }
+    }
+
+    private boolean step() {
+        follow();
+        return checkAll();
+    }
+
+    /** Returns true if policies remain to be checked. */
+    boolean checkAll() {
+        StoredResource storedResource = policies.stored();
+        Instant now = clock.instant();
+        Map<String, Unchecked> left = new HashMap<>();
+        for (CachedObject state :
+                storedResource.cache().list(storedResource.prefix()).objects()) {
+            Unchecked before = unchecked.get(state.name());
+            boolean same = before != null && before.revision == state.revision();
+            Instant since = before != null && same ? before.since : now;
+            boolean rested = !now.isBefore(since.plus(REST));
+            if (!isChecked(state) && !(rested && check(state))) {
+                left.put(state.name(), new Unchecked(state.revision(), since));
+            }
+        }
+        unchecked = left;
+        return !left.isEmpty();
+    }
+
+    /** Drains the watch, since each sync examines all policies. Restarts the watch if it fell behind. */
+    private void follow() {
+        CacheWatcher open = watcher;
+        if (open == null || open.isOver()) {
+            WatchCache cache = policies.stored().cache();
+            watcher = cache.watch(cache.revision(), loop::wake);
+            return;
+        }
+        while (open.next() != null) {
+            // drain the events
+        }
+    }
+
+    /** Checks one policy, isolating its failures from the others. Returns false if it must be retried. */
+    private boolean check(CachedObject state) {
+        try {
+            write(state.name(), checked(state.tree()));
+            return true;
+        } catch (ApiException e) {
+            // another write won: either a newer generation, which triggers its own sync, or the same result
+            if (e.reason() == Reason.CONFLICT || e.reason() == Reason.NOT_FOUND) {
+                return true;
+            }
+            failed(state, e);
+        } catch (RuntimeException e) {
+            failed(state, e);
+        }
+        return false;
+    }
+
+    private static void failed(CachedObject state, RuntimeException failure) {
+        LOG.log(Level.WARNING, "failed to type-check the policy " + state.name() + ", will retry", failure);
+    }
+
+    private static boolean isChecked(CachedObject state) {
+        ObjectNode policy = state.tree();
+        return Meta.of(policy).generation()
+                <= policy.path("status").path("observedGeneration").asLong(0);
+    }
+
+    private ObjectNode checked(ObjectNode policy) {
+        JsonNode spec = policy.path("spec");
+        List<PolicyTypeCheck.TypedKind> objects = KindsToCheck.of(spec.path("matchConstraints"), catalog).stream()
+                .map(each -> new PolicyTypeCheck.TypedKind(
+                        each.kind(), KindsToCheck.type(each, each.kind().kind())))
+                .toList();
+        ParamKind paramKind = ParamKind.of(spec.path("paramKind"));
+        ServedVersion params = paramKind == null ? null : catalog.find(paramKind.kind());
+        PolicyTypeCheck check =
+                new PolicyTypeCheck(spec, objects, params == null ? null : paramType(params.definition()));
+
+        ObjectNode applied = Json.object();
+        applied.put("apiVersion", policies.definition().groupVersion().toString());
+        applied.put("kind", policies.definition().kind().kind());
+        Meta meta = Meta.of(policy);
+        applied.putObject("metadata").put("name", meta.name()).put("resourceVersion", meta.resourceVersion());
+        ObjectNode status = applied.putObject("status").put("observedGeneration", meta.generation());
+        ObjectNode checking = status.putObject("typeChecking");
+        List<PolicyTypeCheck.Warning> warnings = check.warnings();
+        if (!warnings.isEmpty()) {
+            ArrayNode list = checking.putArray("expressionWarnings");
+            warnings.forEach(
+                    each -> list.addObject().put("fieldRef", each.fieldRef()).put("warning", each.warning()));
+        }
+        return applied;
+    }
+
+    private static Type paramType(ResourceDefinition definition) {
+        return KindsToCheck.type(definition, definition.kind().kind() + "Params");
+    }
+
+    private void write(String name, ObjectNode applied) {
+        writer.apply(
+                new ResourceTarget(policies, "", name, "status"),
+                new AppliedBody(applied, List.of()),
+                true,
+                WriteOptions.system(MANAGER));
+    }
+
+    private record Unchecked(long revision, Instant since) {}
+}

@@ -1,0 +1,144 @@
+package io.davit.registry.rbac;
+
+import io.davit.model.GroupResource;
+import io.davit.model.error.ApiException;
+import io.davit.model.json.Json;
+import io.davit.model.meta.Meta;
+import io.davit.rbac.Action;
+import io.davit.rbac.Authorizer;
+import io.davit.rbac.Binding;
+import io.davit.rbac.RoleAuthorizer;
+import io.davit.rbac.RoleRef;
+import io.davit.rbac.Rule;
+import io.davit.registry.admission.AdmissionPlugin;
+import io.davit.registry.admission.Attributes;
+import io.davit.registry.admission.Operation;
+import io.davit.registry.request.Caller;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * Prevents privilege escalation: users can only grant or bind permissions that they hold, unless they have the {@code
+ * escalate} or {@code bind} verb. It runs after all mutating plugins, so it checks the final object.
+ *
+ * @see <a
+ *     href="https://kubernetes.io/docs/reference/access-authn-authz/rbac/#privilege-escalation-prevention-and-bootstrapping">Privilege
+ *     escalation prevention</a>
+ */
+public final class EscalationPrevention implements AdmissionPlugin {
+
+    private static final String GROUP = "rbac.authorization.k8s.io";
+
+    /** The metadata fields that the garbage collector must be able to change in any role. */
+    private static final List<String> OWNERSHIP = List.of("ownerReferences", "finalizers", "managedFields");
+
+    private static final List<Rule> EVERYTHING = List.of(
+            new Rule(List.of("*"), List.of("*"), List.of("*"), List.of(), List.of()),
+            new Rule(List.of("*"), List.of(), List.of(), List.of(), List.of("*")));
+
+    private final Authorizer authorizer;
+    private final StoredRbacAuthorizer roles;
+
+    public EscalationPrevention(Authorizer authorizer, StoredRbacAuthorizer roles) {
+        this.authorizer = authorizer;
+        this.roles = roles;
+    }
+
+    @Override
+    public String name() {
+        return "NoEscalation";
+    }
+
+    @Override
+    public boolean isOptional() {
+        return false;
+    }
+
+    @Override
+    public void admit(Attributes attributes) {
+        ObjectNode object = attributes.object();
+        GroupResource resource = attributes.target().groupResource();
+        if (object == null
+                || !resource.group().equals(GROUP)
+                || RoleAuthorizer.isAdministrator(attributes.caller())
+                || isOnlyOwnership(object, attributes.old())) {
+            return;
+        }
+        if (resource.resource().endsWith("bindings")) {
+            checkBinding(attributes, object);
+        } else {
+            checkRole(attributes, object);
+        }
+    }
+
+    private void checkRole(Attributes attributes, ObjectNode role) {
+        GroupResource resource = attributes.target().groupResource();
+        // as for any create, rules cannot match a new role by name
+        String name = attributes.operation() == Operation.CREATE ? "" : attributes.name();
+        if (may(attributes, "escalate", resource.resource(), name)) {
+            return;
+        }
+        checkRules(attributes, role, Rule.all(role.path("rules")));
+        boolean aggregates = aggregates(role) || aggregates(attributes.old());
+        if (aggregates && !refusal(attributes, EVERYTHING).isEmpty()) {
+            throw forbidden(attributes, role, "must have cluster-admin privileges to use the aggregationRule");
+        }
+    }
+
+    private static boolean aggregates(@Nullable ObjectNode role) {
+        return role != null && role.path("aggregationRule").isObject();
+    }
+
+    private void checkBinding(Attributes attributes, ObjectNode binding) {
+        RoleRef role = Binding.roleOf(binding);
+        if (may(attributes, "bind", role.namespace().isEmpty() ? "clusterroles" : "roles", role.name())) {
+            return;
+        }
+        List<Rule> rules = roles.bound().rules(role);
+        if (rules == null) {
+            throw ApiException.notFound(attributes.target().groupResource(), role.name());
+        }
+        checkRules(attributes, binding, rules);
+    }
+
+    private void checkRules(Attributes attributes, ObjectNode object, List<Rule> rules) {
+        String refusal = refusal(attributes, rules);
+        if (!refusal.isEmpty()) {
+            throw forbidden(attributes, object, refusal);
+        }
+    }
+
+    private String refusal(Attributes attributes, List<Rule> rules) {
+        Caller caller = attributes.caller();
+        return authorizer.rights(caller, attributes.target().namespace()).refusalToGrant(caller, rules);
+    }
+
+    private boolean may(Attributes attributes, String verb, String resource, String name) {
+        return authorizer
+                .decide(
+                        attributes.caller(),
+                        new Action.OnResource(
+                                verb, GROUP, resource, "", attributes.target().namespace(), name))
+                .allowed();
+    }
+
+    private static ApiException forbidden(Attributes attributes, ObjectNode object, String why) {
+        return ApiException.forbidden(
+                attributes.target().groupResource(), Meta.of(object).name(), why);
+    }
+
+    private static boolean isOnlyOwnership(ObjectNode object, @Nullable ObjectNode old) {
+        return old != null && Json.same(withoutOwnership(object), withoutOwnership(old));
+    }
+
+    private static ObjectNode withoutOwnership(ObjectNode object) {
+        ObjectNode copy = object.deepCopy();
+        JsonNode metadata = copy.path("metadata");
+        if (metadata instanceof ObjectNode fields) {
+            fields.remove(OWNERSHIP);
+        }
+        return copy;
+    }
+}

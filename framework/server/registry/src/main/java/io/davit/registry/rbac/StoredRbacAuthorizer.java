@@ -1,0 +1,138 @@
+package io.davit.registry.rbac;
+
+import io.davit.model.GroupVersionResource;
+import io.davit.rbac.Action;
+import io.davit.rbac.Authorizer;
+import io.davit.rbac.Binding;
+import io.davit.rbac.Decision;
+import io.davit.rbac.Rights;
+import io.davit.rbac.RoleAuthorizer;
+import io.davit.rbac.RoleRef;
+import io.davit.rbac.Rule;
+import io.davit.rbac.User;
+import io.davit.registry.resource.Catalog;
+import io.davit.registry.resource.StoredResource;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * The RBAC authorizer for the stored roles and bindings.
+ *
+ * <p>It sees each change before the write is acknowledged, so a client can rely on a binding as soon as it has created
+ * it.
+ */
+public final class StoredRbacAuthorizer implements Authorizer, AutoCloseable {
+
+    private static final String GROUP = "rbac.authorization.k8s.io";
+
+    private final Catalog catalog;
+    private volatile @Nullable Known known;
+    private boolean closed;
+
+    public StoredRbacAuthorizer(Catalog catalog) {
+        this.catalog = catalog;
+    }
+
+    @Override
+    public Decision decide(User user, Action action) {
+        return RoleAuthorizer.isAdministrator(user) ? RoleAuthorizer.WITHOUT_A_RULE : bound().decide(user, action);
+    }
+
+    @Override
+    public Rights rights(User user, String namespace) {
+        return bound().rights(user, namespace);
+    }
+
+    /** Returns an authorizer for the current roles and bindings. */
+    public RoleAuthorizer bound() {
+        Known now = known;
+        return now != null && !now.isOver() ? now.roles : renewed();
+    }
+
+    /** Lists and watches all roles and bindings, initially and whenever the store ends a watch. */
+    private synchronized RoleAuthorizer renewed() {
+        Known now = known;
+        if (now != null && (closed || !now.isOver())) {
+            return now.roles;
+        }
+        if (now != null) {
+            now.close();
+        }
+        Known next = new Known(catalog);
+        known = next;
+        return next.roles;
+    }
+
+    @Override
+    public synchronized void close() {
+        closed = true;
+        Known now = known;
+        if (now != null) {
+            now.close();
+        }
+    }
+
+    /** The loaded roles and bindings, and the four watches that update them. */
+    private static final class Known {
+
+        private final RoleAuthorizer roles = new RoleAuthorizer();
+        private final List<SynchronousWatcher> followers;
+
+        Known(Catalog catalog) {
+            StoredResource clusterRoles = storedResource(catalog, "clusterroles");
+            StoredResource local = storedResource(catalog, "roles");
+            StoredResource clusterBindings = storedResource(catalog, "clusterrolebindings");
+            StoredResource bindings = storedResource(catalog, "rolebindings");
+            followers = List.of(
+                    new SynchronousWatcher(clusterRoles, new RolesOf(roles)),
+                    new SynchronousWatcher(local, new RolesOf(roles)),
+                    new SynchronousWatcher(clusterBindings, new BindingsOf(roles)),
+                    new SynchronousWatcher(bindings, new BindingsOf(roles)));
+        }
+
+        private static StoredResource storedResource(Catalog catalog, String resource) {
+            return catalog.require(new GroupVersionResource(GROUP, "v1", resource))
+                    .stored();
+        }
+
+        boolean isOver() {
+            for (SynchronousWatcher each : followers) {
+                if (each.isOver()) {
+                    return true;
+                }
+            }
+            return false;
+        }
+
+        void close() {
+            followers.forEach(SynchronousWatcher::close);
+        }
+    }
+
+    private record RolesOf(RoleAuthorizer roles) implements SynchronousWatcher.Reader {
+
+        @Override
+        public void present(String namespace, String name, ObjectNode role) {
+            roles.role(new RoleRef(namespace, name), Rule.all(role.path("rules")));
+        }
+
+        @Override
+        public void gone(String namespace, String name) {
+            roles.withoutRole(new RoleRef(namespace, name));
+        }
+    }
+
+    private record BindingsOf(RoleAuthorizer roles) implements SynchronousWatcher.Reader {
+
+        @Override
+        public void present(String namespace, String name, ObjectNode binding) {
+            roles.binding(Binding.of(binding));
+        }
+
+        @Override
+        public void gone(String namespace, String name) {
+            roles.withoutBinding(namespace, name);
+        }
+    }
+}

@@ -1,0 +1,72 @@
+package io.davit.registry.rbac;
+
+import io.davit.registry.resource.StoredResource;
+import io.davit.registry.watchcache.CacheEvent;
+import io.davit.registry.watchcache.CacheWatcher;
+import io.davit.registry.watchcache.CachedObject;
+import io.davit.registry.watchcache.WatchCache;
+import tools.jackson.databind.node.ObjectNode;
+
+/** Passes all objects of a resource to a reader, and then each change, synchronously on the store's watch callback. */
+final class SynchronousWatcher implements AutoCloseable {
+
+    /** Receives one object at a time. It blocks the store, so it must be fast. */
+    interface Reader {
+
+        void present(String namespace, String name, ObjectNode object);
+
+        void gone(String namespace, String name);
+    }
+
+    private final StoredResource storedResource;
+    private final Reader reader;
+    private final CacheWatcher watcher;
+    private boolean started;
+
+    SynchronousWatcher(StoredResource storedResource, Reader reader) {
+        this.storedResource = storedResource;
+        this.reader = reader;
+        WatchCache.Start start =
+                storedResource.cache().listAndWatch(storedResource.prefix(), any -> true, this::follow);
+        this.watcher = start.watcher();
+        start(start.state());
+    }
+
+    private synchronized void start(WatchCache.Snapshot state) {
+        state.objects().forEach(this::present);
+        started = true;
+        follow();
+    }
+
+    private synchronized void follow() {
+        if (!started) {
+            return;
+        }
+        for (CacheEvent event = watcher.next(); event != null; event = watcher.next()) {
+            CachedObject object = event.object();
+            if (object == null) {
+                reader.gone(storedResource.namespaceOf(event.key()), name(event.key()));
+            } else {
+                present(object);
+            }
+        }
+    }
+
+    private void present(CachedObject object) {
+        reader.present(storedResource.namespaceOf(object.key()), object.name(), object.tree());
+    }
+
+    private static String name(String key) {
+        return key.substring(key.lastIndexOf('/') + 1);
+    }
+
+    /** Returns whether the watch has ended. */
+    boolean isOver() {
+        return watcher.isOver();
+    }
+
+    @Override
+    public void close() {
+        watcher.close();
+    }
+}

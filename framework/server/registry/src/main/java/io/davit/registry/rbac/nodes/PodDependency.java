@@ -1,0 +1,91 @@
+package io.davit.registry.rbac.nodes;
+
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * An object that a pod or a volume references.
+ *
+ * @param resource its plural name
+ */
+record PodDependency(String resource, String namespace, String name) {
+
+    static final String SECRETS = "secrets";
+    static final String CONFIG_MAPS = "configmaps";
+    static final String CLAIMS = "persistentvolumeclaims";
+    static final String ACCOUNTS = "serviceaccounts";
+
+    /** The fields that reference an object, at any depth of a spec. */
+    private static final Map<String, String> FIELDS = Map.ofEntries(
+            Map.entry("secret", SECRETS),
+            Map.entry("secretRef", SECRETS),
+            Map.entry("secretKeyRef", SECRETS),
+            Map.entry("imagePullSecrets", SECRETS),
+            Map.entry("azureFile", SECRETS),
+            Map.entry("nodePublishSecretRef", SECRETS),
+            Map.entry("nodeStageSecretRef", SECRETS),
+            Map.entry("nodeExpandSecretRef", SECRETS),
+            Map.entry("configMap", CONFIG_MAPS),
+            Map.entry("configMapRef", CONFIG_MAPS),
+            Map.entry("configMapKeyRef", CONFIG_MAPS),
+            Map.entry("persistentVolumeClaim", CLAIMS));
+
+    /** Returns all objects that a pod needs on its node. */
+    static Set<PodDependency> ofPod(JsonNode pod) {
+        String namespace = pod.path("metadata").path("namespace").asString("");
+        JsonNode spec = pod.path("spec");
+        Set<PodDependency> found = ofSpec(spec, namespace);
+        found.add(new PodDependency(
+                ACCOUNTS, namespace, spec.path("serviceAccountName").asString("")));
+        spec.path("volumes").forEach(volume -> {
+            if (volume.has("ephemeral")) {
+                String name = pod.path("metadata").path("name").asString("") + "-"
+                        + volume.path("name").asString("");
+                found.add(new PodDependency(CLAIMS, namespace, name));
+            }
+        });
+        return found;
+    }
+
+    /**
+     * @param namespace the default for references without a namespace
+     */
+    static Set<PodDependency> ofSpec(JsonNode spec, String namespace) {
+        Set<PodDependency> found = new HashSet<>();
+        collect(spec, namespace, found);
+        return found;
+    }
+
+    private static void collect(JsonNode node, String namespace, Set<PodDependency> found) {
+        node.properties().forEach(field -> {
+            String resource = FIELDS.get(field.getKey());
+            if (resource != null) {
+                (field.getValue().isArray() ? field.getValue().valueStream() : Stream.of(field.getValue()))
+                        .forEach(
+                                each -> found.add(new PodDependency(resource, namespace(each, namespace), name(each))));
+            }
+            collect(field.getValue(), namespace, found);
+        });
+        if (node.isArray()) {
+            node.forEach(each -> collect(each, namespace, found));
+        }
+    }
+
+    private static String namespace(JsonNode reference, String usual) {
+        String said = reference.path("namespace").asString("");
+        return said.isEmpty() ? reference.path("secretNamespace").asString(usual) : said;
+    }
+
+    private static String name(JsonNode reference) {
+        for (String field : new String[] {"name", "secretName", "claimName"}) {
+            String name = reference.path(field).asString("");
+            if (!name.isEmpty()) {
+                return name;
+            }
+        }
+        return "";
+    }
+}

@@ -1,0 +1,268 @@
+package io.davit.registry.subresource;
+
+import io.davit.kinds.codec.KindCodec;
+import io.davit.kinds.type.BuiltInSchemas;
+import io.davit.model.GroupVersionKind;
+import io.davit.model.error.ApiException;
+import io.davit.model.error.FieldErrors;
+import io.davit.model.error.FieldPath;
+import io.davit.model.json.Json;
+import io.davit.model.meta.Meta;
+import io.davit.patch.fields.FieldSet;
+import io.davit.patch.fields.Values;
+import io.davit.patch.managed.ManagedFields;
+import io.davit.patch.managed.Manager;
+import io.davit.patch.managed.ScaleOwnership;
+import io.davit.patch.managed.SingleVersion;
+import io.davit.patch.managed.Versions;
+import io.davit.patch.typed.Type;
+import io.davit.registry.meta.ObjectMetaValidation;
+import io.davit.registry.request.ResourceTarget;
+import io.davit.registry.resource.Body;
+import io.davit.registry.resource.Catalog;
+import io.davit.registry.resource.Decoded;
+import io.davit.registry.resource.ScalePaths;
+import io.davit.registry.resource.ServedVersion;
+import io.davit.registry.resource.TreeCodec;
+import io.davit.registry.watchcache.CachedObject;
+import io.davit.registry.write.AppliedBody;
+import io.davit.registry.write.ObjectUpdaters;
+import io.davit.registry.write.Patch;
+import io.davit.registry.write.Precondition;
+import io.davit.registry.write.StrictDecoding;
+import io.davit.registry.write.SubresourceView;
+import io.davit.registry.write.WriteOptions;
+import io.davit.registry.write.WriteResult;
+import io.davit.registry.write.Writer;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.UnaryOperator;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * The {@code scale} subresource, which reads and writes replica counts.
+ *
+ * @see <a href="https://kubernetes.io/docs/reference/kubernetes-api/workload-resources/scale-v1/">Scale</a>
+ */
+public final class ScaleSubresource {
+
+    public static final GroupVersionKind KIND = new GroupVersionKind("autoscaling", "v1", "Scale");
+
+    private static final Versions VERSION =
+            new SingleVersion(KIND.apiVersion(), Type.builtIn(BuiltInSchemas.of(KIND)), new FieldSet());
+    private static final ObjectNode EMPTY = codec().decode(Json.object()).object();
+
+    private static final TreeCodec READING = new TreeCodec() {
+        @Override
+        public Decoded decode(ObjectNode tree) {
+            return decoded(codec().decode(tree));
+        }
+
+        @Override
+        public ObjectNode written(ObjectNode object) {
+            return codec().ordered(object);
+        }
+
+        @Override
+        public String fit(ObjectNode patched) {
+            return codec().fit(patched);
+        }
+    };
+
+    private final Writer writer;
+    private final Catalog catalog;
+
+    public ScaleSubresource(Writer writer, Catalog catalog) {
+        this.writer = writer;
+        this.catalog = catalog;
+    }
+
+    /** Returns an object's serialized Scale. */
+    public byte[] of(ResourceTarget target, CachedObject found) {
+        ObjectNode object = Json.parseObject(target.served().bytes(found));
+        return Json.bytes(ScaleConverter.of(
+                object, paths(target), target.served().definition().custom()));
+    }
+
+    /** A PUT of a Scale. */
+    public WriteResult replace(ResourceTarget target, Body body, WriteOptions options) {
+        Decoded read = decoded(body.read(codec()));
+        StrictDecoding.apply(KIND, read, options);
+        ObjectNode sent = read.object();
+        ObjectUpdaters.checkName(target, sent);
+        return write(target, scale -> sent.deepCopy(), options);
+    }
+
+    /** A PATCH of a Scale. */
+    public WriteResult patch(ResourceTarget target, Patch patch, WriteOptions options) {
+        AtomicBoolean first = new AtomicBoolean(true);
+        return write(
+                target,
+                scale -> {
+                    ObjectNode patched = ObjectUpdaters.patched(READING, patch, scale, options, first.getAndSet(false))
+                            .object();
+                    ObjectUpdaters.checkName(target, patched);
+                    return patched;
+                },
+                options);
+    }
+
+    /**
+     * Handles a server-side apply of a Scale.
+     *
+     * @param force whether to take ownership of the replicas field on conflict
+     */
+    public WriteResult apply(ResourceTarget target, AppliedBody body, boolean force, WriteOptions options) {
+        String now = writer.now();
+        Manager applier = Manager.applier(options.fieldManager(), KIND.apiVersion(), target.subresource());
+        return write(
+                target,
+                scale -> {
+                    body.requireKind(KIND);
+                    ObjectNode merged =
+                            ManagedFields.apply(scale, body.object(), EMPTY.deepCopy(), VERSION, applier, force, now);
+                    body.report(options);
+                    if (target.served().definition().custom() && changes(scale, merged)) {
+                        throw ApiException.badRequest(
+                                "the scale of a custom resource does not support server-side apply:"
+                                        + " update or patch it, or apply the resource itself");
+                    }
+                    ObjectNode applied = codec().decode(merged).object();
+                    ObjectUpdaters.checkName(target, applied);
+                    return applied;
+                },
+                options.unmanaged());
+    }
+
+    /** Returns whether anything other than the managed fields changed. */
+    private static boolean changes(ObjectNode scale, ObjectNode merged) {
+        ObjectNode before = scale.deepCopy();
+        ObjectNode after = merged.deepCopy();
+        Meta.of(before).node().remove("managedFields");
+        Meta.of(after).node().remove("managedFields");
+        return !Values.same(before, after);
+    }
+
+    private static Decoded decoded(io.davit.kinds.codec.Decoded read) {
+        return new Decoded(read.object(), read.warnings(), read.strictError());
+    }
+
+    private WriteResult write(ResourceTarget target, UnaryOperator<ObjectNode> change, WriteOptions options) {
+        ScalePaths paths = paths(target);
+        WriteResult writeResult = writer.update(
+                target,
+                object -> Decoded.clean(scaled(target, object, paths, change, options)),
+                Precondition.NONE,
+                false,
+                facet(target, paths),
+                options.unmanaged());
+        ObjectNode object = Json.parseObject(writeResult.json());
+        return new WriteResult(Json.bytes(ScaleConverter.of(object, paths, false)), false);
+    }
+
+    private static SubresourceView facet(ResourceTarget target, ScalePaths paths) {
+        return new SubresourceView() {
+            @Override
+            public ObjectNode of(ObjectNode served) {
+                return ScaleConverter.of(served, paths, false);
+            }
+
+            @Override
+            public void into(ObjectNode served, ObjectNode scale) {
+                ScaleConverter.set(served, paths, checkedReplicas(target, scale));
+            }
+        };
+    }
+
+    /** Applies the change to the object's Scale, and returns the object with the resulting replica count. */
+    private ObjectNode scaled(
+            ResourceTarget target,
+            ObjectNode object,
+            ScalePaths paths,
+            UnaryOperator<ObjectNode> change,
+            WriteOptions options) {
+        ScaleOwnership owners = owners(target, object);
+        ObjectNode before = ScaleConverter.of(object, paths, false);
+        Meta.of(before).node().set("managedFields", owners.ofScale());
+        ObjectNode scale = change.apply(before.deepCopy());
+        BodyNamespace.requireMatch(target, scale);
+        if (!target.served().definition().custom()) {
+            FieldErrors errors = new FieldErrors();
+            ObjectMetaValidation.validateScale(Meta.of(scale), errors);
+            if (!errors.isEmpty()) {
+                throw ApiException.invalid(KIND.group(), KIND.kind(), target.name(), errors.causes());
+            }
+        }
+        if (!options.fieldManager().isEmpty()) {
+            Manager updater = Manager.updater(options.fieldManager(), KIND.apiVersion(), target.subresource());
+            ManagedFields.update(before, scale, VERSION, updater, writer.now());
+        }
+        if (ScaleConverter.changesUid(scale, object)) {
+            throw ApiException.conflict(
+                    target.groupResource(),
+                    target.name(),
+                    "StorageError: invalid object, Code: 4, Key: " + target.key()
+                            + ", ResourceVersion: 0, AdditionalErrorMsg: Precondition failed: UID in precondition: "
+                            + Meta.of(scale).uid() + ", UID in object meta: "
+                            + Meta.of(object).uid());
+        }
+        int replicas = checkedReplicas(target, scale);
+        String version = Meta.of(scale).resourceVersion();
+        if (!version.isEmpty()) {
+            Meta.of(object).resourceVersion(version);
+        }
+        ScaleConverter.set(object, paths, replicas);
+        ArrayNode managers = owners.ofObject(
+                scale.path("metadata").path("managedFields"),
+                target.served().definition().kind().apiVersion());
+        if (managers.isEmpty()) {
+            Meta.of(object).node().remove("managedFields");
+        } else {
+            Meta.of(object).node().set("managedFields", managers);
+        }
+        return object;
+    }
+
+    private static int checkedReplicas(ResourceTarget target, ObjectNode scale) {
+        int replicas = ScaleConverter.replicas(scale);
+        // a custom resource is validated against its whole schema when it is written
+        if (replicas < 0 && !target.served().definition().custom()) {
+            FieldErrors errors = new FieldErrors();
+            errors.invalid(FieldPath.of("spec", "replicas"), replicas, "must be greater than or equal to 0");
+            throw ApiException.invalid(KIND.group(), KIND.kind(), target.name(), errors.causes());
+        }
+        return replicas;
+    }
+
+    /** Returns the managers of the replicas field, whose path may differ between versions. */
+    private ScaleOwnership owners(ResourceTarget target, ObjectNode object) {
+        Map<String, FieldSet> replicas = new HashMap<>();
+        for (ServedVersion served : catalog.all()) {
+            if (served.groupResource().equals(target.groupResource())) {
+                ScalePaths paths = served.codec().scale();
+                replicas.put(
+                        served.definition().kind().apiVersion(),
+                        paths == null ? new FieldSet() : FieldSet.ofFields(String.join(".", paths.specReplicas())));
+            }
+        }
+        return ScaleOwnership.of(object.path("metadata").path("managedFields"), replicas);
+    }
+
+    private static ScalePaths paths(ResourceTarget target) {
+        ScalePaths paths = target.served().codec().scale();
+        if (paths == null) {
+            throw ApiException.notFound(target.groupResource(), target.name());
+        }
+        return paths;
+    }
+
+    private static KindCodec codec() {
+        KindCodec codec = KindCodec.of(KIND);
+        if (codec == null) {
+            throw new IllegalStateException("no types for " + KIND);
+        }
+        return codec;
+    }
+}

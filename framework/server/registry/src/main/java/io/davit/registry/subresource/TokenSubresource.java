@@ -1,0 +1,235 @@
+package io.davit.registry.subresource;
+
+import io.davit.kinds.codec.KindCodec;
+import io.davit.model.GroupResource;
+import io.davit.model.GroupVersionKind;
+import io.davit.model.GroupVersionResource;
+import io.davit.model.error.ApiException;
+import io.davit.model.error.FieldErrors;
+import io.davit.model.error.FieldPath;
+import io.davit.model.json.Json;
+import io.davit.model.meta.Meta;
+import io.davit.registry.admission.AdmissionChain;
+import io.davit.registry.admission.Attributes;
+import io.davit.registry.admission.Operation;
+import io.davit.registry.request.ResourceTarget;
+import io.davit.registry.resource.Body;
+import io.davit.registry.resource.Catalog;
+import io.davit.registry.resource.Decoded;
+import io.davit.registry.subresource.TokenGrant.Named;
+import io.davit.registry.watchcache.CachedObject;
+import io.davit.registry.write.StrictDecoding;
+import io.davit.registry.write.WriteOptions;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.NullNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * The {@code token} subresource, which issues service account tokens.
+ *
+ * @see <a
+ *     href="https://kubernetes.io/docs/reference/kubernetes-api/authentication-resources/token-request-v1/">TokenRequest</a>
+ */
+public final class TokenSubresource {
+
+    /** The default audience: this API server. */
+    public static final String API_SERVER = "https://kubernetes.default.svc";
+
+    private static final GroupVersionKind KIND = new GroupVersionKind("authentication.k8s.io", "v1", "TokenRequest");
+    private static final GroupResource KIND_AS_RESOURCE = new GroupResource(KIND.group(), KIND.kind());
+    private static final FieldPath SECONDS = FieldPath.of("spec", "expirationSeconds");
+    private static final Map<String, String> BINDABLE = Map.of("Pod", "pods", "Secret", "secrets", "Node", "nodes");
+
+    private static final long LEAST = 600;
+    private static final long MOST = 1L << 32;
+    private static final long USUAL = 3600;
+
+    /* What admission asks for pods. Programs that read their token only once go on for a year; kubelet replaces it after an hour. */
+    private static final long OF_PODS = 3607;
+    private static final Duration YEAR = Duration.ofDays(365);
+
+    private final AdmissionChain admission;
+    private final Catalog catalog;
+    private final TokenGrant.Issuer issuer;
+    private final Clock clock;
+
+    public TokenSubresource(AdmissionChain admission, Catalog catalog, TokenGrant.Issuer issuer, Clock clock) {
+        this.admission = admission;
+        this.catalog = catalog;
+        this.issuer = issuer;
+        this.clock = clock;
+    }
+
+    /** Returns the TokenRequest with a token in its status. A dry run also issues a token, as in upstream. */
+    public ObjectNode create(ResourceTarget account, Body body, WriteOptions options) {
+        var decoded = body.read(codec());
+        StrictDecoding.apply(KIND, new Decoded(decoded.object(), decoded.warnings(), decoded.strictError()), options);
+        ObjectNode request = decoded.object();
+        Meta meta = Meta.of(request);
+        BodyNamespace.requireMatch(account, request);
+        meta.node().removeIf(field -> field.isContainer() && field.isEmpty());
+        Attributes attributes = options.attributes(Operation.CREATE, account, request, null);
+        admission.admit(attributes);
+        Named owner = owner(account, meta);
+        Instant now = clock.instant().truncatedTo(ChronoUnit.SECONDS);
+        meta.name(account.name());
+        meta.namespace(account.namespace());
+        meta.set("uid", owner.uid());
+        meta.set("creationTimestamp", now.toString());
+        ObjectNode spec = completed(request);
+        admission.validate(attributes);
+        request.set("status", status(account, owner, spec, now));
+        return request;
+    }
+
+    private Named owner(ResourceTarget account, Meta asked) {
+        if (!asked.name().isEmpty() && !asked.name().equals(account.name())) {
+            FieldErrors errors = new FieldErrors();
+            errors.invalid(
+                    FieldPath.of("metadata", "name"), asked.name(), "must match the service account name if specified");
+            throw ApiException.invalid(KIND.group(), KIND.kind(), account.name(), errors.causes());
+        }
+        CachedObject found = account.served().stored().cache().get(account.key());
+        if (found == null) {
+            throw ApiException.notFound(account.groupResource(), account.name());
+        }
+        String uid = Meta.of(found.tree()).uid();
+        if (!asked.uid().isEmpty() && !asked.uid().equals(uid)) {
+            throw ApiException.conflict(
+                    KIND_AS_RESOURCE,
+                    account.name(),
+                    "the UID in the token request (" + asked.uid() + ") does not match the UID of the service account ("
+                            + uid + ")");
+        }
+        return new Named(account.name(), uid);
+    }
+
+    /** Returns the spec with defaults applied. */
+    private static ObjectNode completed(ObjectNode request) {
+        JsonNode asked = request.path("spec");
+        JsonNode seconds = asked.path("expirationSeconds");
+        ObjectNode spec = Json.object();
+        if (asked.path("audiences").isEmpty()) {
+            spec.putArray("audiences").add(API_SERVER);
+        } else {
+            spec.set("audiences", asked.path("audiences"));
+        }
+        spec.put("expirationSeconds", seconds.isNumber() ? seconds.asLong() : USUAL);
+        JsonNode bound = asked.get("boundObjectRef");
+        spec.set("boundObjectRef", bound == null ? NullNode.getInstance() : bound);
+        request.set("spec", spec);
+        validate(spec.path("expirationSeconds").asLong());
+        return spec;
+    }
+
+    private static void validate(long seconds) {
+        FieldErrors errors = new FieldErrors();
+        if (seconds < LEAST) {
+            errors.invalid(SECONDS, seconds, "may not specify a duration less than 10 minutes");
+        }
+        if (seconds > MOST) {
+            errors.invalid(SECONDS, seconds, "may not specify a duration larger than 2^32 seconds");
+        }
+        if (!errors.isEmpty()) {
+            throw ApiException.invalid(KIND.group(), KIND.kind(), "", errors.causes());
+        }
+    }
+
+    private ObjectNode status(ResourceTarget account, Named owner, ObjectNode spec, Instant now) {
+        Map<String, Named> bound = bound(account, spec.path("boundObjectRef"));
+        List<String> audiences = new ArrayList<>();
+        spec.path("audiences").forEach(each -> audiences.add(each.asString("")));
+        long seconds = spec.path("expirationSeconds").asLong();
+        boolean extended = bound.containsKey("pod") && seconds == OF_PODS && audiences.equals(List.of(API_SERVER));
+        Duration asked = Duration.ofSeconds(seconds);
+        String token = issuer.issue(new TokenGrant(
+                account.namespace(),
+                owner,
+                bound,
+                audiences,
+                now,
+                extended ? YEAR : asked,
+                extended ? asked : Duration.ZERO));
+        return Json.object()
+                .put("token", token)
+                .put("expirationTimestamp", now.plus(asked).toString());
+    }
+
+    /** Resolves the bound object and, for a pod, its node. */
+    private Map<String, Named> bound(ResourceTarget account, JsonNode reference) {
+        if (!reference.isObject()) {
+            return Map.of();
+        }
+        String version = reference.path("apiVersion").asString("");
+        String kind = reference.path("kind").asString("");
+        String resource = version.indexOf('/') < 0 ? BINDABLE.get(kind) : null;
+        if (resource == null) {
+            throw ApiException.badRequest("cannot bind token to object of type " + shown(version, kind));
+        }
+        String name = reference.path("name").asString("");
+        if (name.isEmpty()) {
+            throw ApiException.badRequest("Name parameter required.");
+        }
+        ObjectNode object = find(resource, account.namespace(), name);
+        if (object == null) {
+            throw ApiException.notFound(new GroupResource("", resource), name);
+        }
+        Map<String, Named> bound = new LinkedHashMap<>();
+        if (kind.equals("Pod")) {
+            requireAccount(object, account.name());
+            String node = object.path("spec").path("nodeName").asString("");
+            if (!node.isEmpty()) {
+                ObjectNode found = find("nodes", "", node);
+                bound.put(
+                        "node",
+                        new Named(node, found == null ? "" : Meta.of(found).uid()));
+            }
+        }
+        String uid = Meta.of(object).uid();
+        String expected = reference.path("uid").asString("");
+        if (!expected.isEmpty() && !expected.equals(uid)) {
+            throw ApiException.conflict(
+                    new GroupResource("", kind),
+                    name,
+                    "the UID in the bound object reference (" + expected
+                            + ") does not match the UID in record. The object might have been deleted and then recreated");
+        }
+        bound.put(resource.substring(0, resource.length() - 1), new Named(name, uid));
+        return bound;
+    }
+
+    private static void requireAccount(ObjectNode pod, String account) {
+        if (!pod.path("spec").path("serviceAccountName").asString("").equals(account)) {
+            throw ApiException.badRequest("cannot bind token for serviceaccount " + Json.quote(account)
+                    + " to pod running with different serviceaccount name.");
+        }
+    }
+
+    private @Nullable ObjectNode find(String resource, String namespace, String name) {
+        CachedObject found = catalog.get(
+                new GroupVersionResource("", "v1", resource), resource.equals("nodes") ? "" : namespace, name);
+        return found == null ? null : found.tree();
+    }
+
+    /** As Go prints a GroupVersionKind. */
+    private static String shown(String version, String kind) {
+        return (version.contains("/") ? version : "/" + version) + ", Kind=" + kind;
+    }
+
+    private static KindCodec codec() {
+        KindCodec codec = KindCodec.of(KIND);
+        if (codec == null) {
+            throw new IllegalStateException("no types for " + KIND);
+        }
+        return codec;
+    }
+}

@@ -1,0 +1,60 @@
+package io.davit.registry.watchcache;
+
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Compresses the objects that are written while a cache is large. */
+final class CacheCompression {
+
+    /** The total object size up to which nothing is compressed. */
+    static final long THRESHOLD = 8L << 20;
+
+    private static final Logger LOG = System.getLogger(CacheCompression.class.getName());
+
+    /** The size of the dictionary's training sample. Training blocks writers for about 30 ms at this size. */
+    private static final int TRAINING_BYTES = 256 * 1024;
+
+    private static final int LONGEST_SAMPLE = 8 * 1024;
+
+    private final List<byte[]> samples = new ArrayList<>();
+    private int sampled;
+    private long bytes;
+    private @Nullable CompressionDictionary dictionary;
+
+    /** Accounts for a new object and returns the form in which to cache it. */
+    synchronized CachedObject add(CachedObject object) {
+        bytes += object.size();
+        if (bytes <= THRESHOLD || !object.isReadable()) {
+            return object;
+        }
+        if (sampled < TRAINING_BYTES) {
+            sample(object.json());
+        }
+        return dictionary == null ? object : object.compressedBy(dictionary);
+    }
+
+    synchronized void remove(CachedObject object) {
+        bytes -= object.size();
+    }
+
+    private void sample(byte[] json) {
+        byte[] sample = Arrays.copyOf(json, Math.min(json.length, LONGEST_SAMPLE));
+        samples.add(sample);
+        sampled += sample.length;
+        if (sampled >= TRAINING_BYTES) {
+            try {
+                dictionary = CompressionDictionary.trainedOn(samples);
+            } catch (LinkageError e) {
+                LOG.log(
+                        Level.WARNING,
+                        "cannot load Zstandard, so cached objects are uncompressed and use more memory: {0}",
+                        e.getMessage());
+            }
+            samples.clear();
+        }
+    }
+}

@@ -1,0 +1,113 @@
+package io.davit.registry.watchcache;
+
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An event in the change log. Events form a linked list that watchers traverse at their own pace. An event is
+ * garbage-collected once neither the log nor a watcher references it.
+ */
+public final class CacheEvent {
+
+    private static final int OVERHEAD = 256;
+
+    /** Enough for JSON, protobuf and metadata. */
+    private static final int FRAMES = 3;
+
+    private final long revision;
+    private final String key;
+    private final @Nullable CachedObject object;
+    private final @Nullable CachedObject previous;
+    private final long nanos;
+    private final long sequence;
+    private volatile @Nullable CacheEvent next;
+    private volatile @Nullable Frame frame;
+
+    CacheEvent(
+            long revision,
+            String key,
+            @Nullable CachedObject object,
+            @Nullable CachedObject previous,
+            long nanos,
+            long sequence) {
+        this.revision = revision;
+        this.key = key;
+        this.object = object;
+        this.previous = previous;
+        this.nanos = nanos;
+        this.sequence = sequence;
+    }
+
+    public long revision() {
+        return revision;
+    }
+
+    public String key() {
+        return key;
+    }
+
+    /** The new state; null when the object was deleted. */
+    public @Nullable CachedObject object() {
+        return object;
+    }
+
+    /**
+     * Returns the previous state, or null if the object was created. {@link #gone()} returns it with the
+     * resourceVersion of a deletion.
+     */
+    public @Nullable CachedObject previous() {
+        return previous;
+    }
+
+    /** Returns the last state with this event's resourceVersion, as sent in DELETED events. */
+    public @Nullable CachedObject gone() {
+        return previous == null ? null : previous.at(revision);
+    }
+
+    public @Nullable CacheEvent next() {
+        return next;
+    }
+
+    /** Returns the event's sequence number in this process's log. */
+    long sequence() {
+        return sequence;
+    }
+
+    long nanos() {
+        return nanos;
+    }
+
+    /** Returns the approximate memory that the event's state and frame retain. */
+    long weight() {
+        CachedObject told = object == null ? previous : object;
+        return OVERHEAD + (told == null ? 0 : 2L * told.size());
+    }
+
+    void next(CacheEvent event) {
+        next = event;
+    }
+
+    /**
+     * Returns an encoded frame, cached for all watchers. Concurrent callers may encode it more than once.
+     *
+     * @param kind the cache key, equal for watchers that get the same bytes; only the first {@value #FRAMES} keys are
+     *     cached
+     */
+    public byte[] frame(Object kind, Supplier<byte[]> make) {
+        int kept = 0;
+        for (Frame known = frame; known != null; known = known.other) {
+            if (known.kind.equals(kind)) {
+                return known.bytes;
+            }
+            kept++;
+        }
+        byte[] made = make.get();
+        if (kept < FRAMES) {
+            frame = new Frame(kind, made, frame);
+        }
+        return made;
+    }
+
+    private record Frame(
+            Object kind, byte[] bytes, @Nullable Frame other) {}
+}

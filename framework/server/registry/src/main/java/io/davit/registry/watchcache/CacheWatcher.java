@@ -1,0 +1,111 @@
+package io.davit.registry.watchcache;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One reader's cursor in the change log. {@link #next()} must be called by one thread at a time. A reader that falls
+ * too far behind is {@linkplain #isOver() terminated}, so that it cannot block writers or fill the heap, and its client
+ * resumes from its last resourceVersion.
+ */
+public final class CacheWatcher implements AutoCloseable {
+
+    private final WatchCache cache;
+    private final Runnable wake;
+    private final Replay older;
+    private final long after;
+    private volatile CacheEvent at;
+    private volatile boolean over;
+    private volatile boolean behind;
+
+    /**
+     * @param after the revision that the reader already has, which may come from another server and be ahead of this
+     *     cache
+     */
+    CacheWatcher(WatchCache cache, Replay older, CacheEvent at, long after, Runnable wake) {
+        this.cache = cache;
+        this.older = older;
+        this.at = at;
+        this.after = after;
+        this.wake = wake;
+    }
+
+    /** The next change; null when there is none yet. */
+    public @Nullable CacheEvent next() {
+        CacheEvent past = older.next();
+        if (past != null) {
+            return past;
+        }
+        CacheEvent event = at.next();
+        while (event != null) {
+            at = event;
+            if (event.revision() > after) {
+                break;
+            }
+            event = event.next();
+        }
+        return event;
+    }
+
+    /** Returns the revision up to which all changes have been read. Valid right after {@link #next()} returns null. */
+    public long revision() {
+        long all = cache.logged();
+        return Math.max(after, at.next() == null ? all : at.revision());
+    }
+
+    /** Returns whether the watch has terminated, because it was ended or fell behind. */
+    public boolean isOver() {
+        return over;
+    }
+
+    /** Returns whether the watch terminated because it fell behind, in which case its unread events are lost. */
+    public boolean fellBehind() {
+        return behind;
+    }
+
+    /** Returns whether {@link #next()} would return a change. */
+    public boolean hasNext() {
+        return !older.isEmpty() || at.next() != null;
+    }
+
+    /** Returns whether the approximate size of the unread changes is within the given limit. */
+    public boolean hasAtMost(long bytes) {
+        long left = bytes;
+        for (CacheEvent event = at.next(); event != null && left >= 0; event = event.next()) {
+            left -= event.weight();
+        }
+        return left >= 0 && older.isEmpty();
+    }
+
+    /** The last event of the log that was read. */
+    CacheEvent place() {
+        return at;
+    }
+
+    /** Notifies the reader of new events or a state change. */
+    void wake() {
+        wake.run();
+    }
+
+    /** Terminates the watch for falling behind. Returns false if it had already terminated. */
+    boolean fallBehind() {
+        if (over) {
+            return false;
+        }
+        behind = true;
+        end();
+        return true;
+    }
+
+    void end() {
+        over = true;
+        cache.forget(this);
+        wake.run();
+    }
+
+    @Override
+    public void close() {
+        over = true;
+        cache.forget(this);
+        older.close();
+    }
+}

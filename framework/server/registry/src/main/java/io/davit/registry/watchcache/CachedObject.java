@@ -1,0 +1,251 @@
+package io.davit.registry.watchcache;
+
+import io.davit.model.json.Json;
+import io.davit.model.json.Unicode;
+import io.davit.storage.Entry;
+import io.davit.storage.Outcome;
+import io.davit.storage.StoreException;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * One revision of an object: its key, revision and serialized JSON. The values that selectors need are parsed lazily.
+ */
+public final class CachedObject {
+
+    /** The first letter of {@code k8s:enc:}. */
+    private static final byte ENCRYPTED = 'k';
+
+    private final String key;
+    private final long revision;
+    private final long createRevision;
+
+    /** The JSON, compressed if there is a dictionary. */
+    private final byte[] bytes;
+
+    private final @Nullable CompressionDictionary dictionary;
+    private final int size;
+    private final int metadataOffset;
+
+    /** The error to throw if the stored value is unreadable. */
+    private final @Nullable StoreException unreadable;
+
+    private volatile @Nullable Map<String, String> labels;
+    private volatile @Nullable ServedVersion served;
+    private volatile @Nullable ObjectView shownAsStored;
+    private volatile @Nullable Reading reading;
+
+    /** Creates an instance from a store entry. */
+    static CachedObject of(Entry entry) {
+        StoreException unreadable = entry.unreadable() == null ? encrypted(entry) : entry.unreadable();
+        if (unreadable != null) {
+            return new CachedObject(entry.key(), new byte[0], entry.createRevision(), entry.modRevision(), unreadable);
+        }
+        byte[] json = StoredJson.withRevision(Unicode.json(entry.value()), entry.modRevision());
+        return new CachedObject(entry.key(), json, entry.createRevision(), entry.modRevision());
+    }
+
+    /** Returns the error for an encrypted value that cannot be decrypted because encryption is not configured. */
+    private static @Nullable StoreException encrypted(Entry entry) {
+        byte[] value = entry.value();
+        return value.length > 0 && value[0] == ENCRYPTED
+                ? new StoreException("unable to transform key " + Json.quote(entry.key())
+                        + ": it is encrypted, and the server was started without --encryption-provider-config")
+                : null;
+    }
+
+    /** Returns the current state from a failed compare-and-set, or null if the key was deleted. */
+    public static @Nullable CachedObject of(Outcome.Stale stale) {
+        Entry current = stale.current();
+        return current == null ? null : of(current);
+    }
+
+    private CachedObject(String key, byte[] json, long createRevision, long revision) {
+        this(key, json, createRevision, revision, null);
+    }
+
+    private CachedObject(
+            String key, byte[] json, long createRevision, long revision, @Nullable StoreException unreadable) {
+        this.unreadable = unreadable;
+        this.key = key;
+        this.bytes = json;
+        this.dictionary = null;
+        this.size = json.length;
+        this.metadataOffset = unreadable == null ? StoredJson.metadataOffset(json) : 0;
+        this.revision = revision;
+        this.createRevision = createRevision;
+    }
+
+    private CachedObject(CachedObject plain, byte[] compressed, CompressionDictionary dictionary) {
+        this.unreadable = null;
+        this.key = plain.key;
+        this.bytes = compressed;
+        this.dictionary = dictionary;
+        this.size = plain.size;
+        this.metadataOffset = plain.metadataOffset;
+        this.revision = plain.revision;
+        this.createRevision = plain.createRevision;
+    }
+
+    /** Returns a compressed copy, or this instance if compression saves less than a tenth. */
+    CachedObject compressedBy(CompressionDictionary by) {
+        byte[] compressed = by.compress(json());
+        return compressed.length > size - size / 10 ? this : new CachedObject(this, compressed, by);
+    }
+
+    public String key() {
+        return key;
+    }
+
+    /**
+     * Returns the JSON in the storage version, including the resourceVersion. The array must not be modified. In a
+     * large cache, each call decompresses it.
+     *
+     * @throws StoreException if the value is encrypted and cannot be read
+     */
+    public byte[] json() {
+        requireReadable();
+        return dictionary == null ? bytes : dictionary.decompress(bytes, size);
+    }
+
+    void requireReadable() {
+        if (unreadable != null) {
+            throw unreadable;
+        }
+    }
+
+    /** Returns whether the value is readable. If not, {@link #json()} throws. */
+    public boolean isReadable() {
+        return unreadable == null;
+    }
+
+    /** The length of {@link #json()}. */
+    public int size() {
+        return size;
+    }
+
+    int metadataOffset() {
+        return metadataOffset;
+    }
+
+    public long revision() {
+        return revision;
+    }
+
+    public long createRevision() {
+        return createRevision;
+    }
+
+    public String name() {
+        return key.substring(key.lastIndexOf('/') + 1);
+    }
+
+    /** Returns this state as the result of a failed compare-and-set that expected no value. */
+    public Outcome.Stale asStale() {
+        return new Outcome.Stale(new Entry(key, StoredJson.withoutRevision(json()), createRevision, revision));
+    }
+
+    /** Parses a new tree, which the caller may modify. */
+    public ObjectNode tree() {
+        return Json.parseObject(json());
+    }
+
+    public Map<String, String> labels() {
+        Map<String, String> known = labels;
+        if (known == null) {
+            known = readLabels(json());
+            labels = known;
+        }
+        return known;
+    }
+
+    /** Applies a function to the tree. The result is cached until a different function is passed. */
+    @SuppressWarnings("unchecked") // the cached value was produced by this reader
+    public <T> T read(Function<ObjectNode, T> reader) {
+        Reading known = reading;
+        if (known == null || known.reader != reader) {
+            known = new Reading(reader, reader.apply(tree()));
+            reading = known;
+        }
+        return (T) known.made;
+    }
+
+    /** Returns a copy with another resourceVersion, for a DELETED event. */
+    CachedObject at(long otherRevision) {
+        byte[] other = StoredJson.withRevision(StoredJson.withoutRevision(json()), otherRevision);
+        return new CachedObject(key, other, createRevision, otherRevision);
+    }
+
+    /** Returns the JSON as rendered by a view, cached per view. */
+    byte[] servedBy(ObjectView view) {
+        ServedVersion known = served;
+        if (known != null && known.view == view) {
+            return known.json;
+        }
+        byte[] made = view.render(this);
+        if (Arrays.equals(made, json())) {
+            setShownAsStored(view);
+        } else {
+            served = new ServedVersion(view, made);
+        }
+        return made;
+    }
+
+    /**
+     * Returns whether a view is known to serve the stored bytes unchanged. Only the most recent such view is recorded.
+     */
+    public boolean isShownAsStored(ObjectView view) {
+        return view.rendersStored() || shownAsStored == view;
+    }
+
+    public void setShownAsStored(ObjectView view) {
+        shownAsStored = view;
+    }
+
+    private static Map<String, String> readLabels(byte[] json) {
+        try (JsonParser parser = Json.mapper().createParser(json)) {
+            parser.nextToken();
+            while (parser.nextToken() == JsonToken.PROPERTY_NAME) {
+                boolean metadata = parser.currentName().equals("metadata");
+                parser.nextToken();
+                if (metadata) {
+                    return labelsOfMetadata(parser);
+                }
+                parser.skipChildren();
+            }
+        }
+        return Map.of();
+    }
+
+    private static Map<String, String> labelsOfMetadata(JsonParser parser) {
+        while (parser.nextToken() == JsonToken.PROPERTY_NAME) {
+            boolean labels = parser.currentName().equals("labels");
+            parser.nextToken();
+            if (labels) {
+                return readMap(parser);
+            }
+            parser.skipChildren();
+        }
+        return Map.of();
+    }
+
+    private static Map<String, String> readMap(JsonParser parser) {
+        Map<String, String> all = new HashMap<>();
+        while (parser.nextToken() == JsonToken.PROPERTY_NAME) {
+            String name = parser.currentName();
+            parser.nextToken();
+            all.put(name, parser.getValueAsString(""));
+        }
+        return Map.copyOf(all);
+    }
+
+    private record ServedVersion(ObjectView view, byte[] json) {}
+
+    private record Reading(Function<ObjectNode, ?> reader, Object made) {}
+}

@@ -1,0 +1,106 @@
+package io.davit.registry.watchcache;
+
+import java.time.Duration;
+
+/**
+ * The recent changes of one cache, from which watches start and read at their own pace. It is bounded by age, count and
+ * size. Only the size bound evicts events that an open watch has not read.
+ */
+final class ChangeLog {
+
+    /** The minimum retention of a change, memory permitting. */
+    private static final long KEEP_NANOS = Duration.ofSeconds(75).toNanos();
+
+    private static final int MIN_EVENTS = 1_000;
+    private static final int MAX_EVENTS = 50_000;
+
+    /**
+     * The size limit for changes that all open watches have read. Watches that resume from an earlier revision read
+     * from the store.
+     */
+    private static final long MAX_BYTES = 32 << 20;
+
+    private final ChangeLogBudget memory;
+    private final Runnable forgotten;
+    private volatile CacheEvent oldest;
+    private long bytes;
+    private volatile long forgottenUpTo;
+    private int events;
+
+    /**
+     * @param start the initial head, an event that all watchers have seen
+     * @param forgotten called after evicting changes that watches may not have read
+     */
+    ChangeLog(CacheEvent start, ChangeLogBudget memory, Runnable forgotten) {
+        this.oldest = start;
+        this.memory = memory;
+        this.forgotten = forgotten;
+        memory.join(this);
+    }
+
+    /** Returns the event before the oldest readable change. */
+    CacheEvent oldest() {
+        return oldest;
+    }
+
+    synchronized long bytes() {
+        return bytes;
+    }
+
+    /** Returns whether a change after this event was evicted. */
+    boolean hasForgottenAfter(CacheEvent event) {
+        return event.sequence() < forgottenUpTo;
+    }
+
+    /**
+     * Accounts for an event that is already linked into the list.
+     *
+     * @param slowest the position of the slowest watch
+     */
+    void add(CacheEvent event, long slowest) {
+        long dropped = 0;
+        synchronized (this) {
+            events++;
+            bytes += event.weight();
+            while (events > 0 && isOver(event.nanos()) && oldest.sequence() < slowest) {
+                dropped += drop();
+            }
+        }
+        memory.add(event.weight() - dropped);
+    }
+
+    private boolean isOver(long now) {
+        return bytes > MAX_BYTES || (events > MIN_EVENTS && (events > MAX_EVENTS || now - oldest.nanos() > KEEP_NANOS));
+    }
+
+    /** Evicts about the given number of bytes of the oldest changes. Returns false if there was nothing to evict. */
+    boolean forget(long most) {
+        long dropped = 0;
+        synchronized (this) {
+            while (dropped < most && events > 0) {
+                dropped += drop();
+            }
+            forgottenUpTo = oldest.sequence();
+        }
+        memory.free(dropped);
+        forgotten.run();
+        return dropped > 0;
+    }
+
+    /** Evicts the oldest change, which becomes the new head. */
+    private long drop() {
+        CacheEvent next = oldest.next();
+        if (next == null) {
+            events = 0;
+            return 0;
+        }
+        oldest = next;
+        events--;
+        bytes -= next.weight();
+        return next.weight();
+    }
+
+    void close() {
+        memory.leave(this);
+    }
+}

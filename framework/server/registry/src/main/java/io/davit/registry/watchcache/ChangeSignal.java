@@ -1,0 +1,36 @@
+package io.davit.registry.watchcache;
+
+import org.jspecify.annotations.Nullable;
+
+/** Signals that something changed, without saying what. The listener re-reads the whole state. */
+public final class ChangeSignal implements AutoCloseable {
+
+    private final WatchCache cache;
+    private final Runnable changed;
+    private volatile @Nullable CacheWatcher watcher;
+
+    public ChangeSignal(WatchCache cache, Runnable changed) {
+        this.cache = cache;
+        this.changed = changed;
+    }
+
+    /** Acknowledges all changes so far, so that the next one is signaled. Restarts the watch if it fell behind. */
+    public void seen() {
+        CacheWatcher open = watcher;
+        if (open == null || open.isOver()) {
+            watcher = cache.watch(cache.revision(), changed);
+            return;
+        }
+        while (open.next() != null) {
+            // drain the events
+        }
+    }
+
+    @Override
+    public void close() {
+        CacheWatcher open = watcher;
+        if (open != null) {
+            open.close();
+        }
+    }
+}

@@ -1,0 +1,82 @@
+package io.davit.registry.watchcache;
+
+import com.github.luben.zstd.Zstd;
+import com.github.luben.zstd.ZstdCompressCtx;
+import com.github.luben.zstd.ZstdDecompressCtx;
+import com.github.luben.zstd.ZstdDictCompress;
+import com.github.luben.zstd.ZstdDictDecompress;
+import java.lang.ref.Cleaner;
+import java.lang.ref.Reference;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+
+/**
+ * A Zstandard dictionary for the objects of one resource. Most redundancy is between objects, so a dictionary makes
+ * them both smaller and faster to decompress. Its native memory is freed once no object references it.
+ */
+final class CompressionDictionary {
+
+    private static final int SIZE = 16 * 1024;
+    private static final int LEVEL = 1;
+    private static final Cleaner CLEANER = Cleaner.create();
+
+    private final Contexts contexts;
+
+    private CompressionDictionary(byte[] content) {
+        contexts = new Contexts(content);
+        CLEANER.register(this, contexts::close);
+    }
+
+    static CompressionDictionary trainedOn(List<byte[]> samples) {
+        byte[] content = new byte[SIZE];
+        long size = Zstd.trainFromBuffer(samples.toArray(byte[][]::new), content, false, LEVEL);
+        // Training can fail, as on samples with nothing in common. Any bytes are a valid dictionary.
+        return new CompressionDictionary(Zstd.isError(size) ? samples.getFirst() : Arrays.copyOf(content, (int) size));
+    }
+
+    synchronized byte[] compress(byte[] plain) {
+        return contexts.writer.compress(plain);
+    }
+
+    /**
+     * @param size the uncompressed size
+     */
+    byte[] decompress(byte[] compressed, int size) {
+        ZstdDecompressCtx reader = contexts.takeReader();
+        try {
+            return reader.decompress(compressed, size);
+        } finally {
+            contexts.idleReaders.add(reader);
+            Reference.reachabilityFence(this);
+        }
+    }
+
+    /** The native contexts, each used by one thread at a time. */
+    private static final class Contexts {
+
+        private final ZstdDictCompress forWriting;
+        private final ZstdDictDecompress forReading;
+        private final ZstdCompressCtx writer;
+        private final Queue<ZstdDecompressCtx> idleReaders = new ConcurrentLinkedQueue<>();
+
+        Contexts(byte[] content) {
+            forWriting = new ZstdDictCompress(content, LEVEL);
+            forReading = new ZstdDictDecompress(content);
+            writer = new ZstdCompressCtx().loadDict(forWriting).setDictID(false);
+        }
+
+        ZstdDecompressCtx takeReader() {
+            ZstdDecompressCtx idle = idleReaders.poll();
+            return idle == null ? new ZstdDecompressCtx().loadDict(forReading) : idle;
+        }
+
+        void close() {
+            writer.close();
+            idleReaders.forEach(ZstdDecompressCtx::close);
+            forWriting.close();
+            forReading.close();
+        }
+    }
+}

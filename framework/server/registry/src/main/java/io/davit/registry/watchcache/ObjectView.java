@@ -1,0 +1,52 @@
+package io.davit.registry.watchcache;
+
+import java.util.List;
+
+/** Renders the objects of a resource in one served version. A schema change creates a new view. */
+public interface ObjectView {
+
+    /** Serves the stored bytes unchanged. */
+    ObjectView AS_STORED = new ObjectView() {
+        @Override
+        public byte[] render(CachedObject object) {
+            return object.json();
+        }
+
+        @Override
+        public boolean rendersStored() {
+            return true;
+        }
+    };
+
+    byte[] render(CachedObject object);
+
+    /** Returns whether this view always serves the stored bytes. */
+    default boolean rendersStored() {
+        return false;
+    }
+
+    /** Renders an object. The result is cached for the most recently used view. */
+    default byte[] bytes(CachedObject object) {
+        return object.isShownAsStored(this) ? object.json() : object.servedBy(this);
+    }
+
+    /** Renders several objects, preserving their order. */
+    default ServedObjects all(List<CachedObject> objects) {
+        ServedObjects all = new ServedObjects(objects);
+        for (int i = 0; i < objects.size(); i++) {
+            CachedObject object = objects.get(i);
+            if (!object.isShownAsStored(this)) {
+                byte[] json = bytes(object);
+                if (!object.isShownAsStored(this)) {
+                    all.replace(i, json);
+                }
+            }
+        }
+        return all;
+    }
+
+    /** Returns whether rendering may block on a conversion webhook. */
+    default boolean waits() {
+        return false;
+    }
+}

@@ -1,0 +1,133 @@
+package io.davit.registry.watchcache;
+
+import io.davit.model.GroupResource;
+import io.davit.model.error.ApiException;
+import io.davit.registry.metrics.Metrics;
+import io.davit.registry.watchcache.WatchCache.Snapshot;
+import io.davit.storage.Change;
+import io.davit.storage.CompactedException;
+import io.davit.storage.Entry;
+import io.davit.storage.Page;
+import io.davit.storage.Store;
+import io.davit.storage.StoreException;
+import io.davit.storage.Subscription;
+import io.davit.storage.WatchListener;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads revisions that the cache no longer has from the store's history, or reports that a resourceVersion is too old.
+ */
+final class StoreHistory {
+
+    private static final Logger LOG = System.getLogger(StoreHistory.class.getName());
+
+    private final Store store;
+    private final String prefix;
+
+    StoreHistory(Store store, String prefix) {
+        this.store = store;
+        this.prefix = prefix;
+    }
+
+    /** Returns the resource that the keys belong to. */
+    GroupResource resource() {
+        String[] parts = prefix.split("/", -1);
+        return parts.length == 5 ? new GroupResource(parts[2], parts[3]) : new GroupResource("", parts[2]);
+    }
+
+    /** Objects as they were at a revision. */
+    Snapshot list(String under, @Nullable String after, int limit, long at, Predicate<CachedObject> wanted) {
+        List<CachedObject> taken = new ArrayList<>();
+        String from = after;
+        while (true) {
+            Page page = store.list(under, from, limit > 0 ? limit : 0, at);
+            for (Entry entry : page.entries()) {
+                CachedObject object = CachedObject.of(entry);
+                from = entry.key();
+                if (wanted.test(object)) {
+                    taken.add(object);
+                    if (limit > 0 && taken.size() == limit) {
+                        boolean more =
+                                page.more() || !entry.equals(page.entries().getLast());
+                        return new Snapshot(taken, at, more, page.remaining());
+                    }
+                }
+            }
+            if (!page.more()) {
+                return new Snapshot(taken, at, false, 0);
+            }
+        }
+    }
+
+    static ApiException tooOld(long asked, long oldest) {
+        return ApiException.expired("too old resource version: " + asked + " (" + oldest + ")");
+    }
+
+    /** Adds the changes in a revision range that the change log has evicted, from the store's history. */
+    void replay(long after, long upTo, Replay to) {
+        CountDownLatch done = new CountDownLatch(1);
+        AtomicBoolean full = new AtomicBoolean();
+        try (Subscription past = store.watch(prefix, after, new WatchListener() {
+            @Override
+            public void changed(Change change) {
+                if (change.revision() <= upTo && !full.get() && !to.add(event(change))) {
+                    full.set(true);
+                }
+                if (change.revision() >= upTo || full.get()) {
+                    done.countDown();
+                }
+            }
+
+            @Override
+            public void progress(long revision) {
+                if (revision >= upTo) {
+                    done.countDown();
+                }
+            }
+        })) {
+            if (!done.await(10, TimeUnit.SECONDS)) {
+                throw new StoreException("timed out reading the store's history: try again");
+            }
+        } catch (CompactedException e) {
+            throw tooOld(after, e.compacted() + 1);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new StoreException("interrupted", e);
+        }
+        if (full.get()) {
+            throw tooMuch(after, upTo);
+        }
+    }
+
+    private ApiException tooMuch(long after, long oldest) {
+        GroupResource resource = resource();
+        Metrics.TERMINATED_REQUESTS
+                .with("WATCH", resource.group(), "", resource.resource(), "", "", "apiserver", "410")
+                .increment();
+        LOG.log(
+                Level.WARNING,
+                "rejected a watch: not enough memory to replay the changes since its resourceVersion; the client can relist resource={0}",
+                resource);
+        return tooOld(after, oldest);
+    }
+
+    private static CacheEvent event(Change change) {
+        Entry entry = change.entry();
+        Entry previous = change.previous();
+        return new CacheEvent(
+                change.revision(),
+                change.key(),
+                entry == null ? null : CachedObject.of(entry),
+                previous == null ? null : CachedObject.of(previous),
+                System.nanoTime(),
+                0);
+    }
+}

@@ -1,0 +1,403 @@
+package io.davit.registry.watchcache;
+
+import io.davit.model.GroupResource;
+import io.davit.model.error.ApiException;
+import io.davit.registry.metrics.Metrics;
+import io.davit.storage.Change;
+import io.davit.storage.Entry;
+import io.davit.storage.Scan;
+import io.davit.storage.Store;
+import io.davit.storage.StoreException;
+import io.davit.storage.Subscription;
+import io.davit.storage.WatchListener;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The watch cache: all objects under one key prefix, and a log of their recent changes.
+ *
+ * <p>It is fed by a single watch on the store, so it sees revisions in order and without gaps. With an in-process
+ * engine, a write is in the cache before it is acknowledged; otherwise {@link #await} waits for a revision. Reads are
+ * lock-free and use an immutable {@link State}.
+ */
+public final class WatchCache implements AutoCloseable {
+
+    private static final Logger LOG = System.getLogger(WatchCache.class.getName());
+
+    private static final long AWAIT_NANOS = Duration.ofMillis(5).toNanos();
+    private static final Duration LONGEST_RESTART = Duration.ofSeconds(5);
+
+    /** The maximum number of changes that a watch may lag behind, unless the memory limit ends it first. */
+    private static final long MAX_LAG = 20_000;
+
+    /** The shared memory budget of watches that replay old changes from the store. */
+    private static final MemoryBudget REPLAYS =
+            new MemoryBudget(Math.max(16L << 20, Runtime.getRuntime().maxMemory() / 16));
+
+    private final Store store;
+    private final StoreHistory history;
+    private final String prefix;
+    private final PinnedSnapshots pinned = new PinnedSnapshots();
+    private final CacheCompression compression = new CacheCompression();
+    private final Set<CacheWatcher> watchers = ConcurrentHashMap.newKeySet();
+    private final Subscription subscription;
+    private volatile State state;
+
+    /** The revision of the last restart. Watches cannot resume from before it. */
+    private volatile long restarted;
+
+    /** The revision up to which all changes are in the log, and which a watcher may report as its progress. */
+    private volatile long logged;
+
+    private final ChangeLog log;
+    private volatile @Nullable StoreException failure;
+
+    private WatchCache(Store store, String prefix, ChangeLogBudget memory) {
+        this.store = store;
+        this.prefix = prefix;
+        this.history = new StoreHistory(store, prefix);
+        Scan<CachedObject> all = store.scan(prefix, entry -> compression.add(CachedObject.of(entry)));
+        CacheEvent start = new CacheEvent(all.revision(), "", null, null, System.nanoTime(), 0);
+        log = new ChangeLog(start, memory, this::endThoseBehind);
+        state = new State(SortedObjects.of(all.items()), start, all.revision());
+        logged = all.revision();
+        subscription = store.watch(prefix, all.revision(), new Feed());
+    }
+
+    public static WatchCache open(Store store, String prefix) {
+        return open(store, prefix, ChangeLogBudget.OF_PROCESS);
+    }
+
+    static WatchCache open(Store store, String prefix, ChangeLogBudget memory) {
+        return new WatchCache(store, prefix, memory);
+    }
+
+    public String prefix() {
+        return prefix;
+    }
+
+    public @Nullable CachedObject get(String key) {
+        return current().objects().get(key);
+    }
+
+    /** Counts the objects whose keys start with {@code under}, without scanning them. */
+    public int size(String under) {
+        SortedObjects objects = current().objects();
+        return objects.before(endOf(under)) - objects.before(under);
+    }
+
+    /** Returns the latest state of all objects whose keys start with {@code under}, in key order, with its revision. */
+    public Snapshot list(String under) {
+        return list(under, null, 0, object -> true);
+    }
+
+    /**
+     * Returns a page of the latest state.
+     *
+     * @param after the exclusive start key; null to start at the beginning
+     * @param limit the maximum number of objects; 0 for no limit
+     * @param wanted the filter
+     */
+    public Snapshot list(String under, @Nullable String after, int limit, Predicate<CachedObject> wanted) {
+        State now = current();
+        Snapshot page = page(now.objects(), under, after, limit, now.revision(), wanted);
+        if (page.more()) {
+            pinned.keep(now.revision(), now.objects());
+        }
+        return page;
+    }
+
+    /**
+     * Returns a page at a revision. It is served from memory if nothing has changed since or a paginated list has
+     * pinned that revision, and otherwise from the store's history.
+     */
+    public Snapshot listAt(String under, @Nullable String after, int limit, long at, Predicate<CachedObject> wanted) {
+        State now = current();
+        SortedObjects then = now.newest().revision() <= at && at <= now.revision() ? now.objects() : pinned.at(at);
+        return then == null
+                ? history.list(under, after, limit, at, wanted)
+                : page(then, under, after, limit, at, wanted);
+    }
+
+    private static Snapshot page(
+            SortedObjects objects,
+            String under,
+            @Nullable String after,
+            int limit,
+            long revision,
+            Predicate<CachedObject> wanted) {
+        List<CachedObject> taken = new ArrayList<>(limit > 0 ? Math.min(limit, 1024) : 16);
+        String[] next = new String[1];
+        objects.from(after == null ? under : after + '\0', object -> {
+            if (!object.key().startsWith(under)) {
+                return false;
+            }
+            if (limit > 0 && taken.size() == limit) {
+                next[0] = object.key();
+                return false;
+            }
+            if (wanted.test(object)) {
+                taken.add(object);
+            }
+            return true;
+        });
+        long remaining = next[0] == null ? 0 : objects.before(endOf(under)) - objects.before(next[0]);
+        return new Snapshot(taken, revision, next[0] != null, remaining);
+    }
+
+    /**
+     * Returns an object at a revision, or null if it did not exist. It is served from memory if it has not changed
+     * since, and otherwise from the store's history.
+     *
+     * @throws io.davit.storage.CompactedException if the revision was compacted
+     * @throws io.davit.storage.FutureRevisionException if the revision is in the future
+     */
+    public @Nullable CachedObject getAt(String key, long at) {
+        State now = current();
+        CachedObject newest = now.objects().get(key);
+        if (newest != null && newest.revision() <= at && at <= now.revision() && at > store.compactedRevision()) {
+            return newest;
+        }
+        return store.get(key, at).map(CachedObject::of).orElse(null);
+    }
+
+    /** Returns the latest store revision that this cache is known to reflect. */
+    public long revision() {
+        return current().revision();
+    }
+
+    /** Returns a counter that increases with every change, for invalidating derived data. */
+    public long changes() {
+        return current().newest().sequence();
+    }
+
+    /** Waits until the cache reaches a revision. Returns false on timeout. */
+    public boolean await(long wanted, Duration patience) {
+        long deadline = System.nanoTime() + patience.toNanos();
+        while (revision() < wanted) {
+            if (System.nanoTime() >= deadline) {
+                return false;
+            }
+            LockSupport.parkNanos(AWAIT_NANOS);
+        }
+        return true;
+    }
+
+    /**
+     * Starts watching the changes after a revision.
+     *
+     * @param wake called from any thread when new events may be available; must not block
+     * @throws ApiException {@code Expired} if the changes after that revision are no longer retained
+     */
+    public CacheWatcher watch(long after, Runnable wake) {
+        requireSince(after);
+        CacheWatcher watcher = register(place(after, wake));
+        if (after < restarted) {
+            watcher.close();
+            requireSince(after);
+        }
+        return watcher;
+    }
+
+    private void requireSince(long after) {
+        if (after < restarted) {
+            throw StoreHistory.tooOld(after, restarted);
+        }
+    }
+
+    /**
+     * The log may advance during the replay. Its events stay linked, so the watcher still starts where the replay ends.
+     */
+    private CacheWatcher place(long from, Runnable wake) {
+        Replay older = new Replay(REPLAYS);
+        try {
+            CacheEvent at = log.oldest();
+            if (from < at.revision()) {
+                history.replay(from, at.revision(), older);
+            }
+            for (CacheEvent next = at.next(); next != null && next.revision() <= from; next = at.next()) {
+                at = next;
+            }
+            return new CacheWatcher(this, older, at, from, wake);
+        } catch (RuntimeException e) {
+            older.close();
+            throw e;
+        }
+    }
+
+    /** Atomically lists the matching objects and starts a watcher at that state. */
+    public Start listAndWatch(String under, Predicate<CachedObject> wanted, Runnable wake) {
+        long before = restarted;
+        State now = current();
+        Start start = new Start(
+                page(now.objects(), under, null, 0, now.revision(), wanted),
+                register(new CacheWatcher(this, new Replay(REPLAYS), now.newest(), now.revision(), wake)));
+        if (before != restarted) {
+            start.watcher().end();
+        }
+        return start;
+    }
+
+    long logged() {
+        return logged;
+    }
+
+    void forget(CacheWatcher watcher) {
+        watchers.remove(watcher);
+    }
+
+    /**
+     * Ends all watches and prevents resuming from before a revision, because objects are rendered differently from then
+     * on.
+     */
+    public void restart(long revision) {
+        // later lists must return a resourceVersion from which a watch can start
+        await(revision, LONGEST_RESTART);
+        restarted = revision;
+        endWatches();
+    }
+
+    /** Ends all watches, for example when the resource is removed. */
+    private void endWatches() {
+        watchers.forEach(CacheWatcher::end);
+    }
+
+    /** Ends the watches whose unread events were evicted from the log. */
+    private void endThoseBehind() {
+        int ended = 0;
+        for (CacheWatcher watcher : watchers) {
+            if (log.hasForgottenAfter(watcher.place()) && watcher.fallBehind()) {
+                ended++;
+            }
+        }
+        tellEnded(ended);
+    }
+
+    private void tellEnded(int watches) {
+        if (watches > 0) {
+            GroupResource resource = history.resource();
+            Metrics.TERMINATED_WATCHERS
+                    .with(resource.group(), resource.resource())
+                    .add(watches);
+            LOG.log(
+                    Level.WARNING,
+                    "terminated watches whose clients fell behind; they can resume resource={0} watches={1}",
+                    resource,
+                    watches);
+        }
+    }
+
+    @Override
+    public void close() {
+        subscription.close();
+        endWatches();
+        log.close();
+    }
+
+    /** Events between the watcher's start position and its registration have not woken it. */
+    private CacheWatcher register(CacheWatcher watcher) {
+        watchers.add(watcher);
+        if (watcher.hasNext()) {
+            watcher.wake();
+        }
+        return watcher;
+    }
+
+    /** Returns the smallest string that is greater than all strings with the prefix. */
+    private static String endOf(String under) {
+        return under.substring(0, under.length() - 1) + (char) (under.charAt(under.length() - 1) + 1);
+    }
+
+    private State current() {
+        StoreException failed = failure;
+        if (failed != null) {
+            throw failed;
+        }
+        return state;
+    }
+
+    /** Applies changes from the store, one at a time. */
+    private final class Feed implements WatchListener {
+
+        @Override
+        public void changed(Change change) {
+            CacheEvent event = apply(change);
+            long slowest = event.sequence();
+            int ended = 0;
+            for (CacheWatcher watcher : watchers) {
+                CacheEvent place = watcher.place();
+                if (event.sequence() - place.sequence() > MAX_LAG || log.hasForgottenAfter(place)) {
+                    ended += watcher.fallBehind() ? 1 : 0;
+                } else {
+                    slowest = Math.min(slowest, place.sequence());
+                    watcher.wake();
+                }
+            }
+            tellEnded(ended);
+            log.add(event, slowest);
+        }
+
+        @Override
+        public void progress(long reached) {
+            State now = state;
+            if (reached > now.revision()) {
+                state = new State(now.objects(), now.newest(), reached);
+                logged = reached;
+            }
+        }
+
+        @Override
+        public void failed(StoreException cause) {
+            failure = cause;
+            endWatches();
+        }
+
+        /** Publishes the new state before linking the event, so that a reader of the event also sees its state. */
+        private CacheEvent apply(Change change) {
+            State now = state;
+            Entry entry = change.entry();
+            CachedObject before = now.objects().get(change.key());
+            if (before != null) {
+                pinned.replaced(before.size());
+                compression.remove(before);
+            }
+            CachedObject object = entry == null ? null : compression.add(CachedObject.of(entry));
+            CacheEvent event = new CacheEvent(
+                    change.revision(),
+                    change.key(),
+                    object,
+                    before,
+                    System.nanoTime(),
+                    now.newest().sequence() + 1);
+            state = new State(
+                    object == null
+                            ? now.objects().without(change.key())
+                            : now.objects().with(object),
+                    event,
+                    Math.max(now.revision(), change.revision()));
+            now.newest().next(event);
+            logged = state.revision();
+            return event;
+        }
+    }
+
+    /** An immutable snapshot: the objects, the latest event, and the revision up to which nothing else has changed. */
+    private record State(SortedObjects objects, CacheEvent newest, long revision) {}
+
+    /**
+     * A page of objects at a revision. {@code more} is whether further keys follow, and {@code remaining} is their
+     * count, ignoring selectors.
+     */
+    public record Snapshot(List<CachedObject> objects, long revision, boolean more, long remaining) {}
+
+    /** A state and the watcher that follows it. */
+    public record Start(Snapshot state, CacheWatcher watcher) {}
+}

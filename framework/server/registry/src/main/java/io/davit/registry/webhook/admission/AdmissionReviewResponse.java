@@ -1,0 +1,164 @@
+package io.davit.registry.webhook.admission;
+
+import io.davit.model.error.ApiException;
+import io.davit.model.error.Cause;
+import io.davit.model.error.Details;
+import io.davit.model.error.Reason;
+import io.davit.model.json.Json;
+import io.davit.policy.MatchedVersion;
+import io.davit.policy.PolicyRequest;
+import io.davit.policy.WebhookMatch;
+import io.davit.registry.webhook.WebhookCallException;
+import io.davit.registry.webhook.WebhookClient;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Base64;
+import java.util.List;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * A webhook's response to an AdmissionReview.
+ *
+ * @see <a
+ *     href="https://kubernetes.io/docs/reference/access-authn-authz/extensible-admission-controllers/#webhook-request-and-response">Webhook
+ *     request and response</a>
+ */
+record AdmissionReviewResponse(AdmissionWebhook webhook, JsonNode response) {
+
+    private static final String GROUP = "admission.k8s.io/";
+    private static final String KIND = "AdmissionReview";
+
+    private static final int LEAST_ERROR = 400;
+
+    /**
+     * Sends an AdmissionReview.
+     *
+     * @param timeout the timeout of the call
+     * @param mutating whether the response may contain a patch
+     * @throws WebhookCallException if there is no valid response
+     */
+    static AdmissionReviewResponse ask(
+            WebhookClient client,
+            AdmissionWebhook webhook,
+            Duration timeout,
+            PolicyRequest request,
+            MatchedVersion as,
+            boolean mutating) {
+        String uid = UUID.randomUUID().toString();
+        String version = GROUP + webhook.version();
+        ObjectNode question = Json.object().put("kind", KIND).put("apiVersion", version);
+        question.set("request", WebhookMatch.review(request, as, uid));
+        ObjectNode answer;
+        try {
+            answer = client.call(webhook.endpoint(), question, timeout);
+        } catch (WebhookCallException e) {
+            throw new WebhookCallException("failed to call webhook: " + e.message());
+        }
+        String fault = fault(answer, version, uid, mutating);
+        if (!fault.isEmpty()) {
+            throw new WebhookCallException("received invalid webhook response: " + fault);
+        }
+        return new AdmissionReviewResponse(webhook, answer.path("response"));
+    }
+
+    /** Validates a response and returns the error, or an empty string. The envelope is not validated for v1beta1. */
+    private static String fault(ObjectNode answer, String version, String uid, boolean mutating) {
+        JsonNode response = answer.path("response");
+        if (!response.isObject()) {
+            return "webhook response was absent";
+        }
+        String answered = response.path("uid").asString("");
+        if (version.endsWith("/v1") && !answered.equals(uid)) {
+            return "expected response.uid=" + Json.quote(uid) + ", got " + Json.quote(answered);
+        }
+        String kind = answer.path("apiVersion").asString("") + ", Kind="
+                + answer.path("kind").asString("");
+        if (version.endsWith("/v1") && !kind.equals(version + ", Kind=" + KIND)) {
+            return "expected webhook response of " + version + ", Kind=" + KIND + ", got " + kind;
+        }
+        boolean patch = !response.path("patch").asString("").isEmpty();
+        boolean type = response.hasNonNull("patchType");
+        if (!mutating) {
+            return patch
+                    ? "validating webhook may not return response.patch"
+                    : type ? "validating webhook may not return response.patchType" : "";
+        }
+        if (patch != type && version.endsWith("/v1")) {
+            return patch
+                    ? "webhook returned response.patch but not response.patchType"
+                    : "webhook returned response.patchType but not response.patch";
+        }
+        String what = response.path("patchType").asString("JSONPatch");
+        return what.equals("JSONPatch") ? "" : "webhook returned invalid response.patchType of " + Json.quote(what);
+    }
+
+    boolean allowed() {
+        return response.path("allowed").asBoolean(false);
+    }
+
+    List<String> warnings() {
+        List<String> warnings = new ArrayList<>();
+        response.path("warnings").forEach(each -> warnings.add(each.asString("")));
+        return warnings;
+    }
+
+    /** Returns the JSON patch operations, or null if there are none. */
+    @Nullable
+    ArrayNode patch() {
+        String encoded = response.path("patch").asString("");
+        if (encoded.isEmpty()) {
+            return null;
+        }
+        try {
+            byte[] patch = Base64.getDecoder().decode(encoded.getBytes(StandardCharsets.UTF_8));
+            if (Json.parse(patch) instanceof ArrayNode operations) {
+                return operations.isEmpty() ? null : operations;
+            }
+        } catch (IllegalArgumentException | ApiException notJson) {
+            // reported below
+        }
+        throw new WebhookCallException(
+                "received invalid webhook response: response.patch is not a base64-encoded JSON patch");
+    }
+
+    /** Returns the error for a request that the webhook denied. */
+    ApiException refusal() {
+        JsonNode status = response.path("status");
+        String message = status.path("message").asString("");
+        String reason = status.path("reason").asString("");
+        String who = "admission webhook " + Json.quote(webhook.name()) + " denied the request";
+        String why = message.isEmpty() ? reason : message;
+        return new ApiException(
+                Arrays.stream(Reason.values())
+                        .filter(each -> each.word().equals(reason))
+                        .findFirst()
+                        .orElse(Reason.UNKNOWN),
+                Math.max(LEAST_ERROR, status.path("code").asInt(0)),
+                why.isEmpty() ? who + " without explanation" : who + ": " + why,
+                details(status.path("details")));
+    }
+
+    private static Details details(JsonNode details) {
+        if (!details.isObject()) {
+            return Details.NONE;
+        }
+        List<Cause> causes = new ArrayList<>();
+        details.path("causes")
+                .forEach(cause ->
+                        causes.add(new Cause(text(cause, "reason"), text(cause, "message"), text(cause, "field"))));
+        return Details.of(text(details, "name"), text(details, "group"), text(details, "kind"))
+                .withUid(text(details, "uid"))
+                .withCauses(causes)
+                .withRetryAfter(details.path("retryAfterSeconds").asInt(0));
+    }
+
+    private static String text(JsonNode object, String field) {
+        return object.path(field).asString("");
+    }
+}

@@ -1,0 +1,54 @@
+package io.davit.registry.webhook.admission;
+
+import io.davit.model.json.Json;
+import io.davit.registry.admission.Attributes;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * Adds audit annotations for webhook calls.
+ *
+ * @see <a
+ *     href="https://kubernetes.io/docs/reference/access-authn-authz/extensible-admission-controllers/#mutating-webhook-auditing-annotations">Mutating
+ *     webhook auditing annotations</a>
+ */
+final class WebhookAuditAnnotations {
+
+    private static final String MUTATION = "mutation.webhook.admission.k8s.io/";
+    private static final String PATCH = "patch.webhook.admission.k8s.io/";
+    private static final String FAILED_OPEN = "failed-open.";
+    private static final String VALIDATION = "validating.webhook.admission.k8s.io/";
+
+    private WebhookAuditAnnotations() {}
+
+    /** Records a call to a mutating webhook, and whether it changed the object. */
+    static void called(Attributes attributes, WebhookInvocation call, boolean changed) {
+        note(attributes, MUTATION, call, of(call).put("mutated", changed));
+    }
+
+    static void patched(Attributes attributes, WebhookInvocation call, ArrayNode patch) {
+        ObjectNode note = of(call);
+        note.set("patch", patch);
+        note(attributes, PATCH, call, note.put("patchType", "JSONPatch"));
+    }
+
+    /** Records that a webhook failed open. */
+    static void failedOpen(Attributes attributes, WebhookInvocation call, boolean mutating) {
+        String key = FAILED_OPEN + (mutating ? MUTATION : VALIDATION) + place(attributes, call);
+        attributes.annotate().accept(key, call.webhook().name());
+    }
+
+    private static ObjectNode of(WebhookInvocation call) {
+        return Json.object()
+                .put("configuration", call.webhook().configuration())
+                .put("webhook", call.webhook().name());
+    }
+
+    private static void note(Attributes attributes, String prefix, WebhookInvocation call, ObjectNode note) {
+        attributes.annotate().accept(prefix + place(attributes, call), Json.text(note));
+    }
+
+    private static String place(Attributes attributes, WebhookInvocation call) {
+        return "round_" + (attributes.reinvocation().isReinvocation() ? 1 : 0) + "_index_" + call.index();
+    }
+}

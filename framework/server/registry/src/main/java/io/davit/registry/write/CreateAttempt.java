@@ -1,0 +1,109 @@
+package io.davit.registry.write;
+
+import io.davit.kinds.EarlyWarnings;
+import io.davit.model.error.ApiException;
+import io.davit.model.error.FieldErrors;
+import io.davit.model.meta.Meta;
+import io.davit.registry.admission.Attributes;
+import io.davit.registry.admission.Operation;
+import io.davit.registry.meta.ObjectMetaValidation;
+import io.davit.registry.request.ResourceTarget;
+import io.davit.registry.watchcache.CachedObject;
+import io.davit.storage.Outcome;
+import tools.jackson.databind.node.ObjectNode;
+
+/** One attempt to create an object. */
+final class CreateAttempt extends WriteSteps {
+
+    /**
+     * @param decoded the object in the served version, which is modified in place
+     */
+    CreateAttempt(WriteContext context, ResourceTarget target, ObjectNode decoded, WriteOptions options) {
+        super(
+                context,
+                target,
+                target.served().strategy(),
+                target.served().codec().servedToWorking(decoded),
+                null,
+                options);
+        context.metadata().wipe(object);
+    }
+
+    String name() {
+        return Meta.of(object).name();
+    }
+
+    @Override
+    void identify() {
+        // there is no existing object to check
+    }
+
+    @Override
+    void completeMetadata() {
+        context.metadata().fill(object);
+    }
+
+    @Override
+    void prepare() {
+        if (strategy instanceof EarlyWarnings early) {
+            early.warnEarly(object, options.warn());
+        }
+        strategy.prepareForCreate(object);
+    }
+
+    @Override
+    void validate(FieldErrors errors) {
+        switch (served.definition().metadataChecks().turn()) {
+            case FIRST -> {
+                validateMetadata(errors);
+                strategy.validate(object, errors);
+            }
+            case LAST -> {
+                strategy.validate(object, errors);
+                validateMetadata(errors);
+            }
+            case WHEN_VALID -> {
+                strategy.validate(object, errors);
+                if (errors.isEmpty()) {
+                    validateMetadata(errors);
+                }
+            }
+        }
+    }
+
+    private void validateMetadata(FieldErrors errors) {
+        ObjectMetaValidation.validate(object, served.definition(), strategy, errors);
+    }
+
+    @Override
+    Outcome compareAndSet() {
+        context.limits().checkNew(bytes, options);
+        String key = target.named(name()).key();
+        if (options.dryRun()) {
+            CachedObject present = served.stored().cache().get(key);
+            return present == null ? new Outcome.Committed(0) : present.asStale();
+        }
+        if (isRevision(Meta.of(object).resourceVersion())) {
+            throw ApiException.badRequest("resourceVersion should not be set on objects to be created");
+        }
+        return write(key, 0, bytes);
+    }
+
+    /** Returns whether a resourceVersion is a valid revision. */
+    private static boolean isRevision(String version) {
+        return !version.isEmpty() && !version.equals("0") && version.chars().allMatch(c -> c >= '0' && c <= '9');
+    }
+
+    /** A generated name is only known after mutating admission. */
+    @Override
+    Attributes attributes() {
+        return options.attributes(Operation.CREATE, target.named(name()), object, null);
+    }
+
+    WriteResult answer(long revision) {
+        byte[] json = options.dryRun()
+                ? WriteResponses.unstored(served, object, bytes, Meta.of(object).resourceVersion())
+                : WriteResponses.stored(served, object, bytes, revision);
+        return new WriteResult(json, true);
+    }
+}

@@ -1,0 +1,12 @@
+package io.davit.registry.write;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The result of a delete.
+ *
+ * @param json the object in the served version, if it is still terminating or its kind returns it; null if the response
+ *     is a Status
+ * @param gone whether the object was removed from the store
+ */
+public record DeleteResult(String name, String uid, byte @Nullable [] json, boolean gone) {}

@@ -1,0 +1,67 @@
+package io.davit.registry.write;
+
+import io.davit.storage.Outcome;
+import io.davit.storage.Store;
+import java.time.Clock;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Records the user and time of each revision that this server has written since startup, because managedFields record
+ * neither users nor deletions.
+ *
+ * <p>An entry takes 12 bytes. The newest {@value #MOST_PAGES} pages of {@value #PAGE} revisions are kept.
+ */
+public final class RevisionAuthors {
+
+    private static final int PAGE = 1024;
+    private static final int MOST_PAGES = 256;
+
+    private final Clock clock;
+    private final TreeMap<Long, Page> pages = new TreeMap<>();
+
+    public RevisionAuthors(Clock clock) {
+        this.clock = clock;
+    }
+
+    /** The author and time of a revision. */
+    public record Write(String user, Instant time) {}
+
+    private static final class Page {
+        final String[] users = new String[PAGE];
+        final long[] millis = new long[PAGE];
+    }
+
+    /** Calls {@link Store#compareAndSet} and records the author on success. */
+    Outcome write(Store to, String key, long expected, byte @Nullable [] value, WriteOptions options) {
+        Outcome outcome = to.compareAndSet(key, expected, value);
+        if (outcome instanceof Outcome.Committed committed) {
+            add(committed.revision(), options.caller().name());
+        }
+        return outcome;
+    }
+
+    synchronized void add(long revision, String user) {
+        Page page = pages.get(revision / PAGE);
+        if (page == null) {
+            if (pages.size() == MOST_PAGES) {
+                pages.pollFirstEntry();
+            }
+            page = new Page();
+            pages.put(revision / PAGE, page);
+        }
+        page.users[(int) (revision % PAGE)] = user;
+        page.millis[(int) (revision % PAGE)] = clock.millis();
+    }
+
+    /** Returns the author of a revision; empty if another server, an earlier run or internal housekeeping wrote it. */
+    public synchronized Optional<Write> of(long revision) {
+        Page page = revision < 0 ? null : pages.get(revision / PAGE);
+        int at = (int) (revision % PAGE);
+        return page == null || page.users[at] == null
+                ? Optional.empty()
+                : Optional.of(new Write(page.users[at], Instant.ofEpochMilli(page.millis[at])));
+    }
+}

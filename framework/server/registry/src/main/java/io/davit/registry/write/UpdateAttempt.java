@@ -1,0 +1,236 @@
+package io.davit.registry.write;
+
+import io.davit.kinds.CompletedByUpdate;
+import io.davit.kinds.DeletionRules;
+import io.davit.kinds.Strategy;
+import io.davit.model.GroupResource;
+import io.davit.model.error.ApiException;
+import io.davit.model.error.FieldErrors;
+import io.davit.model.error.FieldPath;
+import io.davit.model.json.Json;
+import io.davit.model.meta.Meta;
+import io.davit.patch.managed.ManagedFields;
+import io.davit.registry.admission.Attributes;
+import io.davit.registry.admission.Operation;
+import io.davit.registry.meta.ObjectMetaValidation;
+import io.davit.registry.request.ResourceTarget;
+import io.davit.registry.resource.VersionCodec;
+import io.davit.registry.watchcache.CachedObject;
+import io.davit.registry.watchcache.StoredJson;
+import io.davit.storage.Outcome;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/** One attempt to update an object. */
+final class UpdateAttempt extends WriteSteps {
+
+    static final String MODIFIED =
+            "the object has been modified; please apply your changes to the latest version and try again";
+    private static final List<String> SYSTEM_FIELDS = List.of("uid", "deletionTimestamp", "deletionGracePeriodSeconds");
+
+    private final CachedObject current;
+    private final ObjectNode old;
+    private final boolean put;
+    private final @Nullable SubresourceView subresourceView;
+    private boolean unchanged;
+
+    private UpdateAttempt(
+            WriteContext context,
+            UpdateRequest request,
+            Strategy strategy,
+            CachedObject current,
+            ObjectNode old,
+            ObjectNode object) {
+        super(context, request.target(), strategy, object, old, request.options());
+        this.current = current;
+        this.old = old;
+        this.put = request.put();
+        this.subresourceView = request.facet();
+    }
+
+    /** Computes the new object from the current one. */
+    static UpdateAttempt of(WriteContext context, UpdateRequest request, Strategy strategy, CachedObject current) {
+        ResourceTarget target = request.target();
+        VersionCodec codec = target.served().codec();
+        ObjectNode old = codec.storedToWorking(current.tree());
+        request.precondition().check(old, target.served().definition().kind(), target.name());
+        ObjectNode changed =
+                request.change().apply(codec.workingToServed(old.deepCopy())).object();
+        return new UpdateAttempt(context, request, strategy, current, old, codec.servedToWorking(changed));
+    }
+
+    /** Checks the resourceVersion, UID, name and namespace that the client sent. */
+    @Override
+    void identify() {
+        OwnerReferences.dropDuplicates(object, put, options.warn());
+        Meta sent = Meta.of(object);
+        requireNamespace(target, sent);
+        if (put && !sent.uid().isEmpty() && !sent.uid().equals(Meta.of(old).uid())) {
+            throw wrongUid(target, sent.uid(), Meta.of(old).uid());
+        }
+        String version = sent.resourceVersion();
+        if (version.isEmpty() || version.equals("0")) {
+            requireUnconditional();
+        } else if (!version.equals(Long.toString(current.revision()))) {
+            throw ApiException.conflict(target.groupResource(), target.name(), MODIFIED);
+        }
+    }
+
+    static ApiException wrongUid(ResourceTarget target, String sent, String actual) {
+        return ApiException.conflict(
+                target.groupResource(),
+                target.name(),
+                "StorageError: invalid object, Code: 4, Key: " + target.key()
+                        + ", ResourceVersion: 0, AdditionalErrorMsg: Precondition failed: UID in precondition: " + sent
+                        + ", UID in object meta: " + actual);
+    }
+
+    private void requireUnconditional() {
+        if (served.definition().needsVersion()) {
+            FieldErrors errors = new FieldErrors();
+            errors.invalid(FieldPath.of("metadata", "resourceVersion"), 0, "must be specified for an update");
+            GroupResource resource = target.groupResource();
+            throw ApiException.invalid(resource.group(), resource.resource(), target.name(), errors.causes());
+        }
+    }
+
+    @Override
+    void admitAndChange() {
+        Attributes attributes = attributes();
+        context.admission().admit(attributes);
+        takeBack(attributes.object());
+        requireNamespace(target, Meta.of(object));
+    }
+
+    /** Copies admission's changes to the subresource object back into its parent. */
+    private void takeBack(@Nullable ObjectNode part) {
+        if (subresourceView == null || part == null) {
+            return;
+        }
+        ObjectNode whole = codec.workingToServed(object.deepCopy());
+        if (!part.equals(subresourceView.of(whole))) {
+            subresourceView.into(whole, part);
+            ObjectNode working = codec.servedToWorking(whole);
+            object.removeAll();
+            object.setAll(working);
+        }
+    }
+
+    /** Carries over the server-generated metadata, which clients may omit. */
+    @Override
+    void completeMetadata() {
+        ObjectNode now = Meta.of(object).node();
+        ObjectNode was = Meta.of(old).node();
+        for (String field : SYSTEM_FIELDS) {
+            if (!now.has(field) && was.has(field)) {
+                now.set(field, was.get(field));
+            }
+        }
+        // an unconditional update gets the current resourceVersion, which validating admission then sees
+        Meta meta = Meta.of(object);
+        if (meta.resourceVersion().isEmpty() || meta.resourceVersion().equals("0")) {
+            meta.resourceVersion(Long.toString(current.revision()));
+        }
+        if (was.has("deletionTimestamp")) {
+            now.set("deletionTimestamp", was.get("deletionTimestamp"));
+        }
+        for (String field : List.of("creationTimestamp", "generation")) {
+            JsonNode value = was.get(field);
+            if (value == null) {
+                now.remove(field);
+            } else {
+                now.set(field, value);
+            }
+        }
+    }
+
+    @Override
+    void prepare() {
+        strategy.prepareForUpdate(object, old);
+    }
+
+    @Override
+    void validate(FieldErrors errors) {
+        ObjectMetaValidation.validateUpdate(object, old, served.definition(), strategy, errors);
+        strategy.validateUpdate(object, old, errors);
+    }
+
+    @Override
+    Outcome compareAndSet() {
+        unchanged =
+                isUnchanged() && (options.dryRun() || !served.stored().store().isOutdated(current.key()));
+        if (unchanged || options.dryRun()) {
+            return new Outcome.Committed(current.revision());
+        }
+        boolean finished = isFinished();
+        if (!finished) {
+            context.limits().checkUpdate(bytes, options);
+        }
+        Outcome outcome = write(current.key(), current.revision(), finished ? null : bytes);
+        if (finished && outcome instanceof Outcome.Committed) {
+            context.hook(target).deleted(object);
+        }
+        return outcome;
+    }
+
+    /** Returns whether this update removes the last finalizer of a terminating object. */
+    private boolean isFinished() {
+        Meta meta = Meta.of(object);
+        Long grace = meta.deletionGracePeriodSeconds();
+        return meta.isTerminating()
+                && meta.finalizers().isEmpty()
+                && (grace == null || grace == 0)
+                && DeletionRules.of(served.strategy()).finishesByUpdate(object);
+    }
+
+    private boolean isUnchanged() {
+        if (bytes.length != StoredJson.lengthWithoutRevision(current.size(), current.revision())) {
+            return false; // fast path that avoids parsing the stored object
+        }
+        ObjectNode stored = current.tree();
+        Meta.of(stored).resourceVersion("");
+        boolean created = current.revision() == current.createRevision();
+        if (created && served.strategy() instanceof CompletedByUpdate kind && kind.isCompletedByFirstUpdate(stored)) {
+            return false;
+        }
+        return ManagedFields.differOnlyInTimes(stored, Json.parseObject(bytes));
+    }
+
+    @Override
+    void stored() {
+        if (target.subresource().isEmpty()) {
+            context.hook(target).updated(object, old);
+        }
+    }
+
+    /** For a subresource with a kind of its own, admission sees the subresource object. */
+    @Override
+    Attributes attributes() {
+        return subresourceView == null
+                ? options.attributes(Operation.UPDATE, target, object, old)
+                : options.attributes(
+                        Operation.UPDATE, target, part(subresourceView, object), part(subresourceView, old));
+    }
+
+    private ObjectNode part(SubresourceView of, ObjectNode whole) {
+        return of.of(codec.workingToServed(whole.deepCopy()));
+    }
+
+    WriteResult answer(long revision) {
+        byte[] json;
+        // kube-apiserver drops selfLink in its storage layer, which a dry run does not reach.
+        if (unchanged && !(options.dryRun() && object.path("metadata").has("selfLink"))) {
+            json = served.bytes(current);
+        } else if (options.dryRun()) {
+            json = WriteResponses.unstored(served, object, bytes, Long.toString(revision));
+        } else if (isFinished()) {
+            // an object that an update deletes keeps its last stored resourceVersion
+            json = WriteResponses.unstored(served, object, bytes, Long.toString(current.revision()));
+        } else {
+            json = WriteResponses.stored(served, object, bytes, revision);
+        }
+        return new WriteResult(json, false);
+    }
+}

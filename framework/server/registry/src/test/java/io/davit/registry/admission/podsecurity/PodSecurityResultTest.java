@@ -1,0 +1,94 @@
+package io.davit.registry.admission.podsecurity;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.davit.model.json.Json;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+class PodSecurityResultTest {
+
+    private static final EvaluatedPod WITH_HOST_PORT =
+            pod("{'containers':[{'name':'c','image':'i','ports':[{'hostPort':80}]}]}");
+    private static final String PORT = "hostPort (container \"c\" uses hostPort 80)";
+
+    @Test
+    void refusesPodsAndNotesWhatIsEnforced() {
+        PodSecurityResult result = PodSecurityResult.ofPod(policy("enforce", "baseline"), WITH_HOST_PORT);
+        assertThat(result.refusal()).isEqualTo("violates PodSecurity \"baseline:latest\": " + PORT);
+        assertThat(result.warning()).as("no warning beside a refusal").isEmpty();
+        assertThat(result.notes()).isEqualTo(Map.of("enforce-policy", "baseline:latest"));
+    }
+
+    @Test
+    void warnsAboutPods() {
+        PodSecurityResult result = PodSecurityResult.ofPod(policy("warn", "baseline"), WITH_HOST_PORT);
+        assertThat(result.refusal()).isEmpty();
+        assertThat(result.warning()).isEqualTo("would violate PodSecurity \"baseline:latest\": " + PORT);
+        assertThat(result.notes()).isEqualTo(Map.of("enforce-policy", "privileged:latest"));
+    }
+
+    @Test
+    void notesViolationsForTheAudit() {
+        PodSecurityResult result = PodSecurityResult.ofPod(policy("audit", "baseline"), WITH_HOST_PORT);
+        assertThat(result.warning()).isEmpty();
+        assertThat(result.notes())
+                .containsEntry("audit-violations", "would violate PodSecurity \"baseline:latest\": " + PORT);
+    }
+
+    @Test
+    void onlyWarnsAboutTemplates() {
+        PodSecurityResult result = PodSecurityResult.ofTemplate(policy("enforce", "baseline"), WITH_HOST_PORT);
+        assertThat(result)
+                .isEqualTo(
+                        new PodSecurityResult("", "would violate PodSecurity \"baseline:latest\": " + PORT, Map.of()));
+    }
+
+    @Test
+    void enforcesTheStrictestWhereALabelIsWrongAndSaysWhyInTheAudit() {
+        PodSecurityResult result = PodSecurityResult.ofPod(policy("enforce", "strict"), WITH_HOST_PORT);
+        assertThat(result.refusal()).startsWith("violates PodSecurity \"restricted:latest\": " + PORT);
+        assertThat(result.notes())
+                .containsEntry(
+                        "error",
+                        "Failed to parse policy: metadata.labels[pod-security.kubernetes.io/enforce]: Invalid value:"
+                                + " \"strict\": must be one of privileged, baseline, restricted");
+    }
+
+    @Test
+    void onlyContainersAndTheirImagesMatterInUpdates() {
+        EvaluatedPod old =
+                pod("{'containers':[{'name':'c','image':'i'}],'ephemeralContainers':[{'name':'e','image':'j'}]}");
+        assertThat(PodUpdate.matters(old, old)).isFalse();
+        assertThat(PodUpdate.matters(
+                        pod("{'hostNetwork':true,'containers':[{'name':'c','image':'i','tty':true}],"
+                                + "'ephemeralContainers':[{'name':'e','image':'j'}]}"),
+                        old))
+                .isFalse();
+        assertThat(PodUpdate.matters(pod("{'containers':[{'name':'c','image':'i'}]}"), old))
+                .as("an ephemeral container less")
+                .isFalse();
+        assertThat(PodUpdate.matters(pod("{'containers':[{'name':'c','image':'k'}]}"), old))
+                .as("another image")
+                .isTrue();
+        assertThat(PodUpdate.matters(
+                        pod("{'containers':[{'name':'c','image':'i'}],'initContainers':[{'name':'n','image':'i'}]}"),
+                        old))
+                .as("one more")
+                .isTrue();
+        assertThat(PodUpdate.matters(
+                        pod(
+                                "{'containers':[{'name':'c','image':'i'}],'ephemeralContainers':[{'name':'f','image':'j'}]}"),
+                        old))
+                .as("a new ephemeral one")
+                .isTrue();
+    }
+
+    private static NamespacePolicy policy(String mode, String level) {
+        return NamespacePolicy.of(Map.of(NamespacePolicy.PREFIX + mode, level));
+    }
+
+    private static EvaluatedPod pod(String spec) {
+        return EvaluatedPod.of(Json.parse(("{'spec':" + spec + "}").replace('\'', '"')));
+    }
+}

@@ -1,0 +1,103 @@
+package io.davit.registry.bootstrap;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.davit.model.GroupVersionResource;
+import io.davit.model.json.Json;
+import io.davit.registry.Registry;
+import io.davit.registry.request.ResourceTarget;
+import io.davit.registry.resource.Decoded;
+import io.davit.registry.resource.ServedVersion;
+import io.davit.registry.write.Precondition;
+import io.davit.registry.write.WriteOptions;
+import io.davit.storage.Store;
+import io.davit.storage.memory.MemoryStore;
+import java.time.Clock;
+import java.util.Objects;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.Test;
+import tools.jackson.databind.node.ObjectNode;
+
+class RbacReconciliationTest {
+
+    private static final ObjectNode EXPECTED = role("""
+            {"apiVersion":"rbac.authorization.k8s.io/v1","kind":"ClusterRole","metadata":{"name":"r","labels":{"a":"b"}},
+             "rules":[{"verbs":["get","list"],"apiGroups":[""],"resources":["pods"]}]}""");
+
+    @Test
+    void addWhatIsMissingAndKeepWhatWasAdded() {
+        ObjectNode present = role("""
+                {"metadata":{"name":"r","labels":{"a":"mine"}},
+                 "rules":[{"verbs":["get"],"apiGroups":[""],"resources":["pods","secrets"]}]}""");
+
+        ObjectNode completed = RbacReconciliation.completed(present, EXPECTED);
+
+        assertThat(completed.path("rules").size()).isEqualTo(2);
+        assertThat(completed.path("rules").get(0))
+                .isEqualTo(present.path("rules").get(0));
+        assertThat(completed.path("metadata").path("labels").path("a").asString())
+                .isEqualTo("mine");
+        assertThat(RbacReconciliation.completed(completed, EXPECTED)).isEqualTo(completed);
+    }
+
+    @Test
+    void leaveAloneWhatSaysSo() {
+        ObjectNode present = role("""
+                {"metadata":{"name":"r","annotations":{"rbac.authorization.kubernetes.io/autoupdate":"false"}},"rules":null}""");
+
+        assertThat(RbacReconciliation.completed(present, EXPECTED)).isEqualTo(present);
+    }
+
+    @Test
+    void comeBackAtTheNextStart() {
+        try (Store store = MemoryStore.create()) {
+            try (Registry first = Registry.open(store, Clock.systemUTC())) {
+                change(first, "clusterroles", "system:basic-user", role -> role.putArray("rules"));
+                change(first, "clusterrolebindings", "system:discovery", binding -> binding.remove("subjects"));
+            }
+            long before = store.revision();
+            try (Registry second = Registry.open(store, Clock.systemUTC())) {
+                assertThat(read(second, "clusterroles", "system:basic-user")
+                                .path("rules")
+                                .size())
+                        .isEqualTo(2);
+                assertThat(read(second, "clusterrolebindings", "system:discovery")
+                                .path("subjects")
+                                .path(0)
+                                .path("name")
+                                .asString())
+                        .isEqualTo("system:authenticated");
+            }
+            assertThat(store.revision()).isEqualTo(before + 2);
+        }
+    }
+
+    private static void change(Registry registry, String resource, String name, Consumer<ObjectNode> change) {
+        registry.writer()
+                .update(
+                        target(registry, resource, name),
+                        present -> {
+                            change.accept(present);
+                            return Decoded.clean(present);
+                        },
+                        Precondition.NONE,
+                        false,
+                        WriteOptions.system());
+    }
+
+    private static ObjectNode read(Registry registry, String resource, String name) {
+        ResourceTarget target = target(registry, resource, name);
+        return Objects.requireNonNull(target.served().stored().cache().get(target.key()))
+                .tree();
+    }
+
+    private static ResourceTarget target(Registry registry, String resource, String name) {
+        ServedVersion served =
+                registry.catalog().find(new GroupVersionResource("rbac.authorization.k8s.io", "v1", resource));
+        return ResourceTarget.of(Objects.requireNonNull(served), "", name);
+    }
+
+    private static ObjectNode role(String json) {
+        return (ObjectNode) Json.parse(json);
+    }
+}

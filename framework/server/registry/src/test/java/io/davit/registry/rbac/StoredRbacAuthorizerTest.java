@@ -1,0 +1,110 @@
+package io.davit.registry.rbac;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.davit.rbac.Action;
+import io.davit.registry.LocalRegistry;
+import io.davit.registry.request.Caller;
+import io.davit.registry.request.ResourceTarget;
+import io.davit.registry.write.FieldValidation;
+import io.davit.registry.write.WriteOptions;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** Rights as they follow from what is stored, and what they keep writers from. */
+class StoredRbacAuthorizerTest {
+
+    private static final Caller JANE = Caller.of("jane", "system:authenticated");
+
+    private final LocalRegistry local = new LocalRegistry();
+
+    @AfterEach
+    void close() {
+        local.close();
+    }
+
+    @Test
+    void holdFromTheBindingToItsEnd() {
+        assertThat(may(JANE, "get", "", "pods", "default")).isFalse();
+        create("roles", "default", "reader", "'rules':[{'apiGroups':[''],'resources':['pods'],'verbs':['get']}]");
+        create(
+                "rolebindings",
+                "default",
+                "jane",
+                "'roleRef':{'kind':'Role','name':'reader'},'subjects':[{'kind':'User','name':'jane'}]");
+        assertThat(may(JANE, "get", "", "pods", "default")).isTrue();
+        assertThat(may(JANE, "get", "", "pods", "kube-system")).isFalse();
+
+        local.patch(rbac("roles", "default", "reader"), "{'rules':[]}");
+        assertThat(may(JANE, "get", "", "pods", "default")).isFalse();
+        local.delete(rbac("rolebindings", "default", "jane"));
+        assertThat(may(JANE, "get", "", "pods", "default")).isFalse();
+    }
+
+    @Test
+    void controllersMayDoTheirWorkFromTheBeginning() {
+        Caller namespaces = Caller.serviceAccount("kube-system", "namespace-controller");
+
+        assertThat(may(namespaces, "update", "", "namespaces/finalize", "")).isTrue();
+        assertThat(may(namespaces, "deletecollection", "example.io", "boats", "default"))
+                .isTrue();
+        assertThat(may(namespaces, "create", "", "pods", "default")).isFalse();
+        assertThat(may(Caller.serviceAccount("default", "namespace-controller"), "update", "", "namespaces", ""))
+                .isFalse();
+    }
+
+    @Test
+    void nobodyGivesAwayWhatSheHasNot() {
+        assertThatThrownBy(() -> create(
+                        "roles",
+                        "default",
+                        "more",
+                        "'rules':[{'apiGroups':[''],'resources':['secrets'],'verbs':['get']}]",
+                        JANE))
+                .hasMessage("roles.rbac.authorization.k8s.io \"more\" is forbidden: user \"jane\""
+                        + " (groups=[\"system:authenticated\"]) is attempting to grant RBAC permissions not currently"
+                        + " held:\n{APIGroups:[\"\"], Resources:[\"secrets\"], Verbs:[\"get\"]}");
+        assertThatThrownBy(() -> create(
+                        "clusterrolebindings",
+                        "",
+                        "root",
+                        "'roleRef':{'kind':'ClusterRole','name':'cluster-admin'},'subjects':[{'kind':'User','name':'jane'}]",
+                        JANE))
+                .hasMessageContaining("{APIGroups:[\"*\"], Resources:[\"*\"], Verbs:[\"*\"]}");
+    }
+
+    @Test
+    void whoMakesByUpdatingNeedsTheRightToCreate() {
+        assertThatThrownBy(() -> create("leases", "default", "l", "'spec':{}", JANE))
+                .hasMessage("leases.coordination.k8s.io \"l\" is forbidden: User \"jane\" cannot create resource"
+                        + " \"leases\" in API group \"coordination.k8s.io\" in the namespace \"default\"");
+    }
+
+    private boolean may(Caller caller, String verb, String group, String what, String namespace) {
+        String[] resource = what.split("/", 2);
+        return local.registry()
+                .authorizer()
+                .decide(
+                        caller,
+                        new Action.OnResource(
+                                verb, group, resource[0], resource.length > 1 ? resource[1] : "", namespace, ""))
+                .allowed();
+    }
+
+    private void create(String resource, String namespace, String name, String fields) {
+        create(resource, namespace, name, fields, Caller.SYSTEM);
+    }
+
+    private void create(String resource, String namespace, String name, String fields, Caller caller) {
+        ResourceTarget target = rbac(resource, namespace, name);
+        String json = "{'apiVersion':'" + target.served().definition().groupVersion() + "','kind':'"
+                + target.served().definition().kind().kind() + "','metadata':{'name':'" + name + "'}," + fields + "}";
+        local.create(target, json, new WriteOptions(false, FieldValidation.WARN, "", caller, warning -> {}));
+    }
+
+    private ResourceTarget rbac(String resource, String namespace, String name) {
+        String group = resource.equals("leases") ? "coordination.k8s.io" : "rbac.authorization.k8s.io";
+        return local.target(group + "/v1/" + resource, namespace, name);
+    }
+}

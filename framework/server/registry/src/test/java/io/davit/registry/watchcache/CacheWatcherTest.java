@@ -1,0 +1,195 @@
+package io.davit.registry.watchcache;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.davit.registry.metrics.Metrics;
+import io.davit.storage.ForwardingStore;
+import io.davit.storage.Outcome;
+import io.davit.storage.Store;
+import io.davit.storage.Subscription;
+import io.davit.storage.WatchListener;
+import io.davit.storage.memory.MemoryStore;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Test;
+
+class CacheWatcherTest {
+
+    private static final byte[] OBJECT =
+            "{\"apiVersion\":\"v1\",\"kind\":\"Thing\",\"metadata\":{\"name\":\"a\"}}".getBytes(StandardCharsets.UTF_8);
+
+    @Test
+    void readsWhatHappenedBeforeTheEnd() {
+        try (MemoryStore store = MemoryStore.create();
+                WatchCache cache = WatchCache.open(store, "/registry/things/")) {
+            CacheWatcher watcher = cache.watch(cache.revision(), () -> {});
+            store.compareAndSet("/registry/things/a", 0, OBJECT);
+            assertThat(cache.get("/registry/things/a")).isNotNull();
+
+            cache.close();
+
+            assertThat(watcher.isOver()).isTrue();
+            assertThat(watcher.fellBehind()).isFalse();
+            assertThat(watcher.hasNext()).isTrue();
+            assertThat(watcher.next()).isNotNull();
+            assertThat(watcher.hasNext()).isFalse();
+        }
+    }
+
+    @Test
+    void tellsWhetherLittleIsUnread() {
+        try (MemoryStore store = MemoryStore.create();
+                WatchCache cache = WatchCache.open(store, "/registry/things/")) {
+            CacheWatcher watcher = cache.watch(cache.revision(), () -> {});
+            store.compareAndSet("/registry/things/a", 0, OBJECT);
+            assertThat(watcher.hasAtMost(500)).isTrue();
+
+            store.compareAndSet("/registry/things/b", 0, OBJECT);
+            assertThat(watcher.hasAtMost(500)).isFalse();
+
+            assertThat(watcher.next()).isNotNull();
+            assertThat(watcher.hasAtMost(500)).isTrue();
+        }
+    }
+
+    @Test
+    void anEventKeepsItsFirstThreeFrames() {
+        CacheEvent event = new CacheEvent(1, "/registry/things/a", null, null, 0, 1);
+        List<String> made = new ArrayList<>();
+
+        for (String kind : List.of("a", "b", "a", "c", "d", "b", "c", "d")) {
+            byte[] frame = event.frame(kind, () -> {
+                made.add(kind);
+                return kind.getBytes(StandardCharsets.UTF_8);
+            });
+            assertThat(frame).asString(StandardCharsets.UTF_8).isEqualTo(kind);
+        }
+
+        assertThat(made).containsExactly("a", "b", "c", "d", "d");
+    }
+
+    @Test
+    void endsWhenObjectsLookDifferentAndGoesOnOnlyFromThere() {
+        try (MemoryStore store = MemoryStore.create();
+                WatchCache cache = WatchCache.open(store, "/registry/things/")) {
+            long before = cache.revision();
+            CacheWatcher watcher = cache.watch(before, () -> {});
+            store.compareAndSet("/registry/definitions/things", 0, OBJECT);
+
+            cache.restart(store.revision());
+
+            assertThat(watcher.isOver()).isTrue();
+            assertThatThrownBy(() -> cache.watch(before, () -> {}))
+                    .hasMessage("too old resource version: " + before + " (" + store.revision() + ")");
+            assertThat(cache.watch(cache.revision(), () -> {}).isOver()).isFalse();
+        }
+    }
+
+    @Test
+    void endsForAReaderThatFallsBehindAndLetsItResumeWithoutAGap() {
+        try (MemoryStore store = MemoryStore.create();
+                WatchCache cache = WatchCache.open(store, "/registry/things/")) {
+            long start = cache.revision();
+            CacheWatcher slow = cache.watch(start, () -> {});
+            long written = 0;
+            for (int i = 0; i < 20_002; i++) {
+                if (!(store.compareAndSet("/registry/things/a", written, OBJECT) instanceof Outcome.Committed done)) {
+                    throw new AssertionError("nobody else writes");
+                }
+                written = done.revision();
+            }
+            assertThat(slow.isOver()).isTrue();
+            assertThat(slow.fellBehind()).isTrue();
+
+            CacheWatcher resumed = cache.watch(start, () -> {});
+            long last = start;
+            for (CacheEvent event = resumed.next(); event != null; event = resumed.next()) {
+                assertThat(event.revision()).isEqualTo(last + 1);
+                last = event.revision();
+            }
+            assertThat(last).isEqualTo(written);
+        }
+    }
+
+    @Test
+    void endsForAReaderThatWouldHoldTooManyBytesAndGoesOnForOthers() {
+        ChangeLogBudget memory = new ChangeLogBudget(1_000_000);
+        try (MemoryStore store = MemoryStore.create();
+                WatchCache cache = WatchCache.open(store, "/registry/things/", memory)) {
+            CacheWatcher stopped = cache.watch(cache.revision(), () -> {});
+            CacheWatcher reading = cache.watch(cache.revision(), () -> {});
+            long before = Metrics.TERMINATED_WATCHERS.total();
+
+            for (int i = 0; i < 50; i++) {
+                assertThat(store.compareAndSet("/registry/things/a", i == 0 ? 0 : store.revision(), large()))
+                        .isInstanceOf(Outcome.Committed.class);
+                assertThat(reading.next()).isNotNull();
+            }
+
+            assertThat(stopped.fellBehind()).isTrue();
+            assertThat(reading.isOver()).isFalse();
+            assertThat(Metrics.TERMINATED_WATCHERS.total()).isEqualTo(before + 1);
+        }
+    }
+
+    @Test
+    void aLogThatIsLongForgetsForOneThatIsShort() {
+        ChangeLogBudget memory = new ChangeLogBudget(1_000_000);
+        try (MemoryStore store = MemoryStore.create();
+                WatchCache many = WatchCache.open(store, "/registry/many/", memory);
+                WatchCache few = WatchCache.open(store, "/registry/few/", memory)) {
+            CacheWatcher ofMany = many.watch(many.revision(), () -> {});
+            for (int i = 0; i < 9; i++) {
+                store.compareAndSet("/registry/many/" + i, 0, large());
+            }
+            CacheWatcher ofFew = few.watch(few.revision(), () -> {});
+            store.compareAndSet("/registry/few/a", 0, large());
+
+            assertThat(ofMany.fellBehind()).isTrue();
+            assertThat(ofFew.fellBehind()).isFalse();
+            assertThat(ofFew.next()).isNotNull();
+        }
+    }
+
+    @Test
+    void resumesAfterOneReplayThoughTheLogMovesOnMeanwhile() {
+        AtomicInteger watches = new AtomicInteger();
+        try (MemoryStore inner = MemoryStore.create();
+                WatchCache cache = WatchCache.open(writingAtEachWatch(inner, watches), "/registry/things/")) {
+            long start = cache.revision();
+            for (int i = 0; i < 400; i++) { // more than the log keeps
+                inner.compareAndSet("/registry/things/" + i, 0, large());
+            }
+            watches.set(0);
+
+            CacheWatcher resumed = cache.watch(start, () -> {});
+
+            assertThat(watches).hasValue(1);
+            for (long revision = start + 1; revision <= inner.revision(); revision++) {
+                assertThat(resumed.next()).extracting(CacheEvent::revision).isEqualTo(revision);
+            }
+            assertThat(resumed.next()).isNull();
+        }
+    }
+
+    private static Store writingAtEachWatch(Store inner, AtomicInteger watches) {
+        return new ForwardingStore(inner) {
+            @Override
+            public Subscription watch(String prefix, long revision, WatchListener listener) {
+                if (watches.incrementAndGet() < 10) {
+                    inner.compareAndSet("/registry/things/after-" + inner.revision(), 0, large());
+                }
+                return super.watch(prefix, revision, listener);
+            }
+        };
+    }
+
+    private static byte[] large() {
+        String text = "x".repeat(50_000);
+        return ("{\"apiVersion\":\"v1\",\"kind\":\"Thing\",\"metadata\":{\"name\":\"a\"},\"text\":\"" + text + "\"}")
+                .getBytes(StandardCharsets.UTF_8);
+    }
+}

@@ -1,0 +1,53 @@
+package io.davit.registry.watchcache;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.davit.storage.Entry;
+import java.nio.charset.StandardCharsets;
+import org.junit.jupiter.api.Test;
+
+class RenderCacheTest {
+
+    private static final ObjectView ONE = object -> new byte[0];
+    private static final ObjectView OTHER = object -> new byte[1];
+
+    @Test
+    void keepsWhatEachViewShows() {
+        RenderCache renderCache = new RenderCache(10_000);
+        CachedObject object = object("a");
+        renderCache.put(object, ONE, new byte[10]);
+        renderCache.put(object, OTHER, new byte[20]);
+        assertThat(renderCache.get(object, ONE)).hasSize(10);
+        assertThat(renderCache.get(object, OTHER)).hasSize(20);
+        assertThat(renderCache.get(object("a"), ONE)).as("another state").isNull();
+    }
+
+    @Test
+    void letsGoWhatWasNotAskedForLongest() {
+        RenderCache renderCache = new RenderCache(3_000);
+        CachedObject first = object("first");
+        CachedObject second = object("second");
+        CachedObject third = object("third");
+        renderCache.put(first, ONE, new byte[1_000]);
+        renderCache.put(second, ONE, new byte[1_000]);
+        assertThat(renderCache.get(first, ONE)).isNotNull();
+        renderCache.put(third, ONE, new byte[1_000]);
+        assertThat(renderCache.get(second, ONE)).isNull();
+        assertThat(renderCache.get(first, ONE)).isNotNull();
+        assertThat(renderCache.get(third, ONE)).isNotNull();
+    }
+
+    @Test
+    void neverKeepsMoreThanThereIsRoom() {
+        RenderCache renderCache = new RenderCache(3_000);
+        CachedObject object = object("large");
+        renderCache.put(object, ONE, new byte[5_000]);
+        assertThat(renderCache.get(object, ONE)).isNull();
+    }
+
+    private static CachedObject object(String name) {
+        byte[] json = ("{\"apiVersion\":\"v1\",\"kind\":\"Thing\",\"metadata\":{\"name\":\"" + name + "\"}}")
+                .getBytes(StandardCharsets.UTF_8);
+        return CachedObject.of(new Entry("/registry/things/" + name, json, 1, 1));
+    }
+}

@@ -1,0 +1,66 @@
+package io.davit.storage.embedded;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.rocksdb.RocksDBException;
+import org.rocksdb.WriteBatch;
+
+/**
+ * Deletes the rows that compaction has made unreachable.
+ *
+ * <p>A write supersedes the key's previous version, and a deletion also makes its own tombstone obsolete, so the change
+ * log alone identifies all rows to delete. Each step also deletes its part of the log, so an interrupted sweep resumes
+ * where it stopped.
+ */
+final class CompactionSweep {
+
+    private static final int STEP = 1000;
+
+    private final RocksDatabase rocks;
+
+    CompactionSweep(RocksDatabase rocks) {
+        this.rocks = rocks;
+    }
+
+    /** Sweeps up to and including this revision, which readers already treat as compacted. */
+    void upTo(long revision) {
+        long swept = rocks.use(db -> RowFormat.number(db.get(RowFormat.SWEPT)));
+        while (swept < revision) {
+            List<RowFormat.Logged> step = logged(swept, revision);
+            swept = step.size() < STEP ? revision : step.getLast().revision();
+            remove(step, swept);
+        }
+    }
+
+    private List<RowFormat.Logged> logged(long after, long upTo) {
+        return rocks.iterate(rows -> {
+            List<RowFormat.Logged> step = new ArrayList<>(STEP);
+            for (rows.seek(RowFormat.logKey(after + 1)); rows.isValid() && step.size() < STEP; rows.next()) {
+                byte[] row = rows.key();
+                if (!RowFormat.isLogKey(row) || RowFormat.logRevision(row) > upTo) {
+                    break;
+                }
+                step.add(RowFormat.logged(row, rows.value()));
+            }
+            return step;
+        });
+    }
+
+    private void remove(List<RowFormat.Logged> step, long swept) {
+        try (WriteBatch rows = new WriteBatch()) {
+            for (RowFormat.Logged logged : step) {
+                rows.delete(RowFormat.logKey(logged.revision()));
+                if (logged.previous() != 0) {
+                    rows.delete(RowFormat.versionKey(logged.key(), logged.previous()));
+                }
+                if (!logged.present()) {
+                    rows.delete(RowFormat.versionKey(logged.key(), logged.revision()));
+                }
+            }
+            rows.put(RowFormat.SWEPT, RowFormat.number(swept));
+            rocks.writeLazily(rows);
+        } catch (RocksDBException e) {
+            throw new IllegalStateException("cannot build a RocksDB write batch", e);
+        }
+    }
+}

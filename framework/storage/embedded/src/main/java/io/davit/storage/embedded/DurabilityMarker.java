@@ -1,0 +1,79 @@
+package io.davit.storage.embedded;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.MappedByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.channels.FileChannel.MapMode;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+
+/**
+ * A memory-mapped file next to the database that records what is known to be durable: the latest acknowledged revision,
+ * and the position of RocksDB's manifest.
+ *
+ * <p>It is updated only after the data is on disk, so it is never ahead of the database. It needs no sync: it survives
+ * a process crash, and after a power failure it is merely behind. A database that is behind the marker has lost
+ * acknowledged writes. This detects corruption that looks like an incomplete last write, such as a truncated log.
+ */
+final class DurabilityMarker implements AutoCloseable {
+
+    private static final int REVISION = 0;
+    private static final int CONTENTS_NUMBER = 8;
+    private static final int CONTENTS_SIZE = 16;
+    private static final int SIZE = 24;
+
+    private final MappedByteBuffer mapped;
+
+    private DurabilityMarker(MappedByteBuffer mapped) {
+        this.mapped = mapped;
+    }
+
+    /** Creates the file and syncs it to disk. */
+    static void create(Path file, long revision) throws IOException {
+        try (FileChannel channel = FileChannel.open(
+                file, StandardOpenOption.CREATE, StandardOpenOption.WRITE, StandardOpenOption.TRUNCATE_EXISTING)) {
+            channel.write(ByteBuffer.allocate(SIZE).putLong(REVISION, revision));
+            channel.force(true);
+        }
+    }
+
+    /**
+     * @throws DamagedException if the file is truncated or corrupt
+     */
+    static DurabilityMarker open(Path file) throws IOException {
+        try (FileChannel channel = FileChannel.open(file, StandardOpenOption.READ, StandardOpenOption.WRITE)) {
+            if (channel.size() != SIZE) {
+                throw new DamagedException("the data in " + file.getParent() + " is damaged: " + file + " has "
+                        + channel.size() + " bytes instead of " + SIZE);
+            }
+            return new DurabilityMarker(channel.map(MapMode.READ_WRITE, 0, SIZE));
+        }
+    }
+
+    long revision() {
+        return mapped.getLong(REVISION);
+    }
+
+    ManifestPosition contents() {
+        return new ManifestPosition(mapped.getLong(CONTENTS_NUMBER), mapped.getLong(CONTENTS_SIZE));
+    }
+
+    void advance(long revision) {
+        mapped.putLong(REVISION, revision);
+    }
+
+    /* In this order a process that ends in between leaves a claim that is too small, never one that is too large. */
+    void advance(ManifestPosition manifestPosition) {
+        if (manifestPosition.number() != mapped.getLong(CONTENTS_NUMBER)) {
+            mapped.putLong(CONTENTS_SIZE, 0);
+            mapped.putLong(CONTENTS_NUMBER, manifestPosition.number());
+        }
+        mapped.putLong(CONTENTS_SIZE, manifestPosition.size());
+    }
+
+    @Override
+    public void close() {
+        mapped.force();
+    }
+}

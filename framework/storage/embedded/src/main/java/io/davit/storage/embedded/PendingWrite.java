@@ -1,0 +1,85 @@
+package io.davit.storage.embedded;
+
+import io.davit.storage.Entry;
+import io.davit.storage.Outcome;
+import io.davit.storage.StoreException;
+import java.util.concurrent.locks.LockSupport;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A queued write whose caller waits for the outcome. The caller's thread encodes as much as possible, because the
+ * sequencer is shared by all writes.
+ */
+final class PendingWrite {
+
+    final String key;
+    final long expected;
+    final byte @Nullable [] value;
+
+    /** The key's entry at revision {@link #expected}; null if the key has no such version. */
+    final @Nullable Entry previous;
+
+    final byte[] versionKey;
+    final byte[] versionValue;
+    final byte[] logValue;
+    final long hash;
+
+    private final Thread writer = Thread.currentThread();
+    private volatile @Nullable Outcome outcome;
+    private volatile @Nullable StoreException failure;
+
+    private PendingWrite(
+            String key, byte[] versionKey, @Nullable Entry previous, long expected, byte @Nullable [] value) {
+        this.key = key;
+        this.expected = expected;
+        this.value = value;
+        this.previous = previous;
+        this.versionKey = versionKey;
+        this.versionValue = RowFormat.versionValue(value);
+        this.logValue = RowFormat.logValue(value != null, key);
+        this.hash = RevisionIndex.hash(versionKey);
+    }
+
+    static PendingWrite prepare(RevisionReader reader, String key, long expected, byte @Nullable [] value) {
+        byte[] versionKey = RowFormat.versionKey(key, expected);
+        Entry previous = expected == 0 ? null : reader.version(versionKey).orElse(null);
+        return new PendingWrite(key, versionKey, previous, expected, value);
+    }
+
+    int size() {
+        return versionValue.length;
+    }
+
+    void end(Outcome outcome) {
+        this.outcome = outcome;
+        LockSupport.unpark(writer);
+    }
+
+    void end(StoreException failure) {
+        this.failure = failure;
+        LockSupport.unpark(writer);
+    }
+
+    /** Waits uninterruptibly, because a submitted write may be committed and the caller must learn its outcome. */
+    Outcome await() {
+        boolean interrupted = false;
+        while (outcome == null && failure == null) {
+            LockSupport.park(this);
+            interrupted |= Thread.interrupted();
+        }
+        if (interrupted) {
+            writer.interrupt();
+        }
+        Outcome known = outcome;
+        if (known != null) {
+            return known;
+        }
+        StoreException cause = failure;
+        throw cause == null ? new IllegalStateException("a write ended without an outcome") : again(cause);
+    }
+
+    /* Each writer gets an exception with its own stack. */
+    private static StoreException again(StoreException cause) {
+        return new StoreException(String.valueOf(cause.getMessage()), cause);
+    }
+}

@@ -1,0 +1,215 @@
+package io.davit.storage.embedded;
+
+import io.davit.storage.Change;
+import io.davit.storage.CompactedException;
+import io.davit.storage.Entry;
+import io.davit.storage.FutureRevisionException;
+import io.davit.storage.KeyOrder;
+import io.davit.storage.Page;
+import io.davit.storage.Scan;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.LongFunction;
+import org.jspecify.annotations.Nullable;
+import org.rocksdb.ReadOptions;
+import org.rocksdb.RocksDB;
+import org.rocksdb.RocksDBException;
+import org.rocksdb.RocksIterator;
+
+/** Reads entries from the database at a given revision. */
+final class RevisionReader {
+
+    /* A key's other versions lie beside each other: stepping over a few is cheaper than seeking. */
+    private static final int STEPS = 6;
+
+    private final RocksDatabase rocks;
+    private final ReadableRevisions revisions;
+
+    RevisionReader(RocksDatabase rocks, ReadableRevisions revisions) {
+        this.rocks = rocks;
+        this.revisions = revisions;
+    }
+
+    Optional<Entry> newest(String key) {
+        return newest(at -> read(key, at));
+    }
+
+    /** Returns the entry in exactly this row, without checking that its revision is readable. */
+    Optional<Entry> version(byte[] versionKey) {
+        return rocks.use(db -> {
+            byte[] value = db.get(versionKey);
+            return value == null
+                    ? Optional.empty()
+                    : Optional.ofNullable(RowFormat.version(versionKey, value).entry());
+        });
+    }
+
+    /** Fills the index with the latest revision of every live key, without checking that it is readable. */
+    void heads(RevisionIndex revisionIndex) {
+        byte[] start = {RowFormat.VERSION};
+        byte[] kind = new byte[1];
+        rocks.scan(rows -> {
+            rows.seek(start);
+            while (rows.isValid() && rows.key()[0] == RowFormat.VERSION) {
+                byte[] row = rows.key();
+                rows.value(ByteBuffer.wrap(kind));
+                if (kind[0] == RowFormat.PRESENT) {
+                    long hash = RevisionIndex.hash(row);
+                    revisionIndex.put(
+                            hash,
+                            revisionIndex.find(hash) == 0 ? RowFormat.versionRevision(row) : RevisionIndex.UNKNOWN);
+                }
+                skip(rows, row, -1);
+            }
+            return true;
+        });
+    }
+
+    Optional<Entry> get(String key, long revision) {
+        return asOf(revision, at -> read(key, at));
+    }
+
+    Page list(String prefix, @Nullable String after, int limit, long revision) {
+        LongFunction<Page> page = at -> page(prefix, after, limit, at);
+        return revision == 0 ? newest(page) : asOf(revision, page);
+    }
+
+    <T> Scan<T> scan(String prefix, Function<Entry, T> keep) {
+        return newest(at -> {
+            List<T> items = new ArrayList<>();
+            each(prefix, null, 0, at, entry -> items.add(keep.apply(entry)));
+            return new Scan<>(items, at);
+        });
+    }
+
+    /** Returns the key's latest version at or before {@code at}, without checking that this revision is readable. */
+    Optional<Entry> read(String key, long at) {
+        byte[] from = RowFormat.versionKey(key, at);
+        return rocks.iterate(rows -> {
+            rows.seek(from);
+            if (!rows.isValid()) {
+                return Optional.empty();
+            }
+            byte[] row = rows.key();
+            return RowFormat.sameKey(row, from)
+                    ? Optional.ofNullable(RowFormat.version(row, rows.value()).entry())
+                    : Optional.empty();
+        });
+    }
+
+    void replay(long after, long upTo, Consumer<Change> to) {
+        rocks.snapshot((db, at, rows) -> {
+            if (revisions.compacted > after) {
+                throw new CompactedException(after, revisions.compacted);
+            }
+            for (rows.seek(RowFormat.logKey(after + 1)); rows.isValid(); rows.next()) {
+                byte[] row = rows.key();
+                if (!RowFormat.isLogKey(row) || RowFormat.logRevision(row) > upTo) {
+                    break;
+                }
+                to.accept(change(db, at, RowFormat.logged(row, rows.value())));
+            }
+            return true;
+        });
+    }
+
+    private static Change change(RocksDB db, ReadOptions at, RowFormat.Logged logged) throws RocksDBException {
+        Entry entry = logged.present() ? version(db, at, logged.key(), logged.revision()) : null;
+        Entry previous = logged.previous() == 0 ? null : version(db, at, logged.key(), logged.previous());
+        return new Change(logged.key(), logged.revision(), entry, previous);
+    }
+
+    private static @Nullable Entry version(RocksDB db, ReadOptions at, String key, long revision)
+            throws RocksDBException {
+        byte[] row = RowFormat.versionKey(key, revision);
+        byte[] value = db.get(at, row);
+        if (value == null) {
+            throw new RocksDBException(
+                    "revision " + revision + " of " + key + " is in the change log, but its value is missing");
+        }
+        return RowFormat.version(row, value).entry();
+    }
+
+    private Page page(String prefix, @Nullable String after, int limit, long at) {
+        List<Entry> entries = new ArrayList<>();
+        long remaining = each(prefix, after, limit, at, entries::add);
+        return new Page(entries, at, remaining > 0, remaining);
+    }
+
+    /** Passes up to {@code limit} entries to the consumer, and returns the number of remaining keys. */
+    private long each(String prefix, @Nullable String after, int limit, long at, Consumer<Entry> to) {
+        byte[] start = RowFormat.versionsOf(prefix);
+        byte[] from = after != null && KeyOrder.BY_UTF8_BYTES.compare(after, prefix) >= 0
+                ? RowFormat.pastVersionsOf(after)
+                : start;
+        return rocks.iterate(rows -> {
+            int taken = 0;
+            long remaining = 0;
+            byte[] kind = new byte[1];
+            rows.seek(from);
+            while (rows.isValid()) {
+                byte[] row = rows.key();
+                if (!RowFormat.startsWith(row, start)) {
+                    break;
+                }
+                if (RowFormat.versionRevision(row) > at) {
+                    skip(rows, row, at);
+                    continue;
+                }
+                if (limit == 0 || taken < limit) {
+                    Entry entry = RowFormat.version(row, rows.value()).entry();
+                    if (entry != null) {
+                        to.accept(entry);
+                        taken++;
+                    }
+                } else {
+                    rows.value(ByteBuffer.wrap(kind));
+                    remaining += kind[0] == RowFormat.PRESENT ? 1 : 0;
+                }
+                skip(rows, row, -1);
+            }
+            return remaining;
+        });
+    }
+
+    /** Advances to the first version of the same key at or before {@code at}, or else to the next key. */
+    private static void skip(RocksIterator rows, byte[] row, long at) {
+        for (int step = 0; step < STEPS; step++) {
+            rows.next();
+            if (!rows.isValid()) {
+                return;
+            }
+            byte[] next = rows.key();
+            if (!RowFormat.sameKey(next, row) || RowFormat.versionRevision(next) <= at) {
+                return;
+            }
+        }
+        rows.seek(at < 0 ? RowFormat.pastVersionsOf(row) : RowFormat.versionKey(row, at));
+    }
+
+    /* A compaction may overtake a read. What is compacted beyond the revision that was read may be torn, so it is read again. */
+    private <T> T newest(LongFunction<T> read) {
+        while (true) {
+            long at = revisions.visible;
+            T result = read.apply(at);
+            if (revisions.compacted <= at) {
+                return result;
+            }
+        }
+    }
+
+    private <T> T asOf(long asked, LongFunction<T> read) {
+        if (asked > revisions.visible) {
+            throw new FutureRevisionException(asked, revisions.visible);
+        }
+        T result = read.apply(asked);
+        if (asked <= revisions.compacted) {
+            throw new CompactedException(asked, revisions.compacted);
+        }
+        return result;
+    }
+}

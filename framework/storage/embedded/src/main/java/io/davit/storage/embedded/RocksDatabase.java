@@ -1,0 +1,328 @@
+package io.davit.storage.embedded;
+
+import io.davit.storage.StoreException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.concurrent.locks.ReentrantReadWriteLock;
+import java.util.function.Function;
+import org.rocksdb.BlockBasedTableConfig;
+import org.rocksdb.BloomFilter;
+import org.rocksdb.Checkpoint;
+import org.rocksdb.CompactRangeOptions;
+import org.rocksdb.CompressionType;
+import org.rocksdb.FlushOptions;
+import org.rocksdb.InfoLogLevel;
+import org.rocksdb.LRUCache;
+import org.rocksdb.LevelMetaData;
+import org.rocksdb.Options;
+import org.rocksdb.ReadOptions;
+import org.rocksdb.RocksDB;
+import org.rocksdb.RocksDBException;
+import org.rocksdb.RocksIterator;
+import org.rocksdb.Snapshot;
+import org.rocksdb.Status;
+import org.rocksdb.WALRecoveryMode;
+import org.rocksdb.WriteBatch;
+import org.rocksdb.WriteOptions;
+
+/**
+ * An open RocksDB database. It cannot be closed while it is in use, because using a closed database would crash the
+ * JVM.
+ *
+ * <p>Write-ahead log files are recycled, so that a sync does not have to update the file size. Their old content looks
+ * like a corrupt tail, at which recovery must stop. {@link DurabilityMarker} verifies that no acknowledged write lies beyond
+ * it.
+ */
+final class RocksDatabase implements AutoCloseable {
+
+    private static final long LEAST_BUFFER = 1L << 20;
+    private static final long MOST_BUFFER = 16L << 20;
+    private static final int BUFFERS = 3;
+
+    /* A small disk has small buffers, tables and logs, so that the room that is kept for them is a small part of it. */
+    private static final long DISK_FOR_EACH = 128;
+
+    /* In buffers: the tables that are merged at a time, which are in two places until that is done. */
+    private static final int FLUSHED_TABLES = 8;
+    private static final int MERGED_TABLES = 8;
+    private static final int MERGE = FLUSHED_TABLES + MERGED_TABLES + 4;
+
+    private static final long BLOCK_CACHE = 16L << 20;
+
+    static {
+        NativeLibrary.load();
+    }
+
+    private final ReentrantReadWriteLock use = new ReentrantReadWriteLock();
+    private final LRUCache cache = new LRUCache(BLOCK_CACHE);
+    private final BloomFilter filter = new BloomFilter(10);
+    private final Options options = new Options();
+    private final WriteOptions durable = new WriteOptions().setSync(true);
+    private final CompactRangeOptions reclaiming = new CompactRangeOptions();
+    private final WriteOptions lazy = new WriteOptions();
+    private final RocksDB db;
+    private final Path directory;
+    private final long buffer;
+    private boolean closed;
+
+    private RocksDatabase(Path directory, boolean create, boolean whatIsLeft, long disk) throws RocksDBException {
+        this.directory = directory;
+        this.buffer = Math.clamp(disk / DISK_FOR_EACH, LEAST_BUFFER, MOST_BUFFER);
+        options.setCreateIfMissing(create)
+                .setWriteBufferSize(buffer)
+                .setMaxWriteBufferNumber(BUFFERS)
+                .setRecycleLogFileNum(3)
+                .setWalRecoveryMode(WALRecoveryMode.PointInTimeRecovery)
+                // Leaves a corrupt log unmodified.
+                .setAvoidFlushDuringRecovery(true)
+                .setBestEffortsRecovery(whatIsLeft)
+                .setCompressionType(CompressionType.LZ4_COMPRESSION)
+                .setMaxBackgroundJobs(2)
+                .setLevel0FileNumCompactionTrigger(FLUSHED_TABLES)
+                .setMaxBytesForLevelBase(MERGED_TABLES * buffer)
+                .setTargetFileSizeBase(buffer)
+                .setMaxCompactionBytes(MERGE * buffer)
+                .setKeepLogFileNum(2)
+                .setMaxLogFileSize(1 << 20)
+                .setInfoLogLevel(InfoLogLevel.WARN_LEVEL)
+                .setStatsDumpPeriodSec(0)
+                .setTableFormatConfig(
+                        new BlockBasedTableConfig().setBlockCache(cache).setFilterPolicy(filter));
+        db = RocksDB.open(options, directory.toString());
+    }
+
+    static RocksDatabase open(Path directory, boolean create) throws RocksDBException {
+        return new RocksDatabase(directory, create, false, disk(directory));
+    }
+
+    /**
+     * Opens a database with missing files at the latest state that the remaining files support. The write-ahead log is
+     * lost.
+     */
+    static RocksDatabase openWhatIsLeft(Path directory) throws RocksDBException {
+        return new RocksDatabase(directory, false, true, disk(directory));
+    }
+
+    private static long disk(Path directory) {
+        try {
+            return Files.getFileStore(directory).getTotalSpace();
+        } catch (IOException e) {
+            // Opening the database will fail too, and report the cause.
+            return 0;
+        }
+    }
+
+    /** An operation on the open database. */
+    @FunctionalInterface
+    interface Use<T> {
+        T apply(RocksDB db) throws RocksDBException;
+    }
+
+    <T> T use(Use<T> use) {
+        this.use.readLock().lock();
+        try {
+            if (closed) {
+                throw closedException();
+            }
+            return use.apply(db);
+        } catch (RocksDBException e) {
+            throw unreadable(e);
+        } finally {
+            this.use.readLock().unlock();
+        }
+    }
+
+    /** Reads with an iterator over a consistent view. */
+    <T> T iterate(Function<RocksIterator, T> read) {
+        return use(db -> {
+            try (RocksIterator rows = db.newIterator()) {
+                T result = read.apply(rows);
+                rows.status();
+                return result;
+            }
+        });
+    }
+
+    /** Reads with an iterator that does not fill the block cache, for large one-time scans. */
+    <T> T scan(Function<RocksIterator, T> read) {
+        return use(db -> {
+            try (ReadOptions once = new ReadOptions().setFillCache(false).setReadaheadSize(1 << 20);
+                    RocksIterator rows = db.newIterator(once)) {
+                T result = read.apply(rows);
+                rows.status();
+                return result;
+            }
+        });
+    }
+
+    /** Reads from a consistent snapshot, with both gets and iterators. */
+    <T> T snapshot(Use2<T> read) {
+        return use(db -> {
+            Snapshot snapshot = db.getSnapshot();
+            try (ReadOptions at = new ReadOptions().setSnapshot(snapshot);
+                    RocksIterator rows = db.newIterator(at)) {
+                T result = read.apply(db, at, rows);
+                rows.status();
+                return result;
+            } finally {
+                db.releaseSnapshot(snapshot);
+            }
+        });
+    }
+
+    /** An operation on a snapshot. */
+    @FunctionalInterface
+    interface Use2<T> {
+        T apply(RocksDB db, ReadOptions at, RocksIterator rows) throws RocksDBException;
+    }
+
+    /** Writes the batch and syncs it to disk. */
+    void writeDurably(WriteBatch batch) throws RocksDBException {
+        db.write(durable, batch);
+    }
+
+    /** Writes the batch without a sync. It becomes durable no later than the next synced write. */
+    void writeLazily(WriteBatch batch) {
+        use(db -> {
+            db.write(lazy, batch);
+            return true;
+        });
+    }
+
+    /** Like {@link #writeDurably}, for a single row. */
+    void putDurably(byte[] key, byte[] value) throws RocksDBException {
+        db.put(durable, key, value);
+    }
+
+    /** Like {@link #writeLazily}, for a single row. */
+    void putLazily(byte[] key, byte[] value) {
+        use(db -> {
+            db.put(lazy, key, value);
+            return true;
+        });
+    }
+
+    /** Flushes the recovered log to an SST file in the background, so that the next start need not replay it. */
+    void flushSoon() throws RocksDBException {
+        try (FlushOptions soon = new FlushOptions().setWaitForFlush(false).setAllowWriteStall(true)) {
+            db.flush(soon);
+        }
+    }
+
+    /**
+     * Runs a RocksDB compaction to reclaim the space of deleted rows now, if the disk has room for it. Closing the
+     * database cancels it.
+     */
+    void reclaim() {
+        use(db -> {
+            try {
+                db.compactRange(db.getDefaultColumnFamily(), null, null, reclaiming);
+            } catch (RocksDBException e) {
+                if (!isDiskFull(e) && !isMergeTooLarge(e)) {
+                    throw e;
+                }
+            }
+            return true;
+        });
+    }
+
+    /** Returns a number that changes whenever the manifest may have changed. */
+    long generation() throws RocksDBException {
+        return db.getLongProperty("rocksdb.current-super-version-number");
+    }
+
+    ManifestPosition contents() throws RocksDBException {
+        RocksDB.LiveFiles live = db.getLiveFiles(false);
+        for (String file : live.files) {
+            if (file.contains("MANIFEST")) {
+                return ManifestPosition.of(file, live.manifestFileSize);
+            }
+        }
+        return ManifestPosition.NONE;
+    }
+
+    /** Returns an upper bound on the bytes needed to flush the memtables and start a new log file. */
+    long unwritten() {
+        return (BUFFERS + 1) * buffer;
+    }
+
+    /**
+     * Returns an upper bound on the bytes that a RocksDB compaction writes before it deletes its inputs. Compactions
+     * are limited in size, except that all level 0 files are compacted at once with the next level, and these
+     * accumulate if compaction is slower than writing.
+     */
+    long mostMerged() {
+        long newest = 0;
+        for (LevelMetaData level : db.getColumnFamilyMetaData().levels()) {
+            newest += level.size();
+            if (level.level() > 0 && level.size() > 0) {
+                break;
+            }
+        }
+        return Math.max(MERGE * buffer, newest);
+    }
+
+    /** Returns the total size of all completed SST files. */
+    long tables() throws RocksDBException {
+        return db.getLongProperty("rocksdb.total-sst-files-size");
+    }
+
+    void checkpoint(Path copy) {
+        use(db -> {
+            try (Checkpoint checkpoint = Checkpoint.create(db)) {
+                checkpoint.createCheckpoint(copy.toString());
+            }
+            return true;
+        });
+    }
+
+    @Override
+    public void close() {
+        if (reclaiming.isOwningHandle()) {
+            reclaiming.setCanceled(true);
+        }
+        use.writeLock().lock();
+        try {
+            if (closed) {
+                return;
+            }
+            closed = true;
+            db.close();
+            durable.close();
+            lazy.close();
+            reclaiming.close();
+            options.close();
+            filter.close();
+            cache.close();
+        } finally {
+            use.writeLock().unlock();
+        }
+    }
+
+    static StoreException closedException() {
+        return new StoreException("the store is closed");
+    }
+
+    static boolean isDiskFull(RocksDBException e) {
+        Status status = e.getStatus();
+        return status != null && status.getSubCode() == Status.SubCode.NoSpace;
+    }
+
+    /* RocksDB's CompactionTooLarge, which its Java API does not know. */
+    private static boolean isMergeTooLarge(RocksDBException e) {
+        Status status = e.getStatus();
+        return status != null && status.getCode() == Status.Code.Undefined;
+    }
+
+    private StoreException unreadable(RocksDBException e) {
+        if (isDiskFull(e)) {
+            return new StoreException(
+                    "the disk of " + directory + " is full: " + e.getMessage() + "; free some space", e);
+        }
+        return new StoreException(
+                "cannot use the data in " + directory + ": " + e.getMessage()
+                        + "; check the disk, or restore a snapshot",
+                e);
+    }
+}

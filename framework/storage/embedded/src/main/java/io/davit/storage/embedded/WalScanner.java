@@ -1,0 +1,108 @@
+package io.davit.storage.embedded;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Stream;
+import java.util.zip.CRC32C;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Scans RocksDB's write-ahead log to locate corruption, because RocksDB reports only how far it could read.
+ *
+ * <p>A log file consists of blocks of records, each with a masked checksum, a length and a type. In a recycled file,
+ * records also carry the file number, which distinguishes new records from old ones.
+ *
+ * @see <a href="https://github.com/facebook/rocksdb/wiki/Write-Ahead-Log-File-Format">Write-ahead log file format</a>
+ */
+final class WalScanner {
+
+    private static final int BLOCK = 32 * 1024;
+    private static final int HEADER = 7;
+    private static final int NUMBERED_HEADER = 11;
+    private static final int CHECKED_FROM = 6;
+    private static final int MASK = 0xa282ead8;
+
+    private WalScanner() {}
+
+    private enum End {
+        /** Only zeros follow the last valid record. */
+        CLEAN,
+
+        /** The remaining bytes are either corrupt or left over from the file's previous use. */
+        DOUBTFUL,
+
+        /** Valid records follow an unreadable one. */
+        DAMAGED
+    }
+
+    /** Returns the log file in which reading stops early, or null if there are no log files. */
+    static @Nullable Path damaged(Path database) throws IOException {
+        List<Path> logs;
+        try (Stream<Path> files = Files.list(database)) {
+            logs = files.filter(file -> file.getFileName().toString().matches("\\d{1,18}\\.log"))
+                    .sorted(Comparator.comparingLong(WalScanner::number))
+                    .toList();
+        }
+        Path doubtful = logs.isEmpty() ? null : logs.getLast();
+        for (Path log : logs) {
+            End end = end(log);
+            if (end == End.DAMAGED) {
+                return log;
+            }
+            if (end == End.DOUBTFUL) {
+                doubtful = log;
+            }
+        }
+        return doubtful;
+    }
+
+    private static long number(Path log) {
+        String name = log.getFileName().toString();
+        return Long.parseLong(name.substring(0, name.indexOf('.')));
+    }
+
+    private static End end(Path log) throws IOException {
+        ByteBuffer bytes = ByteBuffer.wrap(Files.readAllBytes(log)).order(ByteOrder.LITTLE_ENDIAN);
+        int number = (int) number(log);
+        int at = 0;
+        for (int next = next(bytes, 0, number); next > 0; next = next(bytes, at, number)) {
+            at = next;
+        }
+        boolean clean = true;
+        for (int later = at; later < bytes.limit(); later++) {
+            if (next(bytes, later, number) > 0) {
+                return End.DAMAGED;
+            }
+            clean &= bytes.get(later) == 0;
+        }
+        return clean ? End.CLEAN : End.DOUBTFUL;
+    }
+
+    /** Returns the end of the record that starts at {@code from}, or 0 if there is no complete record of this file. */
+    private static int next(ByteBuffer bytes, int from, int number) {
+        int left = BLOCK - from % BLOCK;
+        int at = left < HEADER ? from + left : from;
+        if (at + NUMBERED_HEADER > bytes.limit()
+                || bytes.getInt(at + HEADER) != number
+                || !isNumbered(Byte.toUnsignedInt(bytes.get(at + CHECKED_FROM)))) {
+            return 0;
+        }
+        int end = at + NUMBERED_HEADER + Short.toUnsignedInt(bytes.getShort(at + 4));
+        return end <= bytes.limit() && hasChecksum(bytes, at, end) ? end : 0;
+    }
+
+    private static boolean isNumbered(int type) {
+        return (type >= 5 && type <= 8) || type == 11 || type == 131;
+    }
+
+    private static boolean hasChecksum(ByteBuffer bytes, int at, int end) {
+        CRC32C checksum = new CRC32C();
+        checksum.update(bytes.slice(at + CHECKED_FROM, end - at - CHECKED_FROM));
+        return bytes.getInt(at) == Integer.rotateRight((int) checksum.getValue(), 15) + MASK;
+    }
+}

@@ -1,0 +1,370 @@
+package io.davit.storage.embedded;
+
+import io.davit.storage.Change;
+import io.davit.storage.Entry;
+import io.davit.storage.Outcome;
+import io.davit.storage.StoreException;
+import io.davit.storage.watch.Watches;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.locks.LockSupport;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import org.rocksdb.RocksDBException;
+import org.rocksdb.WriteBatch;
+
+/**
+ * Serializes writes and commits them in groups. One thread at a time, usually a dedicated one, takes all pending
+ * writes, checks each against the latest state, commits them with one sync, publishes them to readers and watches, and
+ * acknowledges them. New writes queue up during the sync.
+ *
+ * <p>If a commit fails, its state on disk is unknown: none of it is published or acknowledged, and all further writes
+ * are rejected. A full disk is the exception: RocksDB then rejects writes itself, and resumes without that commit once
+ * space is available.
+ */
+final class WriteSequencer implements AutoCloseable {
+
+    private static final Logger LOG = System.getLogger(WriteSequencer.class.getName());
+    private static final int MOST_WRITES = 1024;
+    private static final long MOST_BYTES = 8L << 20;
+
+    private final Queue<PendingWrite> waiting = new ConcurrentLinkedQueue<>();
+    private final ReentrantLock turn = new ReentrantLock();
+    private final Thread thread = new Thread(this::run, "davit-store");
+    private final RevisionReader reader;
+    private final ReadableRevisions revisions;
+    private final Watches watches;
+    private final Reached reached;
+    private final Commit commit;
+    private final Space space;
+    private final Function<RocksDBException, StoreException> explain;
+    private final RevisionIndex revisionIndex = new RevisionIndex();
+    private final Map<String, Change> batch = new HashMap<>();
+    private final WriteBatch rows = new WriteBatch();
+
+    private boolean refusing;
+    private volatile boolean idle;
+    private volatile @Nullable StoreException refusal;
+
+    /** Makes a batch of rows durable, or throws. */
+    @FunctionalInterface
+    interface Commit {
+        void durably(WriteBatch rows) throws RocksDBException;
+    }
+
+    /** Is notified after writes have become durable. */
+    @FunctionalInterface
+    interface Reached {
+        void revision(long revision) throws RocksDBException;
+    }
+
+    /** Returns the reason why there is not enough disk space for further writes, or null if there is enough. */
+    @FunctionalInterface
+    interface Space {
+        @Nullable
+        StoreException shortage();
+    }
+
+    WriteSequencer(
+            RevisionReader reader,
+            ReadableRevisions revisions,
+            Watches watches,
+            Reached reached,
+            Commit commit,
+            Space space,
+            Function<RocksDBException, StoreException> explain) {
+        this.reader = reader;
+        this.revisions = revisions;
+        this.watches = watches;
+        this.reached = reached;
+        this.commit = commit;
+        this.space = space;
+        this.explain = explain;
+        reader.heads(revisionIndex);
+        thread.setDaemon(true);
+    }
+
+    void start() {
+        thread.start();
+    }
+
+    Outcome submit(PendingWrite write) {
+        StoreException before = refusal;
+        if (before != null) {
+            throw new StoreException(String.valueOf(before.getMessage()), before);
+        }
+        boolean mayLead = !Thread.currentThread().isVirtual() && waiting.isEmpty();
+        waiting.add(write);
+        if (mayLead && turn.tryLock()) {
+            lead();
+        }
+        if (idle && !waiting.isEmpty()) {
+            LockSupport.unpark(thread);
+        }
+        // The thread may have exited between the check and the enqueue, and then nothing would complete the write.
+        if (refusal != null) {
+            refuseWaiting();
+        }
+        return write.await();
+    }
+
+    /* A lone writer takes the turn itself, which saves two changes of threads. A virtual thread does not: waiting for the disk it
+    would keep its carrier from others. */
+    private void lead() {
+        try {
+            if (refusal == null) {
+                writeNext();
+            }
+        } finally {
+            turn.unlock();
+        }
+    }
+
+    /** Rejects all writes that have not started, and waits for those in progress. */
+    @Override
+    public void close() {
+        refuse(RocksDatabase.closedException());
+        LockSupport.unpark(thread);
+        boolean interrupted = false;
+        while (thread.isAlive()) {
+            try {
+                thread.join();
+            } catch (InterruptedException e) {
+                interrupted = true;
+            }
+        }
+        if (interrupted) {
+            Thread.currentThread().interrupt();
+        }
+        refuseWaiting();
+        turn.lock();
+        try {
+            rows.close();
+        } finally {
+            turn.unlock();
+        }
+    }
+
+    private void run() {
+        while (refusal == null) {
+            boolean wrote;
+            turn.lock();
+            try {
+                wrote = writeNext();
+            } finally {
+                turn.unlock();
+            }
+            if (!wrote) {
+                rest();
+            }
+        }
+        refuseWaiting();
+    }
+
+    private boolean writeNext() {
+        List<PendingWrite> writes = take();
+        if (!writes.isEmpty()) {
+            write(writes);
+        }
+        return !writes.isEmpty();
+    }
+
+    private List<PendingWrite> take() {
+        List<PendingWrite> writes = new ArrayList<>();
+        long bytes = 0;
+        while (writes.size() < MOST_WRITES && bytes < MOST_BYTES) {
+            PendingWrite next = waiting.poll();
+            if (next == null) {
+                break;
+            }
+            writes.add(next);
+            bytes += next.size();
+        }
+        return writes;
+    }
+
+    private void rest() {
+        idle = true;
+        if (waiting.isEmpty() && refusal == null) {
+            LockSupport.park(this);
+        }
+        idle = false;
+    }
+
+    private void write(List<PendingWrite> all) {
+        List<PendingWrite> writes = possible(all);
+        if (writes.isEmpty()) {
+            return;
+        }
+        try {
+            commit(writes);
+        } catch (RocksDBException e) {
+            fail(writes, explain.apply(e));
+        } catch (StoreException e) {
+            fail(writes, e);
+        } catch (RuntimeException | Error e) {
+            fail(writes, new StoreException("the store failed and rejects writes until it is reopened: " + e, e));
+            throw e;
+        }
+    }
+
+    /** Returns the writes that may proceed: if disk space is low, only deletions, which free space. */
+    private List<PendingWrite> possible(List<PendingWrite> writes) {
+        StoreException shortage = space.shortage();
+        if (shortage == null) {
+            return writes;
+        }
+        tellRefusing(shortage);
+        writes.stream().filter(write -> write.value != null).forEach(write -> write.end(shortage));
+        return writes.stream().filter(write -> write.value == null).toList();
+    }
+
+    private void commit(List<PendingWrite> writes) throws RocksDBException {
+        rows.clear();
+        batch.clear();
+        List<Change> changes = new ArrayList<>(writes.size());
+        List<@Nullable Outcome> outcomes = new ArrayList<>(writes.size());
+        for (PendingWrite write : writes) {
+            outcomes.add(decideOrEnd(write, changes));
+        }
+        if (!changes.isEmpty()) {
+            try {
+                commit.durably(rows);
+            } catch (RocksDBException e) {
+                if (!RocksDatabase.isDiskFull(e)) {
+                    throw e;
+                }
+                takeBack(changes);
+                StoreException full = explain.apply(e);
+                tellRefusing(full);
+                writes.forEach(write -> write.end(full));
+                return;
+            }
+            reached.revision(changes.getLast().revision());
+            tellTaking(changes.getLast());
+            watches.publish(changes, revision -> revisions.visible = revision);
+        }
+        for (int i = 0; i < writes.size(); i++) {
+            Outcome outcome = outcomes.get(i);
+            if (outcome != null) {
+                writes.get(i).end(outcome);
+            }
+        }
+    }
+
+    private void tellRefusing(StoreException reason) {
+        if (!refusing) {
+            refusing = true;
+            LOG.log(Level.WARNING, "rejecting writes: " + reason.getMessage());
+        }
+    }
+
+    private void tellTaking(Change written) {
+        if (refusing && written.entry() != null) {
+            refusing = false;
+            LOG.log(Level.WARNING, "accepting writes again: disk space is available");
+        }
+    }
+
+    /* What was decided did not happen. */
+    private void takeBack(List<Change> changes) {
+        for (Change change : changes.reversed()) {
+            long hash = RevisionIndex.hash(RowFormat.versionKey(change.key(), change.revision()));
+            Entry previous = change.previous();
+            if (previous == null) {
+                revisionIndex.remove(hash);
+            } else {
+                revisionIndex.put(hash, previous.modRevision());
+            }
+        }
+    }
+
+    /* A key that cannot be read is no reason to refuse the other writes. */
+    private @Nullable Outcome decideOrEnd(PendingWrite write, List<Change> changes) throws RocksDBException {
+        try {
+            return decide(write, changes);
+        } catch (StoreException e) {
+            write.end(e);
+            return null;
+        }
+    }
+
+    private Outcome decide(PendingWrite write, List<Change> changes) throws RocksDBException {
+        long head = revisionIndex.find(write.hash);
+        boolean creates = head == 0 && write.expected == 0 && write.value != null;
+        boolean follows = head == write.expected && write.previous != null;
+        Entry current = creates ? null : follows && !batch.containsKey(write.key) ? write.previous : read(write, head);
+        if (isStale(current, write)) {
+            return new Outcome.Stale(current);
+        }
+        Change change = change(write, revisions.visible + changes.size() + 1, current);
+        add(change, write);
+        changes.add(change);
+        return new Outcome.Committed(change.revision());
+    }
+
+    /** Returns the key's latest entry, from this batch or from the database. */
+    private @Nullable Entry read(PendingWrite write, long head) {
+        Change pending = batch.get(write.key);
+        if (pending != null) {
+            return pending.entry();
+        }
+        Entry current = reader.read(write.key, Long.MAX_VALUE).orElse(null);
+        if (head > 0 && (current == null || current.modRevision() != head)) {
+            revisionIndex.put(write.hash, RevisionIndex.UNKNOWN);
+        }
+        return current;
+    }
+
+    private static boolean isStale(@Nullable Entry current, PendingWrite write) {
+        return current == null ? write.expected != 0 || write.value == null : write.expected != current.modRevision();
+    }
+
+    private static Change change(PendingWrite write, long revision, @Nullable Entry current) {
+        long created = current == null ? revision : current.createRevision();
+        Entry entry = write.value == null ? null : new Entry(write.key, write.value, created, revision);
+        return new Change(write.key, revision, entry, current);
+    }
+
+    private void add(Change change, PendingWrite write) throws RocksDBException {
+        Entry entry = change.entry();
+        Entry previous = change.previous();
+        long created = entry == null ? 0 : entry.createRevision();
+        RowFormat.revise(write.versionKey, change.revision());
+        RowFormat.create(write.versionValue, created);
+        RowFormat.number(write.logValue, previous == null ? 0 : previous.modRevision(), created);
+        rows.put(write.versionKey, write.versionValue);
+        rows.put(RowFormat.logKey(change.revision()), write.logValue);
+        batch.put(write.key, change);
+        if (entry == null) {
+            revisionIndex.remove(write.hash);
+        } else {
+            revisionIndex.put(write.hash, change.revision());
+        }
+    }
+
+    private void fail(List<PendingWrite> writes, StoreException cause) {
+        refuse(cause);
+        writes.forEach(write -> write.end(cause));
+    }
+
+    private synchronized void refuse(StoreException cause) {
+        if (refusal == null) {
+            refusal = cause;
+        }
+    }
+
+    private void refuseWaiting() {
+        StoreException cause = refusal;
+        for (PendingWrite write = waiting.poll(); write != null && cause != null; write = waiting.poll()) {
+            write.end(cause);
+        }
+    }
+}

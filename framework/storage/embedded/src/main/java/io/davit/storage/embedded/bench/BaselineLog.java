@@ -1,0 +1,94 @@
+package io.davit.storage.embedded.bench;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.concurrent.locks.Condition;
+import java.util.concurrent.locks.ReentrantLock;
+
+/** A minimal append-and-sync log with group commit, used as the benchmark's baseline. */
+final class BaselineLog implements AutoCloseable {
+
+    private static final int BUFFER = 1 << 20;
+
+    private final ReentrantLock lock = new ReentrantLock();
+    private final Condition forced = lock.newCondition();
+    private final FileChannel file;
+    private final long size;
+    private ByteBuffer filling = ByteBuffer.allocateDirect(BUFFER);
+    private ByteBuffer writing = ByteBuffer.allocateDirect(BUFFER);
+    private long appended;
+    private long durable;
+    private boolean busy;
+
+    private BaselineLog(FileChannel file, long size) {
+        this.file = file;
+        this.size = size;
+    }
+
+    /** Creates a log that grows with every append, so that each sync also updates the file size. */
+    static BaselineLog growing(Path path) throws IOException {
+        return new BaselineLog(
+                FileChannel.open(path, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE), Long.MAX_VALUE);
+    }
+
+    /** Creates a log that overwrites a preallocated file, which is the cheapest possible durable write. */
+    static BaselineLog preallocated(Path path, int size) throws IOException {
+        FileChannel file = FileChannel.open(path, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
+        for (int written = 0; written < size; written += BUFFER) {
+            file.write(ByteBuffer.allocate(BUFFER));
+        }
+        file.force(true);
+        file.position(0);
+        return new BaselineLog(file, size);
+    }
+
+    void append(byte[] record) throws IOException {
+        lock.lock();
+        try {
+            filling.put(record);
+            long mine = ++appended;
+            while (durable < mine) {
+                if (busy) {
+                    forced.awaitUninterruptibly();
+                } else {
+                    force();
+                }
+            }
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    private void force() throws IOException {
+        ByteBuffer batch = filling;
+        filling = writing;
+        writing = batch;
+        long upTo = appended;
+        busy = true;
+        lock.unlock();
+        try {
+            batch.flip();
+            if (file.position() + batch.remaining() > size) {
+                file.position(0);
+            }
+            while (batch.hasRemaining()) {
+                file.write(batch);
+            }
+            batch.clear();
+            file.force(false);
+        } finally {
+            lock.lock();
+            busy = false;
+            durable = upTo;
+            forced.signalAll();
+        }
+    }
+
+    @Override
+    public void close() throws IOException {
+        file.close();
+    }
+}

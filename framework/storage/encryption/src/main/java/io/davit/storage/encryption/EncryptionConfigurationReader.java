@@ -1,0 +1,116 @@
+package io.davit.storage.encryption;
+
+import io.davit.model.GroupResource;
+import io.davit.model.configuration.Section;
+import io.davit.model.error.FieldErrors;
+import io.davit.model.error.FieldPath;
+import io.davit.model.text.YamlTabs;
+import io.davit.storage.StoreException;
+import io.davit.storage.encryption.provider.Provider;
+import java.nio.ByteBuffer;
+import java.nio.charset.CharacterCodingException;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.StreamReadFeature;
+import tools.jackson.core.TokenStreamLocation;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.dataformat.yaml.YAMLMapper;
+
+/** Parses an EncryptionConfiguration. Error messages never quote a value that could be a key. */
+final class EncryptionConfigurationReader {
+
+    private static final char MARK = '\uFEFF';
+    private static final YAMLMapper YAML = YAMLMapper.builder()
+            .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
+            .build();
+
+    private EncryptionConfigurationReader() {}
+
+    /**
+     * @throws StoreException if the configuration is invalid
+     */
+    static EncryptionConfiguration parse(Path file, byte[] content) {
+        FieldErrors errors = new FieldErrors();
+        Section root = new Section(tree(file, content), FieldPath.root(), errors);
+        root.requireKind("EncryptionConfiguration", "apiserver.config.k8s.io/v1");
+        Map<GroupResource, List<Provider>> providers = new HashMap<>();
+        ProviderReader reader = new ProviderReader();
+        for (Section rule : atLeastOne(root, "resources")) {
+            readRule(rule, reader, providers);
+        }
+        root.end();
+        if (!errors.isEmpty()) {
+            providers.values().stream().flatMap(List::stream).distinct().forEach(Provider::close);
+            throw wrong(file, errors.inOneLine());
+        }
+        return new EncryptionConfiguration(Map.copyOf(providers));
+    }
+
+    private static void readRule(Section rule, ProviderReader reader, Map<GroupResource, List<Provider>> providers) {
+        List<GroupResource> resources = ResourceNames.read(rule);
+        List<Provider> read = reader.all(atLeastOne(rule, "providers"));
+        rule.end();
+        for (GroupResource resource : resources) {
+            ResourceNames.wider(resource).stream()
+                    .filter(providers::containsKey)
+                    .findFirst()
+                    .ifPresent(masking -> rule.errors()
+                            .invalid(
+                                    rule.at("resources"),
+                                    ResourceNames.shown(resource),
+                                    "masked by earlier rule \"" + ResourceNames.shown(masking) + "\""));
+            List<Provider> all = new ArrayList<>(providers.getOrDefault(resource, List.of()));
+            all.addAll(read);
+            providers.put(resource, List.copyOf(all));
+        }
+    }
+
+    static List<Section> atLeastOne(Section parent, String name) {
+        List<Section> sections = parent.sections(name);
+        if (sections.isEmpty()) {
+            parent.errors().required(parent.at(name), "at least one is required");
+        }
+        return sections;
+    }
+
+    /**
+     * Parses the file without propagating the parser's exception, whose message may quote a line that contains a key.
+     */
+    @SuppressWarnings("UnusedException")
+    private static JsonNode tree(Path file, byte[] content) {
+        try {
+            return YAML.readTree(YamlTabs.toSpaces(text(file, content)));
+        } catch (JacksonException e) {
+            TokenStreamLocation at = e.getLocation();
+            throw wrong(
+                    file,
+                    at == null || at.getLineNr() < 1
+                            ? "invalid YAML"
+                            : "invalid YAML at line " + at.getLineNr() + ", column " + at.getColumnNr());
+        }
+    }
+
+    /** Decodes the file as UTF-8, or as UTF-16 if it has a byte order mark. */
+    private static String text(Path file, byte[] content) {
+        int first = content.length < 2 ? 0 : (content[0] & 0xff) << 8 | (content[1] & 0xff);
+        Charset encoding = first == 0xFEFF || first == 0xFFFE ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8;
+        try {
+            String text = encoding.newDecoder().decode(ByteBuffer.wrap(content)).toString();
+            return !text.isEmpty() && text.charAt(0) == MARK ? text.substring(1) : text;
+        } catch (CharacterCodingException e) {
+            StoreException wrong = wrong(file, "it is not encoded in UTF-8; save it with that encoding");
+            wrong.initCause(e);
+            throw wrong;
+        }
+    }
+
+    private static StoreException wrong(Path file, String what) {
+        return new StoreException("the encryption configuration " + file + " is invalid: " + what);
+    }
+}

@@ -1,0 +1,120 @@
+package io.davit.storage.etcd;
+
+import com.google.protobuf.ByteString;
+import io.davit.storage.etcd.connection.Members;
+import io.etcd.jetcd.api.KVGrpc;
+import io.etcd.jetcd.api.KeyValue;
+import io.etcd.jetcd.api.RangeRequest;
+import io.etcd.jetcd.api.RangeResponse;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.nio.charset.StandardCharsets;
+import java.time.Clock;
+import java.time.DateTimeException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Set;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Compacts etcd periodically, coordinating with the other servers that share it.
+ *
+ * <p>A shared key records the latest revision at some time. Once that record is old enough, the first server to replace
+ * it compacts up to that revision. Compaction therefore does not depend on any server's uptime.
+ */
+final class EtcdCompactor implements AutoCloseable {
+
+    private static final ByteString KEY = ByteString.copyFromUtf8("davit_compact_rev");
+
+    /** The keys with which Davit and kube-apiserver coordinate compaction. */
+    static final Set<ByteString> KEYS = Set.of(KEY, ByteString.copyFromUtf8("compact_rev_key"));
+
+    private static final Logger LOG = System.getLogger(EtcdCompactor.class.getName());
+    private static final long LONGEST_PAUSE = Duration.ofMinutes(1).toMillis();
+
+    private final Members members;
+    private final CompactedRevision compaction;
+    private final Duration keep;
+    private final Clock clock;
+    private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(
+            Thread.ofPlatform().daemon().name("davit-etcd-compaction").factory());
+
+    private EtcdCompactor(Members members, CompactedRevision compaction, Duration keep, Clock clock) {
+        this.members = members;
+        this.compaction = compaction;
+        this.keep = keep;
+        this.clock = clock;
+    }
+
+    static EtcdCompactor start(Members members, CompactedRevision compaction, Duration keep) {
+        EtcdCompactor turns = new EtcdCompactor(members, compaction, keep, Clock.systemUTC());
+        long pause = Math.clamp(keep.toMillis() / 10, 10, LONGEST_PAUSE);
+        var _ = turns.timer.scheduleWithFixedDelay(turns::run, 0, pause, TimeUnit.MILLISECONDS);
+        return turns;
+    }
+
+    private void run() {
+        try {
+            take();
+        } catch (RuntimeException e) {
+            if (!timer.isShutdown()) {
+                LOG.log(Level.WARNING, "etcd compaction failed and will be retried reason={0}", e.getMessage());
+            }
+        }
+    }
+
+    private void take() {
+        RangeResponse found = members.read(
+                KVGrpc.getRangeMethod(), RangeRequest.newBuilder().setKey(KEY).build());
+        KeyValue key = found.getKvsCount() == 0 ? KeyValue.getDefaultInstance() : found.getKvs(0);
+        Moment then = Moment.read(key.getValue().toStringUtf8());
+        Moment now = new Moment(found.getHeader().getRevision(), clock.instant());
+        if (then != null && then.isWithin(keep, now)) {
+            compaction.find();
+            return;
+        }
+        boolean ours = members.write(
+                        KVGrpc.getTxnMethod(),
+                        KvMapper.compareAndSet(
+                                KEY, key.getModRevision(), now.toString().getBytes(StandardCharsets.UTF_8)))
+                .getSucceeded();
+        if (ours && then != null && then.time().isBefore(now.time())) {
+            compaction.compact(then.revision());
+        }
+    }
+
+    @Override
+    public void close() {
+        timer.shutdownNow();
+    }
+
+    /** The latest revision at a point in time. */
+    private record Moment(long revision, Instant time) {
+
+        /** Parses the record; returns null if it is missing or was not written by this class. */
+        static @Nullable Moment read(String text) {
+            int space = text.indexOf(' ');
+            try {
+                return space < 0
+                        ? null
+                        : new Moment(
+                                Long.parseLong(text.substring(0, space)), Instant.parse(text.substring(space + 1)));
+            } catch (NumberFormatException | DateTimeException e) {
+                return null;
+            }
+        }
+
+        /** Tolerates clock skew between servers: a record from far in the future must not block compaction forever. */
+        boolean isWithin(Duration keep, Moment other) {
+            return Duration.between(time, other.time).abs().compareTo(keep) < 0;
+        }
+
+        @Override
+        public String toString() {
+            return revision + " " + time;
+        }
+    }
+}

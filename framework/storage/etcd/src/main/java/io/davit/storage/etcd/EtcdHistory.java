@@ -1,0 +1,122 @@
+package io.davit.storage.etcd;
+
+import io.davit.storage.Change;
+import io.davit.storage.CompactedException;
+import io.davit.storage.StoreException;
+import io.davit.storage.UnavailableException;
+import io.davit.storage.etcd.connection.Members;
+import io.davit.storage.etcd.connection.RevisionRefusedException;
+import io.davit.storage.etcd.connection.WatchStream;
+import io.davit.storage.watch.History;
+import io.etcd.jetcd.api.Event;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** Replays history: recent changes from memory, and older ones from a temporary etcd watch. */
+final class EtcdHistory implements History {
+
+    /** etcd syncs watches that start at an earlier revision only every 100 ms. */
+    private static final Duration PATIENCE = Duration.ofMillis(150);
+
+    private static final int MOST_SILENCES = 60;
+    private static final int AHEAD = 4;
+
+    private final Members members;
+    private final KeySpace.Range range;
+    private final KvMapper kv;
+    private final ProgressRequester progress;
+    private final RecentChanges recent;
+    private final CompactedRevision revision;
+
+    EtcdHistory(
+            Members members,
+            KeySpace keys,
+            ProgressRequester progress,
+            RecentChanges recent,
+            CompactedRevision revision) {
+        this.members = members;
+        this.range = keys.all();
+        this.kv = new KvMapper(keys);
+        this.progress = progress;
+        this.recent = recent;
+        this.revision = revision;
+    }
+
+    @Override
+    public void replay(long after, long upTo, Consumer<Change> to) {
+        List<Change> remembered = recent.between(after, upTo);
+        if (remembered != null) {
+            remembered.forEach(to);
+            return;
+        }
+        Steps steps = new Steps();
+        try (WatchStream stream = WatchStream.open(members.current(), range.begin(), range.end(), after, steps)) {
+            long reached = after;
+            while (reached < upTo) {
+                Step step = steps.next(() -> progress.ask(stream));
+                if (step.end() != null) {
+                    throw step.end() instanceof RevisionRefusedException
+                            ? new CompactedException(after, revision.find())
+                            : step.end();
+                }
+                // etcd silently omits a deletion at exactly the compacted revision.
+                revision.requireKept(reached);
+                kv.changes(step.events()).stream()
+                        .filter(change -> change.revision() <= upTo)
+                        .forEach(to);
+                reached = step.reached();
+            }
+        }
+    }
+
+    private record Step(
+            List<Event> events, long reached, @Nullable StoreException end) {}
+
+    /** Queues the watch's events for the replaying thread. */
+    private static final class Steps implements WatchStream.Listener {
+
+        private final BlockingQueue<Step> told = new ArrayBlockingQueue<>(AHEAD);
+        private volatile boolean abandoned;
+
+        @Override
+        public void told(List<Event> events, long reached) {
+            put(new Step(events, reached, null));
+        }
+
+        @Override
+        public void ended(StoreException cause) {
+            put(new Step(List.of(), 0, cause));
+        }
+
+        private void put(Step step) {
+            try {
+                while (!abandoned && !told.offer(step, 1, TimeUnit.SECONDS)) {
+                    // the reader is slow
+                }
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+            }
+        }
+
+        Step next(Runnable whenSilent) {
+            try {
+                for (int silences = 0; silences < MOST_SILENCES; silences++) {
+                    Step step = told.poll(PATIENCE.toMillis(), TimeUnit.MILLISECONDS);
+                    if (step != null) {
+                        return step;
+                    }
+                    whenSilent.run();
+                }
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+            }
+            abandoned = true;
+            throw UnavailableException.late("timed out replaying changes from etcd: try again");
+        }
+    }
+}

@@ -1,0 +1,80 @@
+package io.davit.storage.etcd;
+
+import com.google.protobuf.ByteString;
+import io.davit.storage.Change;
+import io.davit.storage.Entry;
+import io.etcd.jetcd.api.Compare;
+import io.etcd.jetcd.api.DeleteRangeRequest;
+import io.etcd.jetcd.api.Event;
+import io.etcd.jetcd.api.KeyValue;
+import io.etcd.jetcd.api.PutRequest;
+import io.etcd.jetcd.api.RangeRequest;
+import io.etcd.jetcd.api.RangeResponse;
+import io.etcd.jetcd.api.RequestOp;
+import io.etcd.jetcd.api.TxnRequest;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Converts between the store's types and etcd's KV messages. */
+final class KvMapper {
+
+    private final KeySpace keys;
+
+    KvMapper(KeySpace keys) {
+        this.keys = keys;
+    }
+
+    Entry entry(KeyValue found) {
+        return new Entry(
+                keys.ours(found.getKey()),
+                found.getValue().toByteArray(),
+                found.getCreateRevision(),
+                found.getModRevision());
+    }
+
+    /** Returns the entry from the response to a single-key read. */
+    Optional<Entry> first(RangeResponse found) {
+        return found.getKvsList().stream().findFirst().map(this::entry);
+    }
+
+    /** Converts watch events, skipping writes to the marker key, which only advance the revision. */
+    List<Change> changes(List<Event> events) {
+        return events.stream()
+                .filter(event -> !event.getKv().getKey().equals(keys.mark()))
+                .map(this::change)
+                .toList();
+    }
+
+    private Change change(Event event) {
+        KeyValue written = event.getKv();
+        return new Change(
+                keys.ours(written.getKey()),
+                written.getModRevision(),
+                event.getType() == Event.EventType.DELETE ? null : entry(written),
+                event.hasPrevKv() ? entry(event.getPrevKv()) : null);
+    }
+
+    /**
+     * Builds a transaction that writes or deletes the key if it is unchanged since {@code expected}, and reads it
+     * otherwise.
+     */
+    static TxnRequest compareAndSet(ByteString key, long expected, byte @Nullable [] value) {
+        RequestOp.Builder write = RequestOp.newBuilder();
+        if (value == null) {
+            write.setRequestDeleteRange(DeleteRangeRequest.newBuilder().setKey(key));
+        } else {
+            write.setRequestPut(PutRequest.newBuilder().setKey(key).setValue(ByteString.copyFrom(value)));
+        }
+        return TxnRequest.newBuilder()
+                .addCompare(Compare.newBuilder()
+                        .setKey(key)
+                        .setTarget(Compare.CompareTarget.MOD)
+                        .setResult(Compare.CompareResult.EQUAL)
+                        .setModRevision(expected))
+                .addSuccess(write)
+                .addFailure(RequestOp.newBuilder()
+                        .setRequestRange(RangeRequest.newBuilder().setKey(key)))
+                .build();
+    }
+}

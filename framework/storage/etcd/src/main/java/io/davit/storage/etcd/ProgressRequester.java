@@ -1,0 +1,39 @@
+package io.davit.storage.etcd;
+
+import com.google.protobuf.ByteString;
+import io.davit.storage.StoreException;
+import io.davit.storage.etcd.connection.Members;
+import io.davit.storage.etcd.connection.WatchStream;
+import io.etcd.jetcd.api.KVGrpc;
+import io.etcd.jetcd.api.PutRequest;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+
+/**
+ * Requests a progress notification for a watch. For etcd versions without reliable notifications, it writes the marker
+ * key to trigger an event instead.
+ */
+final class ProgressRequester {
+
+    private static final Logger LOG = System.getLogger(ProgressRequester.class.getName());
+
+    private final Members members;
+    private final ByteString mark;
+
+    ProgressRequester(Members members, ByteString mark) {
+        this.members = members;
+        this.mark = mark;
+    }
+
+    void ask(WatchStream stream) {
+        try {
+            if (!stream.askProgress()) {
+                members.write(
+                        KVGrpc.getPutMethod(),
+                        PutRequest.newBuilder().setKey(mark).build());
+            }
+        } catch (StoreException e) {
+            LOG.log(Level.DEBUG, "could not request a watch progress notification: " + e.getMessage(), e);
+        }
+    }
+}

@@ -1,0 +1,59 @@
+package io.davit.storage.etcd;
+
+import com.google.protobuf.ByteString;
+import io.davit.storage.StoreException;
+import io.davit.storage.etcd.connection.Members;
+import io.etcd.jetcd.api.KVGrpc;
+import io.etcd.jetcd.api.PutRequest;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicLong;
+
+/**
+ * Advances etcd's revision with one write per missing revision. The writes are concurrent, so that etcd syncs them in
+ * batches.
+ */
+final class RevisionBump {
+
+    private static final int TOGETHER = 256;
+
+    private final Members members;
+    private final PutRequest write;
+
+    RevisionBump(Members members, ByteString mark) {
+        this.members = members;
+        this.write = PutRequest.newBuilder().setKey(mark).build();
+    }
+
+    void to(long revision) {
+        AtomicLong reached = new AtomicLong(next());
+        try (ExecutorService writers = Executors.newVirtualThreadPerTaskExecutor()) {
+            List<Future<?>> running = new ArrayList<>();
+            for (int i = 0; i < TOGETHER; i++) {
+                running.add(writers.submit(() -> {
+                    while (reached.get() < revision) {
+                        reached.accumulateAndGet(next(), Math::max);
+                    }
+                }));
+            }
+            for (Future<?> writer : running) {
+                writer.get();
+            }
+        } catch (ExecutionException e) {
+            throw e.getCause() instanceof StoreException refusal
+                    ? refusal
+                    : new StoreException("could not advance the etcd revision: " + e.getCause(), e);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new StoreException("interrupted while advancing the etcd revision", e);
+        }
+    }
+
+    private long next() {
+        return members.write(KVGrpc.getPutMethod(), write).getHeader().getRevision();
+    }
+}

@@ -1,0 +1,53 @@
+package io.davit.storage.etcd;
+
+import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentNavigableMap;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.TimeUnit;
+
+/** Tracks the etcd revision that this process has reached, and lets threads wait for a revision. */
+final class WatchProgress {
+
+    private final ConcurrentNavigableMap<Long, CompletableFuture<Void>> waiting = new ConcurrentSkipListMap<>();
+
+    private volatile long revision;
+    private volatile long told;
+
+    WatchProgress(long revision) {
+        this.revision = revision;
+        this.told = revision;
+    }
+
+    /** Returns the latest revision that is visible to readers. */
+    long revision() {
+        return revision;
+    }
+
+    /** Makes a revision visible to readers while it is being delivered to the watches. */
+    void show(long next) {
+        revision = next;
+    }
+
+    /** Records that all changes up to this revision have been delivered. */
+    void tell(long to) {
+        told = to;
+        Map<Long, CompletableFuture<Void>> reached = waiting.headMap(to, true);
+        reached.values().forEach(each -> each.complete(null));
+        reached.clear();
+    }
+
+    /** Waits until the revision has been delivered to the watches; returns false on timeout. */
+    boolean await(long wanted, Duration patience) {
+        if (told < wanted) {
+            CompletableFuture<Void> arrival = waiting.computeIfAbsent(wanted, _ -> new CompletableFuture<>());
+            if (told < wanted) {
+                arrival.copy()
+                        .completeOnTimeout(null, patience.toMillis(), TimeUnit.MILLISECONDS)
+                        .join();
+            }
+        }
+        return told >= wanted;
+    }
+}

@@ -1,0 +1,98 @@
+package io.davit.storage.etcd.connection;
+
+import io.davit.storage.StoreException;
+import io.davit.storage.UnavailableException;
+import io.davit.storage.UnknownOutcomeException;
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
+import java.net.ConnectException;
+import java.net.NoRouteToHostException;
+import java.net.URI;
+import java.net.UnknownHostException;
+import javax.net.ssl.SSLHandshakeException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Classifies failed etcd calls. etcd identifies most errors only by their status message.
+ *
+ * @see <a href="https://github.com/etcd-io/etcd/blob/main/api/v3rpc/rpctypes/error.go">etcd's errors</a>
+ */
+enum EtcdErrorKind {
+    /** The revision has been compacted. */
+    COMPACTED,
+    /** The revision does not exist yet. */
+    FUTURE,
+    /** The database has reached its quota: only reads and deletions work. Writes that were committed before the alarm are applied despite the error. */
+    FULL,
+    BUSY,
+    TOO_LARGE,
+    /** The request was not applied, and may succeed later or on another member. */
+    NOT_DONE,
+    /** There was no response, so the request may have been applied. */
+    UNANSWERED,
+    REFUSED;
+
+    private static final String QUOTA_REACHED =
+            "etcd is full: it takes deletions only until its history is compacted, its members are"
+                    + " defragmented and the alarm is disarmed (etcdctl defrag, etcdctl alarm disarm)";
+
+    static EtcdErrorKind of(StatusRuntimeException e) {
+        Status status = e.getStatus();
+        String text = status.getDescription() == null ? "" : status.getDescription();
+        return switch (status.getCode()) {
+            case OUT_OF_RANGE -> text.contains("compacted") ? COMPACTED : FUTURE;
+            case RESOURCE_EXHAUSTED ->
+                text.contains("space exceeded") ? FULL : text.contains("larger than max") ? TOO_LARGE : BUSY;
+            case INVALID_ARGUMENT -> text.contains("too large") ? TOO_LARGE : REFUSED;
+            case UNAVAILABLE ->
+                // A cluster reports itself unhealthy for a few seconds after a membership change.
+                text.contains("no leader") || text.contains("unhealthy cluster") || neverArrived(status.getCause())
+                        ? NOT_DONE
+                        : UNANSWERED;
+            case DEADLINE_EXCEEDED, CANCELLED, UNKNOWN, INTERNAL, ABORTED -> UNANSWERED;
+            default -> REFUSED;
+        };
+    }
+
+    /** Returns whether a read should be retried. */
+    boolean passes() {
+        return this == NOT_DONE || this == UNANSWERED;
+    }
+
+    StoreException explain(URI member, StatusRuntimeException e, boolean write) {
+        String why = Member.describe(e.getStatus());
+        return switch (this) {
+            case COMPACTED, FUTURE -> new RevisionRefusedException(this == COMPACTED, e);
+            case FULL ->
+                write ? UnknownOutcomeException.ambiguousError(QUOTA_REACHED, e) : new StoreException(QUOTA_REACHED, e);
+            case BUSY -> UnavailableException.overloaded("etcd has too much to do: try again (" + why + ")", e);
+            case TOO_LARGE ->
+                new StoreException("etcd refuses a value of this size: its flag --max-request-bytes sets the limit", e);
+            case NOT_DONE -> UnavailableException.unreachable(unreachable(member, why), e);
+            case UNANSWERED ->
+                write
+                        ? new UnknownOutcomeException(
+                                "etcd did not say in time whether it was written: read it before you try again (" + why
+                                        + ")",
+                                e)
+                        : UnavailableException.unreachable(unreachable(member, why), e);
+            case REFUSED -> new StoreException("etcd at " + member + " refused: " + why, e);
+        };
+    }
+
+    private static String unreachable(URI member, String why) {
+        return "etcd does not answer at " + member + ": " + why;
+    }
+
+    private static boolean neverArrived(@Nullable Throwable cause) {
+        for (Throwable each = cause; each != null; each = each.getCause()) {
+            if (each instanceof ConnectException
+                    || each instanceof UnknownHostException
+                    || each instanceof NoRouteToHostException
+                    || each instanceof SSLHandshakeException) {
+                return true;
+            }
+        }
+        return false;
+    }
+}

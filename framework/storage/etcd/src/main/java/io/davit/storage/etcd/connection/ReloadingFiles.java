@@ -1,0 +1,76 @@
+package io.davit.storage.etcd.connection;
+
+import io.davit.pki.PkiException;
+import io.davit.storage.StoreException;
+import java.io.IOException;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.security.GeneralSecurityException;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A value that is loaded from files and reloaded when they change. While they are unreadable, the last valid value is
+ * used.
+ */
+final class ReloadingFiles<T> {
+
+    private static final Logger LOG = System.getLogger(ReloadingFiles.class.getName());
+
+    private final List<Path> files;
+    private final Reader<T> reader;
+    private T value;
+    private List<FileTime> read;
+
+    interface Reader<T> {
+        T read() throws IOException, GeneralSecurityException;
+    }
+
+    /**
+     * @throws StoreException if the files cannot be read
+     */
+    ReloadingFiles(List<Path> files, Reader<T> reader) {
+        this.files = files;
+        this.reader = reader;
+        try {
+            this.read = times();
+            this.value = reader.read();
+        } catch (IOException | GeneralSecurityException | PkiException e) {
+            throw new StoreException("cannot use " + files + " for etcd: " + describe(e), e);
+        }
+    }
+
+    synchronized T get() {
+        try {
+            List<FileTime> now = times();
+            if (!now.equals(read)) {
+                value = reader.read();
+                read = now;
+            }
+        } catch (IOException | GeneralSecurityException | PkiException e) {
+            LOG.log(
+                    Level.WARNING,
+                    "cannot read certificates for etcd anew, uses the old ones files={0} reason={1}",
+                    files,
+                    describe(e));
+        }
+        return value;
+    }
+
+    private List<FileTime> times() throws IOException {
+        List<FileTime> times = new ArrayList<>();
+        for (Path file : files) {
+            times.add(Files.getLastModifiedTime(file));
+        }
+        return times;
+    }
+
+    private static String describe(Exception e) {
+        @Nullable String message = e.getMessage();
+        return e.getClass().getSimpleName() + (message == null ? "" : ": " + message);
+    }
+}

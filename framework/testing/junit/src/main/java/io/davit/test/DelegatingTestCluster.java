@@ -1,0 +1,32 @@
+package io.davit.test;
+
+import org.springframework.aop.framework.ProxyFactory;
+import org.springframework.aop.target.HotSwappableTargetSource;
+
+/**
+ * The cluster that is injected into {@code @Autowired} fields. It delegates to the test class's cluster, or to that of
+ * the current {@link ExploreFaults} run.
+ */
+final class DelegatingTestCluster {
+
+    private final TestCluster ofClass;
+    private final HotSwappableTargetSource present;
+
+    DelegatingTestCluster(TestCluster ofClass) {
+        this.ofClass = ofClass;
+        this.present = new HotSwappableTargetSource(ofClass);
+    }
+
+    /** Returns a proxy that always delegates to the current cluster. */
+    TestCluster cluster() {
+        return ProxyFactory.getProxy(TestCluster.class, present);
+    }
+
+    void enter(TestCluster ofRun) {
+        present.swap(ofRun);
+    }
+
+    void leave() {
+        present.swap(ofClass);
+    }
+}

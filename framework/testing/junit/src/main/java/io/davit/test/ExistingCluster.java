@@ -1,0 +1,48 @@
+package io.davit.test;
+
+import io.fabric8.kubernetes.api.model.ListOptions;
+import io.fabric8.kubernetes.api.model.ListOptionsBuilder;
+import io.fabric8.kubernetes.client.Config;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.nio.file.Path;
+
+/** The existing cluster of a kubeconfig's current context. Only what the tests created is removed afterwards. */
+final class ExistingCluster extends SharedCluster {
+
+    private static final ListOptions ONE =
+            new ListOptionsBuilder().withLimit(1L).build();
+
+    private final Config config;
+    private final boolean runsPods;
+
+    /**
+     * @throws IllegalStateException if the cluster is unreachable
+     */
+    ExistingCluster(Path kubeconfig, TestSettings settings) {
+        super(settings);
+        this.config = Config.fromKubeconfig(kubeconfig.toFile());
+        try {
+            this.runsPods = !client().nodes().list(ONE).getItems().isEmpty();
+        } catch (KubernetesClientException e) {
+            client().close();
+            throw new IllegalStateException(
+                    "the cluster %s of %s cannot be used".formatted(config.getMasterUrl(), kubeconfig), e);
+        }
+    }
+
+    @Override
+    Config config() {
+        return config;
+    }
+
+    /** Returns whether the cluster can run pods. An API server without nodes, such as {@code davit up}, cannot. */
+    @Override
+    boolean runsPods() {
+        return runsPods;
+    }
+
+    @Override
+    public void close() {
+        definitions().remove(client());
+    }
+}

@@ -1,0 +1,140 @@
+package io.davit.test;
+
+import io.davit.operator.runtime.status.Problem;
+import io.fabric8.kubernetes.api.model.Event;
+import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.StringJoiner;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Collects diagnostics for a failed test: the object's state, other objects that are not ready, and recent Events. */
+final class FailureDiagnostics {
+
+    private static final int EVENTS = 5;
+    private static final int NAMES = 10;
+    private static final int ACCOUNTS = 3;
+    private static final int LINES = 60;
+
+    private final TestRun run;
+    private final ObjectAccess objects;
+
+    FailureDiagnostics(TestRun run) {
+        this.run = run;
+        this.objects = run.objects();
+    }
+
+    /** Returns the lines to append to a failure message. */
+    String about(ObjectRef objectRef) {
+        StringJoiner found = new StringJoiner("\n", "\n", "").setEmptyValue("");
+        try {
+            GenericKubernetesResource object = objects.at(objectRef).get();
+            found.add(object == null ? others(objectRef) : yaml(object));
+            List<ObjectRef> explained =
+                    run.operators().explain(objectRef).isPresent() ? List.of(objectRef) : resources();
+            accounts(explained).forEach(found::add);
+            notReady(objectRef, explained).ifPresent(found::add);
+            events(objectRef.namespace()).ifPresent(found::add);
+        } catch (KubernetesClientException e) {
+            found.add("the cluster could not be queried either: " + e.getMessage());
+        }
+        return found.toString();
+    }
+
+    /** Lists the existing objects of a kind. */
+    String others(ObjectRef objectRef) {
+        List<String> names =
+                objects.all(objectRef.apiVersion(), objectRef.kind(), objectRef.namespace()).list().getItems().stream()
+                        .map(each -> each.getMetadata().getName())
+                        .sorted()
+                        .toList();
+        String where = objectRef.namespace() == null ? "" : " in namespace " + objectRef.namespace();
+        if (names.isEmpty()) {
+            return "There is no " + objectRef.kind() + where;
+        }
+        String more = names.size() > NAMES ? " and " + (names.size() - NAMES) + " more" : "";
+        return "Existing " + objectRef.kind() + " objects" + where + ": "
+                + names.stream().limit(NAMES).collect(Collectors.joining(", ")) + more;
+    }
+
+    /** Describes the operators' last actions, for the message that they are still busy. */
+    String ofOperators() {
+        return accounts(resources()).map(account -> "\n" + account).collect(Collectors.joining());
+    }
+
+    /** Returns the first of the test's resources that is in a write loop. */
+    Optional<String> fight() {
+        return run.applied().all().stream()
+                .flatMap(resource -> run.operators().explain(resource).stream())
+                .flatMap(last -> last.waitingFor().stream())
+                .filter(problem -> problem.reason().equals("WriteLoop"))
+                .map(Problem::message)
+                .findFirst();
+    }
+
+    private Stream<String> accounts(List<ObjectRef> resources) {
+        return Stream.concat(
+                run.operators().problem().map(problem -> "The operators have not started: " + problem).stream(),
+                resources.stream()
+                        .flatMap(resource -> run.operators().explain(resource).stream())
+                        .map(ExplanationFormat::of));
+    }
+
+    /** The operators' resources that the test applied last. */
+    private List<ObjectRef> resources() {
+        return run.applied().all().reversed().stream()
+                .filter(each -> run.operators().explain(each).isPresent())
+                .limit(ACCOUNTS)
+                .toList();
+    }
+
+    private Optional<String> notReady(ObjectRef except, List<ObjectRef> explained) {
+        String all = run.applied().all().stream()
+                .filter(objectRef -> !objectRef.equals(except) && !explained.contains(objectRef))
+                .flatMap(objectRef -> Optional.ofNullable(objects.at(objectRef).get()).stream())
+                .flatMap(object -> ReadyCondition.of(object).stream()
+                        .filter(ready -> !ready.isTrue())
+                        .map(ready -> "\n  " + ObjectRef.of(object) + ": " + ready))
+                .collect(Collectors.joining());
+        return all.isEmpty() ? Optional.empty() : Optional.of("Also not ready:" + all);
+    }
+
+    private Optional<String> events(@Nullable String namespace) {
+        var all = namespace == null
+                ? objects.client().v1().events().inAnyNamespace()
+                : objects.client().v1().events().inNamespace(namespace);
+        String last = all.list().getItems().stream()
+                .sorted(Comparator.comparing(FailureDiagnostics::time).reversed())
+                .limit(EVENTS)
+                .map(each -> "\n  %s %s %s %s: %s"
+                        .formatted(
+                                each.getType(),
+                                each.getInvolvedObject().getKind(),
+                                each.getInvolvedObject().getName(),
+                                each.getReason(),
+                                each.getMessage()))
+                .collect(Collectors.joining());
+        return last.isEmpty() ? Optional.empty() : Optional.of("Last Events:" + last);
+    }
+
+    private static String time(Event event) {
+        return Objects.requireNonNullElse(
+                event.getLastTimestamp(), event.getMetadata().getCreationTimestamp());
+    }
+
+    private String yaml(GenericKubernetesResource object) {
+        object.getMetadata().setManagedFields(null);
+        if (object.getKind().equals("Secret")) {
+            object.getAdditionalProperties().computeIfPresent("data", (name, data) -> ((Map<?, ?>) data).keySet());
+        }
+        List<String> lines = objects.serialization().asYaml(object).lines().toList();
+        String more = lines.size() > LINES ? "\n…" : "";
+        return lines.stream().limit(LINES).collect(Collectors.joining("\n")) + more;
+    }
+}

@@ -1,0 +1,16 @@
+package io.davit.test;
+
+import java.util.List;
+
+/** Thrown if the API server denied an operator's request. */
+final class MissingPermissionsError extends AssertionError {
+
+    private static final long serialVersionUID = 1;
+
+    /**
+     * @param refusals one message per denial
+     */
+    MissingPermissionsError(List<String> refusals) {
+        super("the operators lack permissions:\n  " + String.join("\n  ", refusals));
+    }
+}

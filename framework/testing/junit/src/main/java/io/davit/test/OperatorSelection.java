@@ -1,0 +1,54 @@
+package io.davit.test;
+
+import io.davit.operator.Operator;
+import io.davit.operator.Webhook;
+import io.javaoperatorsdk.operator.api.reconciler.Reconciler;
+import java.util.ArrayList;
+import java.util.List;
+import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.beans.factory.support.BeanDefinitionRegistry;
+import org.springframework.core.annotation.AnnotatedElementUtils;
+
+/**
+ * Removes all operator and webhook beans except the selected ones.
+ *
+ * @param chosen empty for all
+ */
+record OperatorSelection(List<Class<?>> chosen) implements BeanFactoryPostProcessor {
+
+    @Override
+    public void postProcessBeanFactory(ConfigurableListableBeanFactory beans) {
+        if (chosen.isEmpty()) {
+            return;
+        }
+        List<Class<?>> missing = new ArrayList<>(chosen);
+        List<String> others = new ArrayList<>();
+        for (String name : beans.getBeanDefinitionNames()) {
+            Class<?> type = beans.getType(name, false);
+            if (type != null && isOperator(type)) {
+                if (chosen.stream().anyMatch(each -> each.isAssignableFrom(type))) {
+                    missing.removeIf(each -> each.isAssignableFrom(type));
+                } else {
+                    others.add(name);
+                }
+            }
+        }
+        if (!missing.isEmpty()) {
+            throw new IllegalStateException(
+                    "@OperatorTest names %s, but the application has no such operator; it has %s"
+                            .formatted(simpleNames(missing), others));
+        }
+        others.forEach(((BeanDefinitionRegistry) beans)::removeBeanDefinition);
+    }
+
+    private static boolean isOperator(Class<?> type) {
+        return AnnotatedElementUtils.hasAnnotation(type, Operator.class)
+                || AnnotatedElementUtils.hasAnnotation(type, Webhook.class)
+                || Reconciler.class.isAssignableFrom(type);
+    }
+
+    private static List<String> simpleNames(List<Class<?>> types) {
+        return types.stream().map(Class::getSimpleName).toList();
+    }
+}

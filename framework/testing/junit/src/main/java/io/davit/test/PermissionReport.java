@@ -1,0 +1,104 @@
+package io.davit.test;
+
+import io.davit.generator.rbac.Permission;
+import io.davit.generator.rbac.PermissionsFile;
+import io.davit.generator.rbac.RecordedPermissions;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+
+/**
+ * Aggregates the use of declared permissions over all tests in this JVM, since one class may need what another does
+ * not.
+ */
+final class PermissionReport {
+
+    private static final Logger LOG = LoggerFactory.getLogger(PermissionReport.class);
+
+    private final boolean finds = TestSettings.findsRights();
+    private final List<TestedPermissions> tested = new ArrayList<>();
+
+    /** Returns the permissions for the next test class. */
+    synchronized TestedPermissions begin(ConfigurableListableBeanFactory beans, String watched) {
+        RecordedPermissions found = finds ? RecordedPermissions.NONE : PermissionsFile.read(PermissionsFile.USUAL);
+        TestedPermissions rights = TestedPermissions.of(beans, watched, found);
+        tested.add(rights);
+        return rights;
+    }
+
+    /** Returns whether tests are recording permissions, in which case operators have full access. */
+    boolean finds() {
+        return finds;
+    }
+
+    /** Called after the last test. */
+    synchronized void end() {
+        if (finds) {
+            update();
+        } else {
+            log();
+        }
+    }
+
+    /** Logs the unused permissions, one line per class. */
+    private void log() {
+        Map<String, List<String>> unused = new LinkedHashMap<>();
+        unused().forEach(permission -> unused.computeIfAbsent(
+                        String.join("; ", permission.reasons()), any -> new ArrayList<>())
+                .add(describe(permission)));
+        unused.forEach((reason, rights) ->
+                LOG.info("{}: no test needed permission to {}", reason, String.join(", or to ", rights)));
+    }
+
+    /** Returns a description such as {@code get pods/log}. */
+    static String describe(Permission permission) {
+        return String.join(", ", permission.verbs()) + " " + permission.resource();
+    }
+
+    /** Updates the permissions file that authors commit. */
+    private void update() {
+        RecordedPermissions before = PermissionsFile.read(PermissionsFile.USUAL);
+        RecordedPermissions after =
+                before.after(all(TestedPermissions::told), unused(), all(TestedPermissions::beyond));
+        if (!after.equals(before)) {
+            PermissionsFile.write(PermissionsFile.USUAL, after);
+            LOG.info("Updated {} with the permissions that the tests recorded", PermissionsFile.USUAL);
+        }
+    }
+
+    /** Returns the {@code @RbacRule} permissions that no test class used. */
+    private List<Permission> unused() {
+        Map<Permission, Set<String>> used = new LinkedHashMap<>();
+        for (TestedPermissions each : tested) {
+            List<Permission> unused = each.unused();
+            each.granted().stream().filter(Permission::isWritten).forEach(permission -> {
+                Set<String> verbs = unused.stream()
+                        .filter(permission::isSameRule)
+                        .flatMap(it -> it.verbs().stream())
+                        .collect(Collectors.toSet());
+                used.merge(
+                        permission,
+                        Set.copyOf(permission.without(verbs).verbs()),
+                        (one, other) ->
+                                Stream.concat(one.stream(), other.stream()).collect(Collectors.toSet()));
+            });
+        }
+        return used.entrySet().stream()
+                .map(each -> each.getKey().without(each.getValue()))
+                .filter(permission -> !permission.verbs().isEmpty())
+                .toList();
+    }
+
+    private List<Permission> all(Function<TestedPermissions, Collection<Permission>> what) {
+        return tested.stream().flatMap(each -> what.apply(each).stream()).toList();
+    }
+}

@@ -1,0 +1,122 @@
+package io.davit.test;
+
+import io.davit.test.OperatorProcess.Surroundings;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.beans.factory.support.BeanDefinitionRegistry;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.test.context.MergedContextConfiguration;
+import org.springframework.test.context.SmartContextLoader;
+
+/**
+ * An application context that is prepared in advance. Most of the startup time goes into finding bean definitions,
+ * which happens in the background. No bean is created until {@link #start}.
+ */
+final class PreparedProcess implements BeanFactoryPostProcessor {
+
+    /** Makes runs sequential and so repeatable, with short delays and little logging. */
+    private static final List<String> PROPERTIES = List.of(
+            "davit.operator.max-concurrent-reconciles=1",
+            "davit.operator.shutdown-timeout=10ms",
+            "davit.operator.retry.initial-interval=5ms",
+            "davit.operator.retry.max-interval=20ms",
+            "spring.main.banner-mode=off",
+            "spring.main.log-startup-info=false");
+
+    private static final ScopedValue<PreparedProcess> STARTING = ScopedValue.newInstance();
+
+    /** Empty if the process is not needed after all. */
+    private final CompletableFuture<Optional<Surroundings>> surroundings = new CompletableFuture<>();
+
+    private final CompletableFuture<ConfigurableApplicationContext> context = new CompletableFuture<>();
+    private final Class<?> test;
+    private final ClassMetadataCache classFiles;
+
+    private PreparedProcess(Class<?> test, ClassMetadataCache classFiles) {
+        this.test = test;
+        this.classFiles = classFiles;
+    }
+
+    static PreparedProcess prepare(MergedContextConfiguration application, ClassMetadataCache classFiles) {
+        PreparedProcess next = new PreparedProcess(application.getTestClass(), classFiles);
+        Thread.ofPlatform().name("next process").daemon().start(() -> next.load(application));
+        return next;
+    }
+
+    /** Returns the instance whose context is starting in this thread, or null for a test class's context. */
+    static @Nullable PreparedProcess current() {
+        return STARTING.isBound() ? STARTING.get() : null;
+    }
+
+    ClassMetadataCache classFiles() {
+        return classFiles;
+    }
+
+    /** Creates the beans and blocks until the context has started. */
+    ConfigurableApplicationContext start(Surroundings found) {
+        surroundings.complete(Optional.of(found));
+        try {
+            return context.join();
+        } catch (CompletionException e) {
+            throw ApplicationStart.failure(
+                    test, new IllegalStateException(Objects.requireNonNullElse(e.getCause(), e)));
+        }
+    }
+
+    /** Closes the context without creating any beans. */
+    void discard() {
+        surroundings.complete(Optional.empty());
+        context.thenAccept(ConfigurableApplicationContext::close)
+                .exceptionally(failure -> null)
+                .join();
+    }
+
+    /** Waits for {@link #start}; empty after {@link #discard}. */
+    Optional<Surroundings> surroundings() {
+        return surroundings.join();
+    }
+
+    /** Called after all bean definitions are loaded and before any bean is created. */
+    @Override
+    public void postProcessBeanFactory(ConfigurableListableBeanFactory beans) {
+        BeanDefinitionRegistry definitions = (BeanDefinitionRegistry) beans;
+        surroundings()
+                .ifPresentOrElse(
+                        found -> found.register(definitions),
+                        // An empty context closes silently, whereas an aborted startup would log a warning.
+                        () -> Stream.of(beans.getBeanDefinitionNames()).forEach(definitions::removeBeanDefinition));
+    }
+
+    private void load(MergedContextConfiguration application) {
+        try {
+            context.complete((ConfigurableApplicationContext) ScopedValue.where(STARTING, this)
+                    .call(() -> ((SmartContextLoader) application.getContextLoader())
+                            .loadContext(withProperties(application))));
+        } catch (Throwable e) {
+            context.completeExceptionally(e);
+        }
+    }
+
+    private static MergedContextConfiguration withProperties(MergedContextConfiguration application) {
+        return new MergedContextConfiguration(
+                application.getTestClass(),
+                application.getLocations(),
+                application.getClasses(),
+                application.getContextInitializerClasses(),
+                application.getActiveProfiles(),
+                application.getPropertySourceDescriptors(),
+                Stream.concat(Stream.of(application.getPropertySourceProperties()), PROPERTIES.stream())
+                        .toArray(String[]::new),
+                application.getContextCustomizers(),
+                application.getContextLoader(),
+                null,
+                application.getParent());
+    }
+}

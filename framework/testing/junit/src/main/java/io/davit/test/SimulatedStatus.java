@@ -1,0 +1,195 @@
+package io.davit.test;
+
+import io.fabric8.kubernetes.api.model.ContainerStatus;
+import io.fabric8.kubernetes.api.model.ContainerStatusBuilder;
+import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaimStatusBuilder;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.PodCondition;
+import io.fabric8.kubernetes.api.model.PodConditionBuilder;
+import io.fabric8.kubernetes.api.model.PodStatusBuilder;
+import io.fabric8.kubernetes.api.model.Service;
+import io.fabric8.kubernetes.api.model.apps.DaemonSet;
+import io.fabric8.kubernetes.api.model.apps.DaemonSetStatusBuilder;
+import io.fabric8.kubernetes.api.model.apps.Deployment;
+import io.fabric8.kubernetes.api.model.apps.DeploymentStatusBuilder;
+import io.fabric8.kubernetes.api.model.apps.ReplicaSet;
+import io.fabric8.kubernetes.api.model.apps.ReplicaSetStatusBuilder;
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import io.fabric8.kubernetes.api.model.apps.StatefulSetStatusBuilder;
+import io.fabric8.kubernetes.api.model.batch.v1.Job;
+import io.fabric8.kubernetes.api.model.batch.v1.JobStatusBuilder;
+import io.fabric8.kubernetes.api.model.networking.v1.Ingress;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Builds the status that a controller sets on a healthy object. */
+final class SimulatedStatus {
+
+    /** An address from the range reserved for documentation. */
+    private static final String ADDRESS = "192.0.2.1";
+
+    private SimulatedStatus() {}
+
+    /** Returns whether the object's readiness depends on its pods, and so on a node. */
+    static boolean isOfPods(HasMetadata object) {
+        return object instanceof Deployment
+                || object instanceof StatefulSet
+                || object instanceof ReplicaSet
+                || object instanceof DaemonSet
+                || object instanceof Job
+                || object instanceof Pod;
+    }
+
+    /** @throws IllegalArgumentException for kinds that are ready as soon as they exist */
+    static Object of(HasMetadata object) {
+        long generation = object.getMetadata().getGeneration() == null
+                ? 0
+                : object.getMetadata().getGeneration();
+        return switch (object) {
+            case Deployment it -> deployment(generation, orOne(it.getSpec().getReplicas()));
+            case StatefulSet it -> statefulSet(generation, orOne(it.getSpec().getReplicas()));
+            case ReplicaSet it -> replicaSet(generation, orOne(it.getSpec().getReplicas()));
+            case DaemonSet it -> daemonSet(generation);
+            case Job it -> job(orOne(it.getSpec().getCompletions()));
+            case Pod it -> pod(it);
+            case PersistentVolumeClaim it ->
+                new PersistentVolumeClaimStatusBuilder()
+                        .withPhase("Bound")
+                        .withAccessModes(it.getSpec().getAccessModes())
+                        .withCapacity(it.getSpec().getResources().getRequests())
+                        .build();
+            case Service it -> Map.of("loadBalancer", Map.of("ingress", List.of(Map.of("ip", ADDRESS))));
+            case Ingress it -> Map.of("loadBalancer", Map.of("ingress", List.of(Map.of("ip", ADDRESS))));
+            case GenericKubernetesResource it
+            when ObjectRef.of(it).isCustom() ->
+                Map.of(
+                        "observedGeneration",
+                        generation,
+                        "conditions",
+                        List.of(Map.of(
+                                "type", "Ready",
+                                "status", "True",
+                                "reason", "Pretended",
+                                "message", "",
+                                "lastTransitionTime", now())));
+            default ->
+                throw new IllegalArgumentException(
+                        "a " + object.getKind() + " is ready as soon as it exists; there is nothing to pretend");
+        };
+    }
+
+    private static Object deployment(long generation, int replicas) {
+        return new DeploymentStatusBuilder()
+                .withObservedGeneration(generation)
+                .withReplicas(replicas)
+                .withUpdatedReplicas(replicas)
+                .withReadyReplicas(replicas)
+                .withAvailableReplicas(replicas)
+                .addNewCondition()
+                .withType("Available")
+                .withStatus("True")
+                .withReason("MinimumReplicasAvailable")
+                .endCondition()
+                .addNewCondition()
+                .withType("Progressing")
+                .withStatus("True")
+                .withReason("NewReplicaSetAvailable")
+                .endCondition()
+                .build();
+    }
+
+    private static Object statefulSet(long generation, int replicas) {
+        return new StatefulSetStatusBuilder()
+                .withObservedGeneration(generation)
+                .withReplicas(replicas)
+                .withCurrentReplicas(replicas)
+                .withUpdatedReplicas(replicas)
+                .withReadyReplicas(replicas)
+                .withAvailableReplicas(replicas)
+                .build();
+    }
+
+    private static Object replicaSet(long generation, int replicas) {
+        return new ReplicaSetStatusBuilder()
+                .withObservedGeneration(generation)
+                .withReplicas(replicas)
+                .withFullyLabeledReplicas(replicas)
+                .withReadyReplicas(replicas)
+                .withAvailableReplicas(replicas)
+                .build();
+    }
+
+    /** Returns the status of a DaemonSet on a single-node cluster. */
+    private static Object daemonSet(long generation) {
+        return new DaemonSetStatusBuilder()
+                .withObservedGeneration(generation)
+                .withDesiredNumberScheduled(1)
+                .withCurrentNumberScheduled(1)
+                .withUpdatedNumberScheduled(1)
+                .withNumberReady(1)
+                .withNumberAvailable(1)
+                .withNumberMisscheduled(0)
+                .build();
+    }
+
+    private static Object job(int completions) {
+        return new JobStatusBuilder()
+                .withStartTime(now())
+                .withCompletionTime(now())
+                .withSucceeded(completions)
+                .addNewCondition()
+                .withType("SuccessCriteriaMet")
+                .withStatus("True")
+                .endCondition()
+                .addNewCondition()
+                .withType("Complete")
+                .withStatus("True")
+                .withLastTransitionTime(now())
+                .endCondition()
+                .build();
+    }
+
+    private static Object pod(Pod pod) {
+        List<PodCondition> conditions = Stream.of("PodScheduled", "Initialized", "ContainersReady", "Ready")
+                .map(type -> new PodConditionBuilder()
+                        .withType(type)
+                        .withStatus("True")
+                        .withLastTransitionTime(now())
+                        .build())
+                .toList();
+        List<ContainerStatus> containers = pod.getSpec().getContainers().stream()
+                .map(container -> new ContainerStatusBuilder()
+                        .withName(container.getName())
+                        .withImage(container.getImage())
+                        .withImageID("")
+                        .withReady(true)
+                        .withStarted(true)
+                        .withRestartCount(0)
+                        .withNewState()
+                        .withNewRunning(now())
+                        .endState()
+                        .build())
+                .toList();
+        return new PodStatusBuilder()
+                .withPhase("Running")
+                .withStartTime(now())
+                .withConditions(conditions)
+                .withContainerStatuses(containers)
+                .build();
+    }
+
+    private static int orOne(@Nullable Integer count) {
+        return count == null ? 1 : count;
+    }
+
+    private static String now() {
+        return Instant.now().truncatedTo(ChronoUnit.SECONDS).toString();
+    }
+}

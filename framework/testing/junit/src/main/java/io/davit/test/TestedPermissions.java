@@ -1,0 +1,199 @@
+package io.davit.test;
+
+import io.davit.generator.build.RunningOperatorPermissions;
+import io.davit.generator.rbac.Permission;
+import io.davit.generator.rbac.PermissionAdvice;
+import io.davit.generator.rbac.PermissionScope;
+import io.davit.generator.rbac.RecordedPermissions;
+import io.davit.operator.Operator;
+import io.davit.operator.RbacRule;
+import io.davit.rbac.Action;
+import io.davit.rbac.Rule;
+import io.davit.rbac.usage.HeldRule;
+import io.fabric8.kubernetes.client.http.Interceptor;
+import io.javaoperatorsdk.operator.api.reconciler.Reconciler;
+import java.security.CodeSource;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.util.ClassUtils;
+
+/** The permissions of a test class's operators, and how requests used them. */
+final class TestedPermissions {
+
+    private static final Logger LOG = LoggerFactory.getLogger(TestedPermissions.class);
+
+    /** The API server checks these during admission; no request has them as its verb. */
+    private static final Set<String> CHECKED_IN_ADMISSION =
+            Set.of("bind", "escalate", "impersonate", "approve", "sign", "attest");
+
+    private static final String WEBHOOKS = "io.davit.webhook.boot.WebhookAutoConfiguration";
+
+    /** Outside a pod, the application itself creates the objects that its chart would provide. */
+    private static final List<Permission> REGISTRATION = List.of(
+            registering(
+                    "admissionregistration.k8s.io",
+                    "mutatingwebhookconfigurations",
+                    "get",
+                    "create",
+                    "patch",
+                    "delete"),
+            registering(
+                    "admissionregistration.k8s.io",
+                    "validatingwebhookconfigurations",
+                    "get",
+                    "create",
+                    "patch",
+                    "delete"),
+            registering("apiextensions.k8s.io", "customresourcedefinitions", "get", "patch"),
+            registering("coordination.k8s.io", "leases", "create"));
+
+    private final String namespace;
+    private final List<Class<?>> classes;
+    private final List<Permission> told;
+    private final List<Permission> granted;
+    private final Map<HeldRule, Permission> held = new HashMap<>();
+    private final AccountRequests requests;
+    private volatile boolean seesOnlyRequests;
+
+    private TestedPermissions(String namespace, List<Class<?>> classes, RecordedPermissions found) {
+        this.namespace = namespace;
+        this.classes = classes;
+        this.told = RunningOperatorPermissions.of(classes);
+        this.granted = found.applyTo(told);
+        granted.forEach(permission -> held.put(held(permission), permission));
+        this.requests = new AccountRequests(
+                namespace, forAccount().stream().map(this::held).toList());
+    }
+
+    /**
+     * Computes the permissions of an application.
+     *
+     * @param watched the only namespace that the operators watch
+     * @param found the permissions recorded by earlier tests, which the chart follows
+     */
+    static TestedPermissions of(ConfigurableListableBeanFactory beans, String watched, RecordedPermissions found) {
+        List<Class<?>> classes = new ArrayList<>();
+        for (String name : beans.getBeanDefinitionNames()) {
+            Class<?> type = beans.getType(name, false);
+            if (type != null && needsRights(ClassUtils.getUserClass(type))) {
+                classes.add(ClassUtils.getUserClass(type));
+            }
+        }
+        return new TestedPermissions(watched, classes, found);
+    }
+
+    private static boolean needsRights(Class<?> type) {
+        return type.isAnnotationPresent(Operator.class)
+                || type.getAnnotationsByType(RbacRule.class).length > 0
+                || Reconciler.class.isAssignableFrom(type);
+    }
+
+    private HeldRule held(Permission permission) {
+        return new HeldRule(
+                new Rule(
+                        permission.verbs(),
+                        List.of(permission.group()),
+                        List.of(permission.resource()),
+                        permission.names(),
+                        List.of()),
+                permission.scope() == PermissionScope.WATCHED ? namespace : "",
+                String.join("; ", permission.reasons()));
+    }
+
+    /** Returns the permissions that the chart would grant, unmerged. */
+    List<Permission> granted() {
+        return granted;
+    }
+
+    /** Returns the granted permissions plus those that the chart's templates add for webhooks. */
+    List<Permission> forAccount() {
+        return granted.isEmpty() || !ClassUtils.isPresent(WEBHOOKS, TestedPermissions.class.getClassLoader())
+                ? granted
+                : Stream.concat(granted.stream(), REGISTRATION.stream()).toList();
+    }
+
+    private static Permission registering(String group, String resource, String... verbs) {
+        return new Permission(PermissionScope.CLUSTER, group, resource, List.of(), List.of(verbs), Set.of("webhooks"));
+    }
+
+    /** Returns the permissions that the classes declare, unmerged. */
+    List<Permission> told() {
+        return told;
+    }
+
+    AccountRequests requests() {
+        return requests;
+    }
+
+    /**
+     * Returns the interceptor that observes the operators' requests.
+     *
+     * @param test the test class, whose own requests are recognized too
+     * @param base the path prefix of the API server's URL
+     * @param decides whether this is the only source of authorization results
+     */
+    Interceptor observer(Class<?> test, String base, boolean decides) {
+        seesOnlyRequests = decides;
+        Set<CodeSource> homes = Stream.concat(Stream.of(test), classes.stream())
+                .flatMap(type -> home(type).stream())
+                .collect(Collectors.toSet());
+        return new ObservedRequests(
+                requests, base, type -> home(type).filter(homes::contains).isPresent(), decides);
+    }
+
+    private static Optional<CodeSource> home(Class<?> type) {
+        return Optional.ofNullable(type.getProtectionDomain().getCodeSource());
+    }
+
+    /** Returns a message for each request denied since the last call, with the rule that would allow it. */
+    List<String> refusals() {
+        return DeniedRequests.describe(requests, () -> PermissionAdvice.in(classes), namespace);
+    }
+
+    /** Returns the granted permissions that no request has used. */
+    List<Permission> unused() {
+        Map<Boolean, List<Permission>> byUnknown = requests.unused().stream()
+                .flatMap(each ->
+                        Stream.ofNullable(held.get(each.held())).map(permission -> permission.only(each.verbs())))
+                .collect(Collectors.partitioningBy(permission -> seesOnlyRequests && isCheckedInAdmission(permission)));
+        List<Permission> unknown = byUnknown.getOrDefault(true, List.of());
+        if (!unknown.isEmpty()) {
+            LOG.info(
+                    "This cluster does not report whether these permissions were needed, so they count as used: {}",
+                    unknown.stream().map(PermissionReport::describe).toList());
+        }
+        return byUnknown.getOrDefault(false, List.of());
+    }
+
+    private static boolean isCheckedInAdmission(Permission permission) {
+        return permission.resource().endsWith("/finalizers")
+                || !Collections.disjoint(permission.verbs(), CHECKED_IN_ADMISSION);
+    }
+
+    /** Returns the permissions that requests needed but were not granted. */
+    List<Permission> beyond() {
+        return requests.beyond().stream().map(this::right).toList();
+    }
+
+    private Permission right(Action.OnResource action) {
+        PermissionAdvice.Caller by = requests.callerOf(action);
+        String name = DeniedRequests.onlyFor(action);
+        return new Permission(
+                action.namespace().equals(namespace) ? PermissionScope.WATCHED : PermissionScope.CLUSTER,
+                action.group(),
+                action.subresource().isEmpty() ? action.resource() : action.resource() + "/" + action.subresource(),
+                name.isEmpty() ? List.of() : List.of(name),
+                List.of(action.verb()),
+                Set.of(by == null ? "requests of tests" : by.code()));
+    }
+}

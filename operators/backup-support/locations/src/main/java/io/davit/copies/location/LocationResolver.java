@@ -1,0 +1,193 @@
+package io.davit.copies.location;
+
+import io.davit.copies.BackupException;
+import io.davit.crds.backup.Backup;
+import io.davit.crds.backup.BackupLocation;
+import io.davit.crds.backup.Restore;
+import io.davit.operator.Resources;
+import io.davit.operator.Waiting;
+import io.davit.operator.runtime.api.ApiClient;
+import io.davit.operator.runtime.api.Kind;
+import io.davit.operator.runtime.event.EventRecorder;
+import io.davit.repository.Repository;
+import io.davit.repository.blobstore.BlobStore;
+import io.davit.repository.blobstore.ReadOnlyBlobStore;
+import io.davit.repository.blobstore.S3BlobStore;
+import io.davit.repository.blobstore.S3Bucket;
+import io.davit.repository.crypto.KeyEncryptionKey;
+import io.davit.repository.error.RepositoryException;
+import io.fabric8.kubernetes.api.model.LocalObjectReference;
+import io.fabric8.kubernetes.api.model.Secret;
+import java.net.URI;
+import java.net.URISyntaxException;
+import java.nio.file.Path;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** Opens the repositories of backup locations. */
+public final class LocationResolver {
+
+    private static final Kind<BackupLocation> LOCATIONS = Kind.of(BackupLocation.class);
+
+    private final ApiClient api;
+    private final EncryptionKeys keys;
+    private final ClusterIdentity identity;
+    private final DefaultLocation defaultLocation;
+    private final String namespace;
+    private final Function<Path, BlobStore> directories;
+    private final InstantSource clock;
+
+    /**
+     * @param namespace the operator's namespace
+     * @param directories opens a directory as a blob store
+     */
+    public LocationResolver(
+            ApiClient api,
+            EventRecorder events,
+            DefaultLocation defaultLocation,
+            String namespace,
+            Function<Path, BlobStore> directories,
+            InstantSource clock) {
+        this.api = api;
+        this.keys = new EncryptionKeys(api, events);
+        this.identity = new ClusterIdentity(api, namespace);
+        this.defaultLocation = defaultLocation;
+        this.namespace = namespace;
+        this.directories = directories;
+        this.clock = clock;
+    }
+
+    public Repository open(Backup backup) {
+        return open(backup.getMetadata().getNamespace(), backup.getSpec().locationRef());
+    }
+
+    public Repository open(Restore restore) {
+        return open(restore.getMetadata().getNamespace(), restore.getSpec().locationRef());
+    }
+
+    /** Checks that the location can be opened and, unless it is read-only, written, and checks it for corruption. */
+    public BackupLocation.Status check(BackupLocation location) {
+        BlobStore blobStore = place(location);
+        try (Repository repository = open(location, blobStore)) {
+            if (!repository.isReadOnly()) {
+                String probe = "probe/" + UUID.randomUUID();
+                blobStore.create(probe, new byte[1]);
+                blobStore.delete(probe);
+            }
+            List<RepositoryException> problems = repository.problems();
+            if (!problems.isEmpty()) {
+                throw problems.getFirst();
+            }
+            return new BackupLocation.Status(
+                    repository.storedBytes(), repository.runs().size());
+        }
+    }
+
+    /** Returns the named location. A missing one is a retryable failure, because it may not have been created yet. */
+    public BackupLocation find(String where, LocalObjectReference reference) {
+        return api.get(LOCATIONS, where, reference.getName())
+                .orElseThrow(() -> new Waiting(
+                        "Missing", "BackupLocation %s/%s does not exist".formatted(where, reference.getName())));
+    }
+
+    /**
+     * Opens a location that is referenced from a namespace.
+     *
+     * @param reference null for the operator's default location
+     */
+    public Repository open(String where, @Nullable LocalObjectReference reference) {
+        if (reference != null) {
+            BackupLocation location = find(where, reference);
+            return open(location, place(location));
+        }
+        Path own = defaultLocation.own();
+        Path keyFile = defaultLocation.keyFile();
+        KeyEncryptionKey key = keyFile == null ? keys.own(namespace, null) : EncryptionKeys.of(keyFile);
+        return Repository.open(directories.apply(own), key, clock).usedBy(identity::identify);
+    }
+
+    /**
+     * Returns a Secret that a location references. A missing one is a retryable failure, because it may not have been
+     * created yet.
+     */
+    public Secret secret(BackupLocation location, LocalObjectReference reference) {
+        return keys.secret(location.getMetadata().getNamespace(), reference);
+    }
+
+    static boolean isReadOnly(BackupLocation location) {
+        return Boolean.TRUE.equals(location.getSpec().readOnly());
+    }
+
+    private Repository open(BackupLocation location, BlobStore blobStore) {
+        KeyEncryptionKey key = keys.of(location);
+        if (!isReadOnly(location)) {
+            return Repository.open(blobStore, key, clock).usedBy(identity::identify);
+        }
+        String message = "BackupLocation %s is read-only: use another location, or remove spec.readOnly"
+                .formatted(Resources.name(location));
+        return Repository.openExisting(new ReadOnlyBlobStore(blobStore, message), key, clock)
+                .usedBy(identity::identify);
+    }
+
+    private BlobStore place(BackupLocation location) {
+        BackupLocation.Spec spec = location.getSpec();
+        if (spec.directory() != null) {
+            return directories.apply(defaultLocation.of(
+                    location.getMetadata().getNamespace(), spec.directory().path()));
+        }
+        if (spec.s3() != null) {
+            return s3(location, spec.s3());
+        }
+        throw new BackupException(
+                "NoCopies",
+                "BackupLocation %s is a Git repository, which supports only exporting objects"
+                        .formatted(Resources.name(location)));
+    }
+
+    private BlobStore s3(BackupLocation location, BackupLocation.S3 settings) {
+        S3Bucket bucket = S3Bucket.named(settings.bucket());
+        if (settings.prefix() != null) {
+            bucket = bucket.withPrefix(settings.prefix());
+        }
+        if (settings.endpoint() != null) {
+            bucket = bucket.withEndpoint(endpoint(settings.endpoint()));
+        }
+        if (settings.region() != null) {
+            bucket = bucket.withRegion(settings.region());
+        }
+        if (settings.caBundle() != null) {
+            bucket = bucket.withCaBundle(settings.caBundle());
+        }
+        if (settings.secretRef() != null) {
+            Secret secret = secret(location, settings.secretRef());
+            bucket = bucket.withCredentials(new S3Bucket.Credentials(
+                    Resources.text(secret, "accessKeyId"),
+                    Resources.text(secret, "secretAccessKey"),
+                    Optional.of("sessionToken")
+                            .filter(secret.getData()::containsKey)
+                            .map(key -> Resources.text(secret, key).strip())));
+        }
+        if (settings.forcePathStyle() != null) {
+            bucket = bucket.withPathStyle(settings.forcePathStyle());
+        }
+        return new S3BlobStore(bucket);
+    }
+
+    private static URI endpoint(String text) {
+        try {
+            URI uri = new URI(text);
+            if (uri.getHost() != null
+                    && uri.getUserInfo() == null
+                    && ("https".equals(uri.getScheme()) || "http".equals(uri.getScheme()))) {
+                return uri;
+            }
+        } catch (URISyntaxException e) {
+            // reported below
+        }
+        throw new BackupException("InvalidUrl", "spec.s3.endpoint must be a URL such as https://s3.example.com");
+    }
+}

@@ -1,0 +1,195 @@
+package io.davit.repository;
+
+import io.davit.repository.blobstore.BlobStore;
+import io.davit.repository.blobstore.BlobStore.BlobInfo;
+import io.davit.repository.chunk.Chunker;
+import io.davit.repository.crypto.DerivedKeys;
+import io.davit.repository.crypto.EncryptedDocuments;
+import io.davit.repository.error.RepositoryException;
+import io.davit.repository.error.RepositoryException.Reason;
+import io.davit.repository.gc.UnreferencedPacks;
+import io.davit.repository.index.IndexReader;
+import io.davit.repository.pack.BlockReader;
+import io.davit.repository.pack.ChunkIndex;
+import io.davit.repository.pack.PackId;
+import io.davit.repository.pack.PackUsage;
+import io.davit.repository.pack.PackWriter;
+import io.davit.repository.run.DefaultRunWriter;
+import io.davit.repository.run.IntegrityCheck;
+import io.davit.repository.run.Manifest;
+import io.davit.repository.run.Origin;
+import io.davit.repository.run.Run;
+import io.davit.repository.run.RunCatalog;
+import io.davit.repository.run.RunId;
+import io.davit.repository.run.RunSlot;
+import io.davit.repository.run.RunSlotNames;
+import io.davit.repository.run.RunWriter;
+import io.davit.repository.run.WriterMarker;
+import io.davit.repository.transfer.HeapBudget;
+import java.time.InstantSource;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ThreadLocalRandom;
+import org.jspecify.annotations.Nullable;
+
+/** Begins a run: finds out what is known already, in the order that {@code Collection} relies on. */
+final class RunInitializer {
+
+    /**
+     * The size limit of the deduplication index, at about 64 bytes per chunk. Chunks beyond the limit are stored again.
+     */
+    private static final int MOST_KNOWN = HeapBudget.items(6, 64, 4_000_000);
+
+    private final BlobStore blobStore;
+    private final DerivedKeys derivedKeys;
+    private final EncryptedDocuments documents;
+    private final RunCatalog catalog;
+    private final RunSlotNames names;
+    private final InstantSource clock;
+
+    RunInitializer(
+            BlobStore blobStore,
+            DerivedKeys derivedKeys,
+            EncryptedDocuments documents,
+            RunCatalog catalog,
+            RunSlotNames names,
+            InstantSource clock) {
+        this.blobStore = blobStore;
+        this.derivedKeys = derivedKeys;
+        this.documents = documents;
+        this.catalog = catalog;
+        this.names = names;
+        this.clock = clock;
+    }
+
+    RunWriter begin(RunId id, Optional<Origin> origin) {
+        Optional<RunId> qualified = origin.map(each -> id.qualified(each.cluster()));
+        qualified.ifPresent(each -> fence(each, null, origin));
+        return tryToBegin(id, origin)
+                .or(() -> qualified.flatMap(each -> tryToBegin(each, origin)))
+                .orElseThrow(() -> exists(id));
+    }
+
+    /** Returns empty if another cluster has written, or is writing, a run with this ID. */
+    private Optional<RunWriter> tryToBegin(RunId id, Optional<Origin> origin) {
+        long writer = ThreadLocalRandom.current().nextLong();
+        RunSlot slot = names.of(id, writer);
+        WriterMarker mark = WriterMarker.leave(blobStore, slot, pseudonym(origin), clock);
+        try {
+            if (!fence(id, slot, origin)) {
+                WriterMarker.remove(blobStore, slot);
+                return Optional.empty();
+            }
+            ChunkIndex known = new ChunkIndex();
+            Map<PackId, PackUsage> packs = find(id, known);
+            PackWriter packWriter = new PackWriter(blobStore, derivedKeys, writer, known, packs);
+            return Optional.of(new DefaultRunWriter(
+                    blobStore, documents, clock, id, origin, slot, mark, new Chunker(derivedKeys), packWriter));
+        } catch (RuntimeException e) {
+            WriterMarker.remove(blobStore, slot);
+            throw e;
+        }
+    }
+
+    private String pseudonym(Optional<Origin> origin) {
+        return origin.map(each -> derivedKeys.pseudonym("cluster " + each.cluster(), Long.BYTES))
+                .orElse("");
+    }
+
+    /**
+     * Prevents this cluster's earlier writers of the run, which may only be slow, from committing it.
+     *
+     * @return false if another cluster uses the ID
+     */
+    private boolean fence(RunId id, @Nullable RunSlot own, Optional<Origin> origin) {
+        boolean free = true;
+        for (BlobInfo mark : blobStore.list(RunSlot.MARKS + names.of(id))) {
+            RunSlot other = RunSlot.of(mark.name());
+            if (other.equals(own)) {
+                continue;
+            }
+            if (WriterMarker.isOfAnotherCluster(blobStore, other, pseudonym(origin))) {
+                free = false;
+            } else if (blobStore.create(other.manifest(), RunSlot.GIVEN_UP)) {
+                WriterMarker.remove(blobStore, other);
+            }
+        }
+        if (catalog.slots(names.of(id)).isEmpty()) {
+            return free;
+        }
+        boolean foreign = origin.isPresent()
+                && catalog.list(names.of(id)).readable().stream()
+                        .flatMap(run -> run.cluster().stream())
+                        .anyMatch(cluster -> !cluster.equals(origin.get().cluster()));
+        if (!foreign) {
+            throw exists(id);
+        }
+        return false;
+    }
+
+    private static RepositoryException exists(RunId id) {
+        return new RepositoryException(
+                Reason.Exists, "run " + id + " already exists in the location; choose another name");
+    }
+
+    /**
+     * Indexes the chunks of the newest run in each of the owner's series. Deduplicating against other owners would
+     * reveal their contents.
+     */
+    private Map<PackId, PackUsage> find(RunId id, ChunkIndex known) {
+        Map<String, Long> good = goodPacks();
+        Map<PackId, PackUsage> packs = new HashMap<>();
+        Set<String> series = new HashSet<>();
+        for (Run run : catalog.list(names.ofOwner(id.series())).runs()) {
+            if (known.size() < MOST_KNOWN && series.add(run.id().series())) {
+                learn(run.id(), good, known, packs);
+            }
+        }
+        return packs;
+    }
+
+    /** Returns the sizes of the packs that new runs may reuse. Must be called before any manifest is read. */
+    private Map<String, Long> goodPacks() {
+        Set<String> condemned = new HashSet<>();
+        for (UnreferencedPacks each :
+                UnreferencedPacks.all(blobStore, documents).values()) {
+            if (each.isUnknown()) {
+                return Map.of();
+            }
+            condemned.addAll(each.packs());
+        }
+        Map<String, Long> good = IntegrityCheck.sizes(blobStore);
+        good.keySet().removeAll(condemned);
+        blobStore.list(BlockReader.DAMAGED).forEach(file -> good.remove(BlockReader.damagedPack(file.name())));
+        return good;
+    }
+
+    /** Indexes the chunks of one run. A corrupt run is skipped, so that it does not prevent a new one. */
+    private void learn(RunId run, Map<String, Long> good, ChunkIndex known, Map<PackId, PackUsage> packs) {
+        try {
+            for (RunSlot slot : catalog.slots(names.of(run))) {
+                Manifest manifest = catalog.manifest(slot);
+                Map<PackId, PackUsage> fit = new HashMap<>(manifest.packs());
+                fit.entrySet()
+                        .removeIf(each -> !each.getValue().isWellUsed()
+                                || !Objects.equals(
+                                        good.get(each.getKey().file()),
+                                        each.getValue().stored()));
+                packs.putAll(fit);
+                new IndexReader(new BlockReader(blobStore, derivedKeys), manifest.list()).visit((hash, location) -> {
+                    if (fit.containsKey(location.pack()) && known.size() < MOST_KNOWN) {
+                        known.add(hash, location);
+                    }
+                });
+            }
+        } catch (RepositoryException e) {
+            if (e.reason() != Reason.Damaged && e.reason() != Reason.Missing) {
+                throw e;
+            }
+        }
+    }
+}

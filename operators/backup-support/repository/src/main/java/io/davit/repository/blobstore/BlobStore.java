@@ -1,0 +1,46 @@
+package io.davit.repository.blobstore;
+
+import java.util.List;
+
+/**
+ * Keeps the files of a repository. No file is ever changed.
+ *
+ * <p>What fails is a {@code RepositoryException}. Any number of threads, and of processes at the same place, may use it at once.
+ */
+public interface BlobStore extends AutoCloseable {
+
+    /** @param size in bytes */
+    record BlobInfo(String name, long size) {}
+
+    /**
+     * Creates a file atomically and durably.
+     *
+     * @param name letters, digits, dots and hyphens, with slashes between folders
+     * @return false if the file exists; it is left unchanged
+     */
+    boolean create(String name, byte[] content);
+
+    /** Reads an entire file. */
+    byte[] read(String name);
+
+    /** Reads a range of a file. Returns fewer bytes if the file ends within the range. */
+    byte[] read(String name, long from, int length);
+
+    /** Lists the files whose names start with the prefix, sorted by name. */
+    List<BlobInfo> list(String prefix);
+
+    /** Deletes a file if it exists. */
+    void delete(String name);
+
+    /** Returns the number of concurrent requests that gives the best throughput. */
+    default int requests() {
+        return 1;
+    }
+
+    @Override
+    default void close() {}
+
+    /** Returns the name of the store for messages. */
+    @Override
+    String toString();
+}

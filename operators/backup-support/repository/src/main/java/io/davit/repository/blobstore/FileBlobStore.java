@@ -1,0 +1,276 @@
+package io.davit.repository.blobstore;
+
+import io.davit.repository.error.RepositoryException;
+import io.davit.repository.error.RepositoryException.Reason;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.Channels;
+import java.nio.channels.FileChannel;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.DirectoryNotEmptyException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.FileSystemException;
+import java.nio.file.FileSystems;
+import java.nio.file.FileVisitResult;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.SimpleFileVisitor;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.nio.file.attribute.FileAttribute;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.jspecify.annotations.Nullable;
+
+/** A blob store in a directory, such as a mounted volume. Only the owner can read its files. */
+public final class FileBlobStore implements BlobStore {
+
+    private static final boolean POSIX =
+            FileSystems.getDefault().supportedFileAttributeViews().contains("posix");
+
+    /** The directory for files that are still being written. */
+    private static final String UNFINISHED = ".unfinished";
+
+    /** Directories that are not part of the repository. */
+    private static final Set<String> OTHERS = Set.of(UNFINISHED, "lost+found");
+
+    private static final int SLICE = 256 << 10;
+
+    private static final Duration LONGEST_WRITE = Duration.ofDays(1);
+
+    private final Path root;
+    private final AtomicBoolean cleaned = new AtomicBoolean();
+
+    /**
+     * @param root created on the first write if it does not exist
+     */
+    public FileBlobStore(Path root) {
+        this.root = root;
+    }
+
+    @Override
+    public boolean create(String name, byte[] content) {
+        Path target = root.resolve(name);
+        Path unfinished = root.resolve(UNFINISHED).resolve(UUID.randomUUID().toString());
+        try {
+            createDirectories(target.getParent());
+            createDirectories(unfinished.getParent());
+            try {
+                write(unfinished, content);
+                removeLeftovers(unfinished);
+                return publish(unfinished, target);
+            } finally {
+                Files.deleteIfExists(unfinished);
+            }
+        } catch (IOException e) {
+            throw failure("write", target, e);
+        }
+    }
+
+    @Override
+    public byte[] read(String name) {
+        Path file = root.resolve(name);
+        try {
+            return Files.readAllBytes(file);
+        } catch (IOException e) {
+            throw failure("read", file, e);
+        }
+    }
+
+    @Override
+    public byte[] read(String name, long from, int length) {
+        Path file = root.resolve(name);
+        try (FileChannel channel = FileChannel.open(file, StandardOpenOption.READ)) {
+            channel.position(from);
+            return Channels.newInputStream(channel).readNBytes(length);
+        } catch (IOException e) {
+            throw failure("read", file, e);
+        }
+    }
+
+    @Override
+    public List<BlobInfo> list(String prefix) {
+        Path folder = root.resolve(prefix.substring(0, prefix.lastIndexOf('/') + 1));
+        List<BlobInfo> files = new ArrayList<>();
+        try {
+            Files.walkFileTree(folder, new SimpleFileVisitor<>() {
+                @Override
+                public FileVisitResult preVisitDirectory(Path directory, BasicFileAttributes attributes) {
+                    return OTHERS.contains(nameOf(directory)) ? FileVisitResult.SKIP_SUBTREE : FileVisitResult.CONTINUE;
+                }
+
+                @Override
+                public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) {
+                    String name = nameOf(file);
+                    // NFS renames a deleted file that is still open to a hidden name.
+                    if (name.startsWith(prefix) && !name.contains("/.")) {
+                        files.add(new BlobInfo(name, attributes.size()));
+                    }
+                    return FileVisitResult.CONTINUE;
+                }
+
+                @Override
+                public FileVisitResult visitFileFailed(Path file, IOException e) throws IOException {
+                    if (e instanceof NoSuchFileException) {
+                        return FileVisitResult.CONTINUE;
+                    }
+                    throw e;
+                }
+            });
+        } catch (IOException e) {
+            throw failure("list", folder, e);
+        }
+        files.sort(Comparator.comparing(BlobInfo::name));
+        return files;
+    }
+
+    @Override
+    public void delete(String name) {
+        Path file = root.resolve(name);
+        try {
+            if (Files.deleteIfExists(file)) {
+                sync(file.getParent());
+            }
+        } catch (IOException e) {
+            throw failure("delete", file, e);
+        }
+    }
+
+    /** Allows the next file to be prepared while one is being written to disk. */
+    @Override
+    public int requests() {
+        return 2;
+    }
+
+    @Override
+    public String toString() {
+        return root.toString();
+    }
+
+    /**
+     * Deletes, once, the old temporary files of killed processes. Age is measured by the file system's clock, which may
+     * differ from the local one.
+     */
+    private void removeLeftovers(Path own) throws IOException {
+        if (cleaned.getAndSet(true)) {
+            return;
+        }
+        Instant old = Files.getLastModifiedTime(own).toInstant().minus(LONGEST_WRITE);
+        try (DirectoryStream<Path> files = Files.newDirectoryStream(own.getParent())) {
+            for (Path file : files) {
+                if (Files.getLastModifiedTime(file).toInstant().isBefore(old)) {
+                    Files.deleteIfExists(file);
+                }
+            }
+        } catch (NoSuchFileException goneAlready) {
+            cleaned.set(false);
+        }
+    }
+
+    private static void write(Path file, byte[] content) throws IOException {
+        try (FileChannel channel = FileChannel.open(
+                file, Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE), permissions("rw-------"))) {
+            // Write in slices, because the JDK copies each write into a direct buffer of the same size.
+            for (int at = 0; at < content.length; ) {
+                at += channel.write(ByteBuffer.wrap(content, at, Math.min(SLICE, content.length - at)));
+            }
+            channel.force(true);
+        }
+    }
+
+    /**
+     * Publishes a file with a hard link, which unlike a rename never replaces an existing file. If a response is lost,
+     * NFS retries the request and finds the link that it has already created.
+     */
+    static boolean publish(Path unfinished, Path target) throws IOException {
+        try {
+            Files.createLink(target, unfinished);
+        } catch (FileAlreadyExistsException e) {
+            if (!Files.isSameFile(target, unfinished)) {
+                return false;
+            }
+        } catch (UnsupportedOperationException | FileSystemException withoutLinks) {
+            if (Files.notExists(target)) {
+                Files.move(unfinished, target, StandardCopyOption.ATOMIC_MOVE);
+            } else if (!Files.isSameFile(target, unfinished)) {
+                return false;
+            }
+        }
+        sync(target.getParent());
+        return true;
+    }
+
+    private static void createDirectories(@Nullable Path directory) throws IOException {
+        if (directory == null || Files.isDirectory(directory)) {
+            return;
+        }
+        Path parent = directory.toAbsolutePath().getParent();
+        createDirectories(parent);
+        try {
+            Files.createDirectory(directory, permissions("rwx------"));
+            sync(parent);
+        } catch (FileAlreadyExistsException e) {
+            if (!Files.isDirectory(directory)) {
+                throw e;
+            }
+        }
+    }
+
+    /** Syncs a directory so that its entries survive a power failure, if the file system supports that. */
+    private static void sync(@Nullable Path directory) {
+        if (directory == null || !POSIX) {
+            return;
+        }
+        try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
+            channel.force(true);
+        } catch (IOException notSupported) {
+            // Such file systems persist directory entries on their own schedule.
+            return;
+        }
+    }
+
+    private static FileAttribute<?>[] permissions(String text) {
+        return POSIX
+                ? new FileAttribute<?>[] {PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString(text))}
+                : new FileAttribute<?>[0];
+    }
+
+    private String nameOf(Path file) {
+        return root.relativize(file).toString().replace('\\', '/');
+    }
+
+    static RepositoryException failure(String verb, Path file, IOException cause) {
+        String reason = cause instanceof FileSystemException other && other.getReason() != null
+                ? other.getReason()
+                : String.valueOf(cause.getMessage());
+        String failed = "cannot " + verb + " " + file + ": ";
+        return switch (cause) {
+            case NoSuchFileException _ -> new RepositoryException(Reason.Missing, file + " is missing", cause);
+            case AccessDeniedException _ ->
+                new RepositoryException(
+                        Reason.Denied,
+                        failed + "permission denied; make the operator's user the owner of the directory",
+                        cause);
+            case DirectoryNotEmptyException _ ->
+                new RepositoryException(Reason.Damaged, failed + "it is a directory", cause);
+            default -> {
+                String lower = reason.toLowerCase(Locale.ROOT);
+                yield lower.contains("space") || lower.contains("quota exceeded")
+                        ? new RepositoryException(
+                                Reason.NoSpace, failed + reason + "; expand the volume, or keep fewer runs", cause)
+                        : new RepositoryException(Reason.Unavailable, failed + reason, cause);
+            }
+        };
+    }
+}

@@ -1,0 +1,355 @@
+package io.davit.repository.blobstore;
+
+import io.davit.pki.Authorities;
+import io.davit.pki.Pem;
+import io.davit.repository.error.RepositoryException;
+import io.davit.repository.error.RepositoryException.Reason;
+import java.io.ByteArrayInputStream;
+import java.nio.charset.StandardCharsets;
+import java.security.GeneralSecurityException;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.Base64;
+import java.util.List;
+import java.util.function.Supplier;
+import javax.net.ssl.TrustManager;
+import org.jspecify.annotations.Nullable;
+import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
+import software.amazon.awssdk.auth.credentials.AwsCredentialsProvider;
+import software.amazon.awssdk.auth.credentials.AwsCredentialsProviderChain;
+import software.amazon.awssdk.auth.credentials.AwsSessionCredentials;
+import software.amazon.awssdk.auth.credentials.DefaultCredentialsProvider;
+import software.amazon.awssdk.auth.credentials.ProfileCredentialsProvider;
+import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
+import software.amazon.awssdk.awscore.retry.AwsRetryStrategy;
+import software.amazon.awssdk.core.checksums.RequestChecksumCalculation;
+import software.amazon.awssdk.core.checksums.ResponseChecksumValidation;
+import software.amazon.awssdk.core.exception.SdkException;
+import software.amazon.awssdk.core.sync.RequestBody;
+import software.amazon.awssdk.http.urlconnection.UrlConnectionHttpClient;
+import software.amazon.awssdk.regions.Region;
+import software.amazon.awssdk.services.s3.S3Client;
+import software.amazon.awssdk.services.s3.S3ClientBuilder;
+import software.amazon.awssdk.services.s3.model.S3Exception;
+
+/**
+ * A blob store in an S3 bucket. The server should support conditional writes, as Amazon S3 does. Otherwise, two writers
+ * that create the same object simultaneously may both succeed; that can only affect a run that is abandoned just as it
+ * commits, or a repository that two processes initialize at once.
+ */
+public final class S3BlobStore implements BlobStore {
+
+    private static final int REQUESTS = 16;
+    private static final int ATTEMPTS = 6;
+    private static final Duration LONGEST_SILENCE = Duration.ofMinutes(1);
+
+    private static final int MOVED_PERMANENTLY = 301;
+    private static final int NOT_FOUND = 404;
+    private static final int CONFLICT = 409;
+    private static final int PRECONDITION_FAILED = 412;
+    private static final int RANGE_NOT_SATISFIABLE = 416;
+    private static final int NOT_IMPLEMENTED = 501;
+    private static final int INSUFFICIENT_STORAGE = 507;
+
+    private final S3Bucket bucket;
+    private final int attempts;
+    private final S3Client client;
+    private volatile @Nullable String folder;
+    private volatile Conditions conditions = Conditions.UNKNOWN;
+
+    /** How the server handles conditional writes ({@code If-None-Match}). */
+    private enum Conditions {
+        UNKNOWN,
+        HEEDED,
+        IGNORED
+    }
+
+    public S3BlobStore(S3Bucket bucket) {
+        this(bucket, ATTEMPTS);
+    }
+
+    /**
+     * @param attempts the maximum number of attempts per request, with backoff between them
+     */
+    S3BlobStore(S3Bucket bucket, int attempts) {
+        this.bucket = bucket;
+        this.attempts = attempts;
+        this.client = client(bucket, attempts);
+    }
+
+    @Override
+    public boolean create(String name, byte[] content) {
+        return attempt("write", name, () -> {
+            if (conditions != Conditions.HEEDED && exists(name)) {
+                return holds(name, content);
+            }
+            if (!put(name, content)) {
+                return holds(name, content);
+            }
+            if (conditions == Conditions.UNKNOWN) {
+                conditions = put(name, content) ? Conditions.IGNORED : Conditions.HEEDED;
+            }
+            return true;
+        });
+    }
+
+    @Override
+    public byte[] read(String name) {
+        return attempt(
+                "read",
+                name,
+                () -> client.getObjectAsBytes(get -> get.bucket(bucket.name()).key(key(name)))
+                        .asByteArrayUnsafe());
+    }
+
+    @Override
+    public byte[] read(String name, long from, int length) {
+        return attempt("read", name, () -> {
+            try {
+                String range = "bytes=" + from + "-" + (from + length - 1);
+                return client.getObjectAsBytes(
+                                get -> get.bucket(bucket.name()).key(key(name)).range(range))
+                        .asByteArrayUnsafe();
+            } catch (S3Exception e) {
+                if (e.statusCode() == RANGE_NOT_SATISFIABLE) {
+                    return new byte[0];
+                }
+                throw e;
+            }
+        });
+    }
+
+    @Override
+    public List<BlobInfo> list(String prefix) {
+        int own = attempt("list", prefix, this::folder).length();
+        return attempt(
+                "list",
+                prefix,
+                () ->
+                        client
+                                .listObjectsV2Paginator(
+                                        list -> list.bucket(bucket.name()).prefix(key(prefix)))
+                                .contents()
+                                .stream()
+                                .map(file -> new BlobInfo(file.key().substring(own), file.size()))
+                                .toList());
+    }
+
+    @Override
+    public void delete(String name) {
+        attempt(
+                "delete",
+                name,
+                () -> client.deleteObject(delete -> delete.bucket(bucket.name()).key(key(name))));
+    }
+
+    @Override
+    public int requests() {
+        return REQUESTS;
+    }
+
+    @Override
+    public void close() {
+        client.close();
+    }
+
+    @Override
+    public String toString() {
+        return bucket.toString();
+    }
+
+    private String key(String name) {
+        return folder() + name;
+    }
+
+    /** Returns the folder to use. A repository that already exists under a prefix such as {@code /west} stays there. */
+    private String folder() {
+        String known = folder;
+        if (known == null) {
+            String literal = bucket.literalFolder();
+            known = !literal.equals(bucket.folder()) && hasRepository(literal) ? literal : bucket.folder();
+            folder = known;
+        }
+        return known;
+    }
+
+    private boolean hasRepository(String prefix) {
+        try {
+            return client
+                    .listObjectsV2(list -> list.bucket(bucket.name()).prefix(prefix + Prefixes.KEYS))
+                    .contents()
+                    .stream()
+                    .anyMatch(file -> file.key().startsWith(prefix));
+        } catch (S3Exception e) {
+            // Some servers reject such names, and a policy may allow only the other prefix.
+            if (e.statusCode() == 400 || e.statusCode() == 403) {
+                return false;
+            }
+            throw e;
+        }
+    }
+
+    /**
+     * @return false if the object exists
+     */
+    private boolean put(String name, byte[] content) {
+        return put(name, content, attempts);
+    }
+
+    private boolean put(String name, byte[] content, int left) {
+        try {
+            client.putObject(
+                    put -> {
+                        // Buckets with Object Lock require a checksum.
+                        put.bucket(bucket.name()).key(key(name)).contentMD5(md5(content));
+                        if (conditions != Conditions.IGNORED) {
+                            put.ifNoneMatch("*");
+                        }
+                    },
+                    // RequestBody.fromBytes would copy the content.
+                    RequestBody.fromContentProvider(
+                            () -> new ByteArrayInputStream(content), content.length, "application/octet-stream"));
+            return true;
+        } catch (S3Exception e) {
+            if (e.statusCode() == NOT_IMPLEMENTED && conditions != Conditions.IGNORED) {
+                conditions = Conditions.IGNORED;
+                return put(name, content, left);
+            }
+            if (e.statusCode() == PRECONDITION_FAILED) {
+                return false;
+            }
+            // A concurrent request is creating or deleting the object.
+            if (e.statusCode() == CONFLICT && left > 1) {
+                return put(name, content, left - 1);
+            }
+            throw e;
+        }
+    }
+
+    private boolean exists(String name) {
+        return list(name).stream().anyMatch(file -> file.name().equals(name));
+    }
+
+    /**
+     * Returns whether the object has this content, which means that an attempt whose response was lost created it. No
+     * two writers produce the same content.
+     */
+    private boolean holds(String name, byte[] content) {
+        return Arrays.equals(read(name), content);
+    }
+
+    private <T> T attempt(String verb, String name, Supplier<T> request) {
+        try {
+            return request.get();
+        } catch (SdkException e) {
+            throw failure(verb, name, e);
+        }
+    }
+
+    private RepositoryException failure(String verb, String name, SdkException cause) {
+        String failed = "cannot " + verb + " " + this + "/" + name + ": ";
+        if (!(cause instanceof S3Exception answer)) {
+            return String.valueOf(cause.getMessage()).contains("credentials")
+                    ? new RepositoryException(
+                            Reason.Denied,
+                            failed
+                                    + "no credentials found; set spec.s3.secretRef in the BackupLocation, or configure them as for the AWS CLI ("
+                                    + cause.getMessage() + ")",
+                            cause)
+                    : new RepositoryException(
+                            Reason.Unavailable,
+                            failed + cause.getMessage() + "; check the endpoint, the CA bundle and the network",
+                            cause);
+        }
+        String code = answer.awsErrorDetails() == null
+                ? ""
+                : String.valueOf(answer.awsErrorDetails().errorCode());
+        String said = "the server responded with " + answer.statusCode() + " " + code;
+        return switch (answer.statusCode()) {
+            case NOT_FOUND ->
+                code.equals("NoSuchBucket")
+                        ? new RepositoryException(
+                                Reason.Missing, "bucket " + bucket.name() + " does not exist; create it first", cause)
+                        : new RepositoryException(Reason.Missing, this + "/" + name + " is missing", cause);
+            case 400, 401, 403 ->
+                code.contains("Quota")
+                        ? new RepositoryException(
+                                Reason.NoSpace, failed + said + "; raise the quota, or keep fewer runs", cause)
+                        : new RepositoryException(
+                                Reason.Denied, failed + said + "; check the credentials and their permissions", cause);
+            case MOVED_PERMANENTLY ->
+                new RepositoryException(
+                        Reason.Denied, failed + said + "; the bucket is not in the region " + bucket.region(), cause);
+            case INSUFFICIENT_STORAGE ->
+                new RepositoryException(
+                        Reason.NoSpace, failed + said + "; free up space on the server, or keep fewer runs", cause);
+            default ->
+                new RepositoryException(
+                        Reason.Unavailable, failed + said + " " + attempts + " times; try again later", cause);
+        };
+    }
+
+    private static S3Client client(S3Bucket bucket, int attempts) {
+        S3ClientBuilder builder = S3Client.builder()
+                .region(Region.of(bucket.region()))
+                .credentialsProvider(credentials(bucket))
+                // Use only features that S3-compatible servers support. All content is authenticated anyway.
+                .serviceConfiguration(own -> own.chunkedEncodingEnabled(false))
+                .requestChecksumCalculation(RequestChecksumCalculation.WHEN_REQUIRED)
+                .responseChecksumValidation(ResponseChecksumValidation.WHEN_REQUIRED)
+                .overrideConfiguration(
+                        all -> all.defaultProfileName(bucket.profile().orElse(null))
+                                .retryStrategy(AwsRetryStrategy.standardRetryStrategy().toBuilder()
+                                        .maxAttempts(attempts)
+                                        .build()))
+                .httpClientBuilder(http(bucket));
+        bucket.endpoint().ifPresent(builder::endpointOverride);
+        builder.forcePathStyle(bucket.pathStyle().orElse(bucket.endpoint().isPresent()));
+        return builder.build();
+    }
+
+    private static AwsCredentialsProvider credentials(S3Bucket bucket) {
+        return bucket.credentials()
+                .<AwsCredentialsProvider>map(each -> StaticCredentialsProvider.create(
+                        each.sessionToken().isPresent()
+                                ? AwsSessionCredentials.create(
+                                        each.accessKeyId(),
+                                        each.secretAccessKey(),
+                                        each.sessionToken().get())
+                                : AwsBasicCredentials.create(each.accessKeyId(), each.secretAccessKey())))
+                // The chain reports every failure of the profile as an SdkException.
+                .or(() -> bucket.profile()
+                        .map(name -> AwsCredentialsProviderChain.of(ProfileCredentialsProvider.create(name))))
+                .orElseGet(() -> DefaultCredentialsProvider.builder().build());
+    }
+
+    private static UrlConnectionHttpClient.Builder http(S3Bucket bucket) {
+        UrlConnectionHttpClient.Builder http = UrlConnectionHttpClient.builder().socketTimeout(LONGEST_SILENCE);
+        bucket.caBundle().ifPresent(certificates -> {
+            TrustManager[] trusted = trusted(certificates);
+            http.tlsTrustManagersProvider(() -> trusted);
+        });
+        return http;
+    }
+
+    private static TrustManager[] trusted(String certificates) {
+        try {
+            return new TrustManager[] {
+                Authorities.trusting(Pem.certificates(certificates.getBytes(StandardCharsets.US_ASCII)))
+            };
+        } catch (GeneralSecurityException e) {
+            throw new IllegalArgumentException("the CA bundle is not PEM: " + e.getMessage(), e);
+        }
+    }
+
+    private static String md5(byte[] content) {
+        try {
+            return Base64.getEncoder()
+                    .encodeToString(MessageDigest.getInstance("MD5").digest(content));
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+}

@@ -1,0 +1,72 @@
+package io.davit.repository.crypto;
+
+import io.davit.repository.blobstore.BlobStore;
+import io.davit.repository.error.RepositoryException;
+import io.davit.repository.error.RepositoryException.Reason;
+import io.davit.storage.encryption.provider.AesGcm;
+import java.nio.charset.StandardCharsets;
+import java.security.GeneralSecurityException;
+import java.util.HexFormat;
+import javax.crypto.KDF;
+import javax.crypto.SecretKey;
+import javax.crypto.spec.HKDFParameterSpec;
+import javax.crypto.spec.SecretKeySpec;
+
+/**
+ * The keys derived from the random repository key. Each file's key is derived from its name, so no file can be
+ * substituted for another.
+ */
+public final class DerivedKeys {
+
+    private static final byte[] NOTHING = {};
+
+    private final SecretKey root;
+
+    public DerivedKeys(byte[] repositoryKey) {
+        this.root = new SecretKeySpec(repositoryKey, "Generic");
+    }
+
+    /** Returns the key file with which a user key can open the repository. */
+    byte[] wrap(KeyEncryptionKey key) {
+        return key.wrap(root.getEncoded());
+    }
+
+    /** Encrypts an entire file. */
+    public byte[] seal(String name, byte[] content) {
+        try {
+            return AesGcm.encrypt(keyOf(name), NOTHING, NOTHING, content);
+        } catch (GeneralSecurityException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+
+    public byte[] open(BlobStore blobStore, String name, byte[] sealed) {
+        try {
+            return AesGcm.decrypt(keyOf(name), 0, NOTHING, sealed);
+        } catch (GeneralSecurityException e) {
+            throw new RepositoryException(
+                    Reason.Damaged,
+                    blobStore + "/" + name + " is damaged (its size is " + sealed.length
+                            + " bytes); recover it from a replica, or delete it",
+                    e);
+        }
+    }
+
+    /** Returns an opaque pseudonym for a string, for use in file names. */
+    public String pseudonym(String text, int bytes) {
+        return HexFormat.of().formatHex(derive("name\0" + text, bytes));
+    }
+
+    public SecretKey keyOf(String name) {
+        return new SecretKeySpec(derive("file\0" + name, KeyEncryptionKey.LENGTH), "AES");
+    }
+
+    public byte[] derive(String purpose, int length) {
+        try {
+            return KDF.getInstance("HKDF-SHA256")
+                    .deriveData(HKDFParameterSpec.expandOnly(root, purpose.getBytes(StandardCharsets.UTF_8), length));
+        } catch (GeneralSecurityException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+}

@@ -1,0 +1,52 @@
+package io.davit.repository.crypto;
+
+import com.github.luben.zstd.Zstd;
+import io.davit.model.json.Json;
+import io.davit.repository.blobstore.BlobStore;
+import io.davit.repository.error.RepositoryException;
+import io.davit.repository.error.RepositoryException.Reason;
+import tools.jackson.databind.node.ObjectNode;
+
+/** Reads and writes small encrypted JSON files. */
+public final class EncryptedDocuments {
+
+    private static final String FORMAT = "format";
+
+    /** The format version, incremented for changes that older releases cannot read. */
+    private static final int PRESENT_FORMAT = 1;
+
+    private static final int COMPRESSION = 9;
+
+    private final BlobStore blobStore;
+    private final DerivedKeys derivedKeys;
+
+    public EncryptedDocuments(BlobStore blobStore, DerivedKeys derivedKeys) {
+        this.blobStore = blobStore;
+        this.derivedKeys = derivedKeys;
+    }
+
+    /**
+     * @return false if the file exists
+     */
+    public boolean create(String name, ObjectNode document) {
+        return blobStore.create(name, seal(name, document));
+    }
+
+    byte[] seal(String name, ObjectNode document) {
+        byte[] json = Json.bytes(document.put(FORMAT, PRESENT_FORMAT));
+        return derivedKeys.seal(name, Zstd.compress(json, COMPRESSION));
+    }
+
+    public ObjectNode read(String name) {
+        byte[] packed = derivedKeys.open(blobStore, name, blobStore.read(name));
+        ObjectNode document = Json.parseObject(Zstd.decompress(packed, (int) Zstd.getFrameContentSize(packed)));
+        int format = document.path(FORMAT).asInt();
+        if (format > PRESENT_FORMAT) {
+            throw new RepositoryException(
+                    Reason.Damaged,
+                    blobStore + "/" + name + " has format " + format
+                            + ", which this version does not support; upgrade Davit");
+        }
+        return document;
+    }
+}

@@ -1,0 +1,185 @@
+package io.davit.repository.crypto;
+
+import io.davit.model.json.Json;
+import io.davit.repository.error.RepositoryException;
+import io.davit.repository.error.RepositoryException.Reason;
+import io.davit.storage.encryption.kms.KmsProvider;
+import io.davit.storage.encryption.provider.AesGcm;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import javax.crypto.spec.SecretKeySpec;
+import org.bouncycastle.crypto.generators.Argon2BytesGenerator;
+import org.bouncycastle.crypto.params.Argon2Parameters;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * A user's key to a repository. Data is encrypted with a random repository key that this key only wraps (envelope
+ * encryption), so it can be rotated without rewriting data.
+ */
+public final class KeyEncryptionKey {
+
+    /** The length of a raw key, in bytes. */
+    public static final int LENGTH = 32;
+
+    /** The minimum length of a password, in characters. */
+    public static final int SHORTEST_PASSWORD = 12;
+
+    private static final String KMS = "kms";
+    private static final byte[] ABOUT = "davit repository key".getBytes(StandardCharsets.US_ASCII);
+    private static final SecureRandom RANDOM = new SecureRandom();
+    private static final Duration KMS_TIMEOUT = Duration.ofSeconds(10);
+
+    private final String kind;
+    private final Wrapper wrapper;
+
+    private interface Wrapper {
+        byte[] wrap(byte[] key, ObjectNode file) throws GeneralSecurityException;
+
+        byte[] unwrap(byte[] wrapped, ObjectNode file) throws GeneralSecurityException;
+    }
+
+    private KeyEncryptionKey(String kind, Wrapper wrapper) {
+        this.kind = kind;
+        this.wrapper = wrapper;
+    }
+
+    /** @param key 32 random bytes */
+    public static KeyEncryptionKey of(byte[] key) {
+        if (key.length != LENGTH) {
+            throw new IllegalArgumentException("the key has " + key.length + " bytes, but must have " + LENGTH
+                    + "; generate one with: openssl rand " + LENGTH);
+        }
+        byte[] own = key.clone();
+        return new KeyEncryptionKey("key", new Wrapper() {
+            @Override
+            public byte[] wrap(byte[] plain, ObjectNode file) throws GeneralSecurityException {
+                return AesGcm.encrypt(new SecretKeySpec(own, "AES"), new byte[0], ABOUT, plain);
+            }
+
+            @Override
+            public byte[] unwrap(byte[] wrapped, ObjectNode file) throws GeneralSecurityException {
+                return AesGcm.decrypt(new SecretKeySpec(own, "AES"), 0, ABOUT, wrapped);
+            }
+        });
+    }
+
+    /**
+     * Derives a key from a password of at least 12 characters. Key derivation is deliberately slow, so opening a
+     * repository takes a moment.
+     */
+    public static KeyEncryptionKey ofPassword(String password) {
+        if (password.length() < SHORTEST_PASSWORD) {
+            throw new IllegalArgumentException("the password has " + password.length() + " characters, but must have "
+                    + SHORTEST_PASSWORD + " or more");
+        }
+        Map<String, KeyEncryptionKey> stretched = new ConcurrentHashMap<>();
+        return new KeyEncryptionKey("password", new Wrapper() {
+            @Override
+            public byte[] wrap(byte[] plain, ObjectNode file) throws GeneralSecurityException {
+                return stretched(file.put("salt", random()).path("salt"))
+                        .wrapper
+                        .wrap(plain, file);
+            }
+
+            @Override
+            public byte[] unwrap(byte[] wrapped, ObjectNode file) throws GeneralSecurityException {
+                return stretched(file.path("salt")).wrapper.unwrap(wrapped, file);
+            }
+
+            private KeyEncryptionKey stretched(JsonNode salt) {
+                return stretched.computeIfAbsent(salt.asString(), _ -> of(Stretched.of(password, salt.binaryValue())));
+            }
+        });
+    }
+
+    /**
+     * @param socket the socket of a Kubernetes KMS v2 plugin
+     */
+    public static KeyEncryptionKey ofKms(Path socket) {
+        return new KeyEncryptionKey(KMS, new Wrapper() {
+            @Override
+            public byte[] wrap(byte[] plain, ObjectNode file) throws GeneralSecurityException {
+                try (KmsProvider plugin = plugin()) {
+                    return plugin.encrypt(ABOUT, plain);
+                }
+            }
+
+            @Override
+            public byte[] unwrap(byte[] wrapped, ObjectNode file) throws GeneralSecurityException {
+                try (KmsProvider plugin = plugin()) {
+                    return plugin.decrypt(ABOUT, wrapped);
+                }
+            }
+
+            private KmsProvider plugin() {
+                return new KmsProvider("davit", socket, KMS_TIMEOUT);
+            }
+        });
+    }
+
+    /** Generates a random key. Store it safely: data that is encrypted with it cannot be recovered without it. */
+    public static byte[] random() {
+        byte[] key = new byte[LENGTH];
+        RANDOM.nextBytes(key);
+        return key;
+    }
+
+    /** Returns the key file that holds the repository key, wrapped with this key. */
+    byte[] wrap(byte[] repositoryKey) {
+        ObjectNode file = Json.object().put("kind", kind);
+        try {
+            file.put("key", wrapper.wrap(repositoryKey, file));
+        } catch (GeneralSecurityException e) {
+            throw new RepositoryException(
+                    Reason.Unavailable, "cannot encrypt the repository's key: " + e.getMessage(), e);
+        }
+        return Json.bytes(file);
+    }
+
+    /** Returns whether the file was written by a key of this type, though not necessarily by this key. */
+    boolean made(ObjectNode file) {
+        return file.path("kind").asString("").equals(kind);
+    }
+
+    /** Returns whether the key is held by an external service, which may be unavailable. */
+    boolean isRemote() {
+        return kind.equals(KMS);
+    }
+
+    byte[] unwrap(ObjectNode file) throws GeneralSecurityException {
+        return wrapper.unwrap(file.path("key").binaryValue(), file);
+    }
+
+    @Override
+    public String toString() {
+        return "a " + kind;
+    }
+
+    /** Argon2id with the second recommended parameter set of RFC 9106: 64 MiB and three passes. */
+    private static final class Stretched {
+
+        private static final int KIBIBYTES = 1 << 16;
+        private static final int PASSES = 3;
+        private static final int LANES = 4;
+
+        /** Derives the key. Synchronized, because a small heap has capacity for only one derivation at a time. */
+        private static synchronized byte[] of(String password, byte[] salt) {
+            Argon2BytesGenerator generator = new Argon2BytesGenerator();
+            generator.init(new Argon2Parameters.Builder(Argon2Parameters.ARGON2_id)
+                    .withMemoryAsKB(KIBIBYTES)
+                    .withIterations(PASSES)
+                    .withParallelism(LANES)
+                    .withSalt(salt)
+                    .build());
+            byte[] key = new byte[LENGTH];
+            generator.generateBytes(password.toCharArray(), key);
+            return key;
+        }
+    }
+}

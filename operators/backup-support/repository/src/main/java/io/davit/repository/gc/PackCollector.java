@@ -1,0 +1,230 @@
+package io.davit.repository.gc;
+
+import io.davit.repository.blobstore.BlobStore;
+import io.davit.repository.blobstore.BlobStore.BlobInfo;
+import io.davit.repository.crypto.EncryptedDocuments;
+import io.davit.repository.error.RepositoryException;
+import io.davit.repository.error.RepositoryException.Reason;
+import io.davit.repository.pack.BlockReader;
+import io.davit.repository.pack.PackId;
+import io.davit.repository.run.RunCatalog;
+import io.davit.repository.run.RunSlot;
+import io.davit.repository.run.WriterMarker;
+import io.davit.repository.transfer.Parallel;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Deletes unreferenced packs in two phases, concurrently with writers and other collections.
+ *
+ * <pre>
+ * A writer                                     A collection
+ *   creates its marker                           reads the packs that earlier collections condemned
+ *   reads the condemned packs                    lists the markers
+ *   finds reusable chunks in manifests           lists the manifests: a writer without one is in progress
+ *   writes packs                                 deletes packs that are condemned and unreferenced
+ *   creates its manifest                         condemns packs that are unreferenced
+ *   removes its marker
+ * </pre>
+ *
+ * <p>A pack may be deleted only if every writer that could use it either knows that it is condemned or has finished, in
+ * which case its manifest is listed and references its packs. A writer that does not know created its marker before the
+ * pack was condemned, so the marker appears in every later listing, and one such listing is enough. A writer that
+ * starts later does not use the pack.
+ *
+ * <p>A writer that is inactive for too long is abandoned: the collection takes its manifest's name, so it can no longer
+ * commit. Only the next collection relies on that, because the manifest may still win where files are not created
+ * atomically. Clocks determine only when to abandon a writer, so a wrong clock costs at worst one uncommitted run.
+ */
+public final class PackCollector {
+
+    private final BlobStore blobStore;
+    private final EncryptedDocuments documents;
+    private final RunCatalog catalog;
+    private final Instant now;
+    private final Duration grace;
+
+    private final List<BlobInfo> packs;
+    private final List<BlobInfo> verifications;
+
+    /** The results of earlier collections, by file name. */
+    private final Map<String, UnreferencedPacks> earlier;
+
+    /** The writers in progress, each with its latest heartbeat. */
+    private final Map<RunSlot, String> writers;
+
+    private final Set<RunSlot> decided;
+    private final Set<String> needed;
+
+    /**
+     * @param grace how long condemned packs are kept, and how long writers may be inactive
+     */
+    public PackCollector(
+            BlobStore blobStore, EncryptedDocuments documents, RunCatalog catalog, Instant now, Duration grace) {
+        this.blobStore = blobStore;
+        this.documents = documents;
+        this.catalog = catalog;
+        this.now = now;
+        this.grace = grace;
+        this.packs = blobStore.list(PackId.FOLDER).stream()
+                .filter(file -> PackId.isPack(file.name()))
+                .toList();
+        this.verifications = blobStore.list(RunSlot.VERIFICATIONS);
+        this.earlier = earlier();
+        this.writers = writers();
+        List<BlobInfo> manifests = blobStore.list(RunSlot.MANIFESTS);
+        this.decided = manifests.stream().map(file -> RunSlot.of(file.name())).collect(Collectors.toSet());
+        giveUpSilentWriters();
+        removeMarks();
+        this.needed = needed(manifests);
+    }
+
+    public CollectionResult run() {
+        verifications.stream()
+                .filter(file -> !decided.contains(RunSlot.of(file.name())) && !catalog.isOfLostRun(file.name()))
+                .forEach(orphan -> blobStore.delete(orphan.name()));
+        Set<String> deleted = deleteCondemned();
+        blobStore.list(BlockReader.DAMAGED).stream()
+                .filter(file -> names().noneMatch(BlockReader.damagedPack(file.name())::equals))
+                .forEach(file -> blobStore.delete(file.name()));
+        Set<String> condemned = condemn(deleted);
+        long freed = packs.stream()
+                .filter(pack -> deleted.contains(pack.name()))
+                .mapToLong(BlobInfo::size)
+                .sum();
+        return new CollectionResult(condemned.size(), deleted.size(), freed);
+    }
+
+    private Map<String, UnreferencedPacks> earlier() {
+        Map<String, UnreferencedPacks> read = UnreferencedPacks.all(blobStore, documents);
+        // The clock was wrong then or is wrong now, so these records are discarded and rewritten.
+        read.entrySet().removeIf(each -> {
+            boolean ofTheFuture = each.getValue().time().isAfter(now);
+            if (ofTheFuture) {
+                blobStore.delete(each.getKey());
+            }
+            return ofTheFuture;
+        });
+        return read;
+    }
+
+    private Map<RunSlot, String> writers() {
+        return blobStore.list(RunSlot.MARKS).stream()
+                .map(BlobInfo::name)
+                .collect(Collectors.toMap(
+                        RunSlot::of, sign -> sign, (one, other) -> one.compareTo(other) > 0 ? one : other));
+    }
+
+    private void giveUpSilentWriters() {
+        writers.forEach((writer, sign) -> {
+            boolean silent = ripe().anyMatch(
+                            each -> sign.equals(each.getValue().writers().get(writer.name())));
+            if (silent && !decided.contains(writer)) {
+                blobStore.create(writer.manifest(), RunSlot.GIVEN_UP);
+            }
+        });
+    }
+
+    private void removeMarks() {
+        writers.keySet().stream().filter(decided::contains).forEach(writer -> WriterMarker.remove(blobStore, writer));
+        writers.keySet().removeAll(decided);
+    }
+
+    private Set<String> needed(List<BlobInfo> manifests) {
+        Set<String> all = ConcurrentHashMap.newKeySet();
+        Parallel.map(blobStore.requests(), RunCatalog.complete(manifests), slot -> all.addAll(neededBy(slot)));
+        return all;
+    }
+
+    /**
+     * Returns the packs that a run references. A corrupt manifest is not skipped, because it may be repaired and would
+     * then need its packs.
+     */
+    private Set<String> neededBy(RunSlot slot) {
+        try {
+            return catalog.manifest(slot).packs().keySet().stream()
+                    .map(PackId::file)
+                    .collect(Collectors.toSet());
+        } catch (RepositoryException e) {
+            if (e.reason() == Reason.Missing) {
+                return Set.of();
+            }
+            throw e;
+        }
+    }
+
+    private Set<String> deleteCondemned() {
+        Set<String> deleted = new HashSet<>();
+        // A concurrent collection may be ahead, and packs that it removed from the list may be in use again.
+        Set<String> present = blobStore.list(UnreferencedPacks.FOLDER).stream()
+                .map(BlobInfo::name)
+                .collect(Collectors.toSet());
+        Map<String, UnreferencedPacks> known = ripe().filter(each -> present.contains(each.getKey()))
+                .filter(each -> isKnownToAllWriters(each.getKey()))
+                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
+        known.values()
+                .forEach(condemned -> names().filter(condemned.packs()::contains)
+                        .filter(Predicate.not(needed::contains))
+                        .forEach(deleted::add));
+        delete(deleted);
+        delete(known.keySet());
+        earlier.keySet().removeAll(known.keySet());
+        return deleted;
+    }
+
+    private void delete(Set<String> files) {
+        Parallel.map(blobStore.requests(), List.copyOf(files), file -> {
+            blobStore.delete(file);
+            return file;
+        });
+    }
+
+    private boolean isKnownToAllWriters(String condemned) {
+        Stream<Set<String>> listsMadeLater = earlier.values().stream()
+                .filter(each -> each.after().contains(condemned))
+                .map(each -> each.writers().keySet());
+        Set<String> undecided = writers.keySet().stream().map(RunSlot::name).collect(Collectors.toSet());
+        return undecided.isEmpty()
+                || listsMadeLater.anyMatch(list -> list.stream().noneMatch(undecided::contains));
+    }
+
+    private Set<String> condemn(Set<String> deleted) {
+        Set<Long> atWork = writers.keySet().stream().map(RunSlot::writer).collect(Collectors.toSet());
+        Set<String> condemned = names().filter(pack -> !needed.contains(pack) && !deleted.contains(pack))
+                .filter(pack -> !atWork.contains(PackId.of(pack).writer()))
+                .filter(pack ->
+                        earlier.values().stream().noneMatch(each -> each.packs().contains(pack)))
+                .collect(Collectors.toSet());
+        Map<String, String> signs = new HashMap<>();
+        writers.forEach((writer, sign) -> signs.put(writer.name(), sign));
+        boolean news = !earlier.values().stream()
+                .flatMap(each -> each.writers().entrySet().stream())
+                .collect(Collectors.toSet())
+                .containsAll(signs.entrySet());
+        if (news || !condemned.isEmpty()) {
+            documents.create(
+                    UnreferencedPacks.FOLDER + UUID.randomUUID(),
+                    new UnreferencedPacks(now, Set.copyOf(earlier.keySet()), signs, condemned).toJson());
+        }
+        return condemned;
+    }
+
+    private Stream<String> names() {
+        return packs.stream().map(BlobInfo::name);
+    }
+
+    private Stream<Map.Entry<String, UnreferencedPacks>> ripe() {
+        return earlier.entrySet().stream()
+                .filter(each -> !now.isBefore(each.getValue().time().plus(grace)));
+    }
+}

@@ -1,0 +1,113 @@
+package io.davit.repository.index;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.Iterator;
+import java.util.List;
+import java.util.NoSuchElementException;
+import java.util.PriorityQueue;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Sorts entries by path, using about 50 bytes each for a million entries: they are kept in sorted batches that are
+ * merged when read.
+ */
+public final class IndexEntrySorter {
+
+    private static final int PART = 1 << 14;
+
+    private final Runnable placeAll;
+    private final List<IndexEntry> unsorted = new ArrayList<>();
+    private final List<byte[]> parts = new ArrayList<>();
+
+    /**
+     * @param placeAll assigns a location to every pending chunk
+     */
+    public IndexEntrySorter(Runnable placeAll) {
+        this.placeAll = placeAll;
+    }
+
+    public void add(IndexEntry indexEntry) {
+        unsorted.add(indexEntry);
+        if (unsorted.size() >= PART) {
+            finishPart();
+        }
+    }
+
+    /** Returns the entries in path order. For a duplicate path, the last one added wins. */
+    public Iterator<IndexEntry> sorted() {
+        finishPart();
+        return new Merged(parts);
+    }
+
+    private void finishPart() {
+        placeAll.run();
+        unsorted.sort(Comparator.comparing(IndexEntry::path));
+        ListWriter list = new ListWriter();
+        unsorted.forEach(indexEntry -> indexEntry.write(list));
+        unsorted.clear();
+        parts.add(list.take());
+    }
+
+    private static final class Merged implements Iterator<IndexEntry> {
+
+        private final PriorityQueue<Part> parts = new PriorityQueue<>(
+                Comparator.comparing((Part part) -> part.next.path()).thenComparingInt(part -> part.number));
+        private @Nullable IndexEntry next;
+
+        Merged(List<byte[]> lists) {
+            for (int i = 0; i < lists.size(); i++) {
+                ListReader list = new ListReader(lists.get(i));
+                if (!list.isAtEnd()) {
+                    parts.add(new Part(i, list));
+                }
+            }
+            next = poll();
+        }
+
+        @Override
+        public boolean hasNext() {
+            return next != null;
+        }
+
+        @Override
+        public IndexEntry next() {
+            IndexEntry latest = next;
+            if (latest == null) {
+                throw new NoSuchElementException();
+            }
+            next = poll();
+            while (next != null && next.path().equals(latest.path())) {
+                latest = next;
+                next = poll();
+            }
+            return latest;
+        }
+
+        private @Nullable IndexEntry poll() {
+            Part first = parts.poll();
+            if (first == null) {
+                return null;
+            }
+            IndexEntry indexEntry = first.next;
+            if (!first.list.isAtEnd()) {
+                first.next = IndexEntry.read(first.list);
+                parts.add(first);
+            }
+            return indexEntry;
+        }
+    }
+
+    private static final class Part {
+
+        private final int number;
+        private final ListReader list;
+        private IndexEntry next;
+
+        Part(int number, ListReader list) {
+            this.number = number;
+            this.list = list;
+            this.next = IndexEntry.read(list);
+        }
+    }
+}

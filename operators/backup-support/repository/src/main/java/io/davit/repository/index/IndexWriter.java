@@ -1,0 +1,91 @@
+package io.davit.repository.index;
+
+import io.davit.repository.chunk.ContentHash;
+import io.davit.repository.pack.ChunkLocation;
+import io.davit.repository.pack.PackWriter;
+import io.davit.repository.pack.PendingChunk;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.function.BiConsumer;
+import java.util.function.Function;
+
+/**
+ * Writes the sorted index of a run's entries as a tree of pages, which are stored as ordinary chunks.
+ *
+ * <p>Pages are small, because a page is stored again whenever one of its entries changes, and hashes do not compress.
+ * Page boundaries depend on the hashes of paths rather than on an entry count, so a run with few changes shares most
+ * pages with the previous one.
+ */
+public final class IndexWriter {
+
+    private static final int SHORTEST = 2;
+    private static final int AVERAGE = 5;
+    private static final int LONGEST = 128;
+
+    private final PackWriter packWriter;
+
+    /**
+     * @param height the number of levels below the page; 0 for a leaf
+     */
+    public record Root(ChunkLocation page, int height) {}
+
+    /**
+     * @param path the first path on the page
+     */
+    private record Page(String path, PendingChunk chunk) {
+
+        void write(ListWriter list) {
+            list.path(path).location(chunk.location());
+        }
+    }
+
+    public IndexWriter(PackWriter packWriter) {
+        this.packWriter = packWriter;
+    }
+
+    public Root write(Iterator<IndexEntry> items) {
+        int height = 0;
+        List<Page> pages = pages(items, IndexEntry::path, IndexEntry::write, height);
+        while (pages.size() > 1) {
+            height++;
+            pages = pages(pages.iterator(), Page::path, Page::write, height);
+        }
+        return new Root(pages.getFirst().chunk().location(), height);
+    }
+
+    private <T> List<Page> pages(
+            Iterator<T> values, Function<T, String> path, BiConsumer<T, ListWriter> write, int height) {
+        List<Page> pages = new ArrayList<>();
+        ListWriter list = new ListWriter();
+        String first = "";
+        int length = 0;
+        while (values.hasNext()) {
+            T value = values.next();
+            if (length == 0) {
+                first = path.apply(value);
+            }
+            write.accept(value, list);
+            length++;
+            if (endsPage(path.apply(value), height, length)) {
+                pages.add(page(first, list));
+                length = 0;
+            }
+        }
+        if (length > 0 || pages.isEmpty()) {
+            pages.add(page(first, list));
+        }
+        packWriter.flush();
+        return pages;
+    }
+
+    private Page page(String first, ListWriter list) {
+        byte[] chunk = list.take();
+        return new Page(first, packWriter.store(ContentHash.of(chunk, chunk.length), chunk, false));
+    }
+
+    private static boolean endsPage(String path, int height, int length) {
+        int spread = (path.hashCode() + height) * 0x9e3779b9;
+        return length >= LONGEST || (length >= SHORTEST && (spread >>> 16) % AVERAGE == 0);
+    }
+}

@@ -1,0 +1,133 @@
+package io.davit.repository.pack;
+
+import com.github.luben.zstd.Zstd;
+import com.github.luben.zstd.ZstdException;
+import io.davit.repository.blobstore.BlobStore;
+import io.davit.repository.chunk.Chunker;
+import io.davit.repository.crypto.DerivedKeys;
+import io.davit.repository.crypto.FrameCipher;
+import io.davit.repository.error.RepositoryException;
+import io.davit.repository.error.RepositoryException.Reason;
+import io.davit.repository.transfer.HeapBudget;
+import java.nio.charset.StandardCharsets;
+import java.security.GeneralSecurityException;
+import java.util.Arrays;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import javax.crypto.SecretKey;
+import org.jspecify.annotations.Nullable;
+
+/** Reads chunks, and caches the blocks that hold many small ones. */
+public final class BlockReader {
+
+    /** The folder that lists corrupt packs, so that new runs do not reuse them. */
+    public static final String DAMAGED = "damaged/";
+
+    /** Larger blocks are not cached: they belong to large entries and are read once. */
+    private static final int LARGEST_KEPT = 1 << 20;
+
+    private static final long MOST_KEPT = HeapBudget.items(24, 1, 32 << 20);
+
+    private static final int MOST_AHEAD = HeapBudget.items(8, 3 * Chunker.LARGEST, 4);
+
+    private final BlobStore blobStore;
+    private final DerivedKeys derivedKeys;
+    private final Map<Block, byte[]> kept = new LinkedHashMap<>(16, 0.75f, true);
+    private final Map<PackId, SecretKey> keys = new LinkedHashMap<>(16, 0.75f, true) {
+        private static final long serialVersionUID = 1L;
+
+        @Override
+        protected boolean removeEldestEntry(Map.Entry<PackId, SecretKey> eldest) {
+            return size() > 1000;
+        }
+    };
+    private long bytesKept;
+
+    private record Block(PackId pack, int offset) {}
+
+    public BlockReader(BlobStore blobStore, DerivedKeys derivedKeys) {
+        this.blobStore = blobStore;
+        this.derivedKeys = derivedKeys;
+    }
+
+    public static String damagedPack(String file) {
+        return PackId.FOLDER + file.substring(DAMAGED.length());
+    }
+
+    public byte[] read(ChunkLocation chunk) {
+        Block block = new Block(chunk.pack(), chunk.offset());
+        byte[] content = kept(block);
+        if (content == null) {
+            content = load(chunk);
+            if (content.length <= LARGEST_KEPT) {
+                keep(block, content);
+            }
+        }
+        return chunk.size() == content.length
+                ? content
+                : Arrays.copyOfRange(content, chunk.position(), chunk.position() + chunk.size());
+    }
+
+    /** Returns how many chunks of a large entry to read ahead. */
+    public int ahead() {
+        return Math.min(blobStore.requests(), MOST_AHEAD);
+    }
+
+    /** Starts reading a chunk asynchronously. */
+    public CompletableFuture<byte[]> start(ChunkLocation chunk) {
+        return ahead() == 1
+                ? CompletableFuture.completedFuture(read(chunk))
+                : CompletableFuture.supplyAsync(
+                        () -> read(chunk), task -> Thread.ofVirtual().start(task));
+    }
+
+    private byte[] load(ChunkLocation chunk) {
+        String file = chunk.pack().file();
+        byte[] stored = blobStore.read(file, chunk.offset(), chunk.length());
+        if (stored.length < chunk.length()) {
+            throw damaged(file, "it is truncated before byte " + (chunk.offset() + chunk.length()), null);
+        }
+        try {
+            byte[] packed = FrameCipher.open(keyOf(chunk.pack()), chunk.offset(), stored);
+            return Zstd.decompress(packed, (int) Zstd.getFrameContentSize(packed));
+        } catch (GeneralSecurityException | ZstdException e) {
+            throw damaged(
+                    file,
+                    "the " + chunk.length() + " bytes at offset " + chunk.offset() + " fail the integrity check",
+                    e);
+        }
+    }
+
+    private RepositoryException damaged(String file, String how, @Nullable Exception cause) {
+        try {
+            blobStore.create(DAMAGED + file.substring(PackId.FOLDER.length()), how.getBytes(StandardCharsets.UTF_8));
+        } catch (RepositoryException onlyForReading) {
+            // The next reader with write access will detect the corruption too.
+        }
+        return new RepositoryException(
+                Reason.Damaged,
+                blobStore + "/" + file + " is damaged: " + how
+                        + "; the runs that need it cannot be restored unless the file is recovered, so take a new backup",
+                cause);
+    }
+
+    private synchronized SecretKey keyOf(PackId pack) {
+        return keys.computeIfAbsent(pack, each -> derivedKeys.keyOf(each.file()));
+    }
+
+    private synchronized byte @Nullable [] kept(Block block) {
+        return kept.get(block);
+    }
+
+    private synchronized void keep(Block block, byte[] content) {
+        byte[] before = kept.put(block, content);
+        bytesKept += content.length - (before == null ? 0 : before.length);
+        Iterator<byte[]> eldest = kept.values().iterator();
+        while (bytesKept > MOST_KEPT && eldest.hasNext()) {
+            bytesKept -= eldest.next().length;
+            eldest.remove();
+        }
+    }
+}

@@ -1,0 +1,63 @@
+package io.davit.repository.run;
+
+import io.davit.repository.error.RepositoryException;
+import io.davit.repository.error.RepositoryException.Reason;
+import io.davit.repository.index.Entry;
+import io.davit.repository.index.IndexEntry;
+import io.davit.repository.index.IndexReader;
+import io.davit.repository.index.VerifyingInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.util.Spliterator;
+import java.util.Spliterators;
+import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
+
+/** Reads a run. Thread-safe. */
+public final class DefaultRunReader implements RunReader {
+
+    private final Run run;
+    private final IndexReader indexReader;
+
+    public DefaultRunReader(Run run, IndexReader indexReader) {
+        this.run = run;
+        this.indexReader = indexReader;
+    }
+
+    @Override
+    public Run run() {
+        return run;
+    }
+
+    @Override
+    public Stream<Entry> entries() {
+        return StreamSupport.stream(
+                        Spliterators.spliterator(
+                                indexReader.items(), run.entries(), Spliterator.ORDERED | Spliterator.NONNULL),
+                        false)
+                .map(IndexEntry::entry);
+    }
+
+    @Override
+    public byte[] read(Entry entry) {
+        try (InputStream content = open(entry)) {
+            return content.readAllBytes();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    @Override
+    public InputStream open(Entry entry) {
+        IndexEntry indexEntry = indexReader
+                .find(entry.path())
+                .filter(found -> found.entry().equals(entry))
+                .orElseThrow(() -> new RepositoryException(
+                        Reason.Missing, "the run " + run.id() + " has no such entry: " + entry.path()));
+        return new VerifyingInputStream(indexReader.open(indexEntry), indexEntry);
+    }
+
+    @Override
+    public void close() {}
+}

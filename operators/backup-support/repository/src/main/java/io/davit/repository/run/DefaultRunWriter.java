@@ -1,0 +1,234 @@
+package io.davit.repository.run;
+
+import io.davit.repository.blobstore.BlobStore;
+import io.davit.repository.chunk.Chunker;
+import io.davit.repository.chunk.ContentHash;
+import io.davit.repository.crypto.EncryptedDocuments;
+import io.davit.repository.error.RepositoryException;
+import io.davit.repository.error.RepositoryException.Reason;
+import io.davit.repository.index.IndexEntry;
+import io.davit.repository.index.IndexEntrySorter;
+import io.davit.repository.index.IndexWriter;
+import io.davit.repository.index.ListWriter;
+import io.davit.repository.pack.PackWriter;
+import io.davit.repository.pack.PendingChunk;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.security.MessageDigest;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.Iterator;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.node.ObjectNode;
+
+/** Writes a run whose marker already exists. Thread-safe. */
+public final class DefaultRunWriter implements RunWriter {
+
+    private final BlobStore blobStore;
+    private final EncryptedDocuments documents;
+    private final InstantSource clock;
+    private final RunId id;
+    private final Optional<Origin> origin;
+    private final RunSlot slot;
+    private final WriterMarker mark;
+    private final Chunker chunker;
+    private final PackWriter packWriter;
+    private final IndexEntrySorter items;
+    private final Instant started;
+    private final AtomicLong added = new AtomicLong();
+    private boolean decided;
+
+    public DefaultRunWriter(
+            BlobStore blobStore,
+            EncryptedDocuments documents,
+            InstantSource clock,
+            RunId id,
+            Optional<Origin> origin,
+            RunSlot slot,
+            WriterMarker mark,
+            Chunker chunker,
+            PackWriter packWriter) {
+        this.blobStore = blobStore;
+        this.documents = documents;
+        this.clock = clock;
+        this.id = id;
+        this.origin = origin;
+        this.slot = slot;
+        this.mark = mark;
+        this.chunker = chunker;
+        this.packWriter = packWriter;
+        this.items = new IndexEntrySorter(packWriter::flush);
+        this.started = clock.instant();
+    }
+
+    @Override
+    public RunId id() {
+        return id;
+    }
+
+    @Override
+    public void add(String path, byte[] content) {
+        if (content.length > Chunker.SMALLEST) {
+            try {
+                add(path, new ByteArrayInputStream(content));
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        } else {
+            mark.renew();
+            ContentHash hash = ContentHash.of(content, content.length);
+            add(new IndexEntry(path, content.length, hash, 0, packWriter.store(hash, content, false)));
+        }
+    }
+
+    @Override
+    public void add(String path, InputStream content) throws IOException {
+        Chunked whole = cut(content);
+        Chunked chunked = whole;
+        int depth = 0;
+        while (chunked.single == null) {
+            depth++;
+            chunked = cut(new ByteArrayInputStream(chunked.list.take()));
+        }
+        add(new IndexEntry(path, whole.size, whole.hash(), depth, chunked.single));
+    }
+
+    private Chunked cut(InputStream content) throws IOException {
+        Chunked chunked = new Chunked();
+        chunker.split(content, chunked);
+        return chunked;
+    }
+
+    /** Stores an entry chunk by chunk. While a chunk is stored, another thread adds it to the entry's hash. */
+    private final class Chunked implements Chunker.ChunkConsumer {
+
+        private final ListWriter list = new ListWriter();
+        private final MessageDigest digest = ContentHash.digest();
+        private CompletableFuture<Void> digested = CompletableFuture.completedFuture(null);
+        private long size;
+        private @Nullable ContentHash onlyHash;
+        private @Nullable PendingChunk single;
+
+        @Override
+        public void next(byte[] chunk, boolean only) {
+            mark.renew();
+            size += chunk.length;
+            if (!only) {
+                digested = digested.thenRunAsync(
+                        () -> ContentHash.update(digest, chunk, 0, chunk.length), Thread::startVirtualThread);
+            }
+            ContentHash hash = ContentHash.of(chunk, chunk.length);
+            PendingChunk pendingChunk = packWriter.store(hash, chunk, !only);
+            if (only) {
+                onlyHash = hash;
+                single = pendingChunk;
+            } else {
+                list.hash(hash).location(pendingChunk.location());
+            }
+            digested.join();
+        }
+
+        ContentHash hash() {
+            return onlyHash == null ? ContentHash.of(digest) : onlyHash;
+        }
+    }
+
+    private void add(IndexEntry indexEntry) {
+        added.addAndGet(indexEntry.size());
+        synchronized (items) {
+            items.add(indexEntry);
+        }
+    }
+
+    @Override
+    public long bytes() {
+        return added.get();
+    }
+
+    @Override
+    public long storedBytes() {
+        return packWriter.stored();
+    }
+
+    @Override
+    public Run commit(ObjectNode facts) {
+        Counted sorted = new Counted(items.sorted());
+        IndexWriter.Root list = new IndexWriter(packWriter).write(sorted);
+        packWriter.finish();
+        ObjectNode recorded = facts.deepCopy();
+        origin.ifPresent(each -> recorded.put(Run.CLUSTER, each.cluster()).put(Run.CLUSTER_REVISION, each.revision()));
+        Run run = new Run(
+                id,
+                started,
+                clock.instant(),
+                sorted.entries,
+                sorted.bytes,
+                packWriter.stored(),
+                recorded,
+                Optional.empty());
+        // The manifest may be created even if the response is lost.
+        decided = true;
+        if (!documents.create(slot.manifest(), new Manifest(run, list, packWriter.packs()).toJson())) {
+            decided = false;
+            throw new RepositoryException(
+                    Reason.Abandoned,
+                    "run " + id
+                            + " was abandoned, because it was started again or was idle for too long; retry it unless another "
+                            + "attempt is running");
+        }
+        tidy(() -> WriterMarker.remove(blobStore, slot));
+        return run;
+    }
+
+    /** Deletes everything that was written, unless the run was committed. */
+    @Override
+    public void close() {
+        if (decided) {
+            packWriter.close();
+        } else {
+            decided = true;
+            tidy(() -> {
+                packWriter.undo();
+                WriterMarker.remove(blobStore, slot);
+            });
+        }
+    }
+
+    /** Runs a best-effort cleanup. The next garbage collection deletes whatever it leaves behind. */
+    private static void tidy(Runnable removal) {
+        try {
+            removal.run();
+        } catch (RepositoryException leftToCollections) {
+            return;
+        }
+    }
+
+    private static final class Counted implements Iterator<IndexEntry> {
+
+        private final Iterator<IndexEntry> items;
+        private long entries;
+        private long bytes;
+
+        Counted(Iterator<IndexEntry> items) {
+            this.items = items;
+        }
+
+        @Override
+        public boolean hasNext() {
+            return items.hasNext();
+        }
+
+        @Override
+        public IndexEntry next() {
+            IndexEntry indexEntry = items.next();
+            entries++;
+            bytes += indexEntry.size();
+            return indexEntry;
+        }
+    }
+}

@@ -1,0 +1,64 @@
+package io.davit.repository.run;
+
+import io.davit.repository.blobstore.BlobStore;
+import io.davit.repository.blobstore.BlobStore.BlobInfo;
+import io.davit.repository.error.RepositoryException;
+import io.davit.repository.error.RepositoryException.Reason;
+import io.davit.repository.pack.PackId;
+import io.davit.repository.pack.PackUsage;
+import io.davit.repository.transfer.Parallel;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/** Detects corruption that is visible in listings and manifests. */
+public final class IntegrityCheck {
+
+    private final BlobStore blobStore;
+    private final RunCatalog catalog;
+
+    public IntegrityCheck(BlobStore blobStore, RunCatalog catalog) {
+        this.blobStore = blobStore;
+        this.catalog = catalog;
+    }
+
+    public List<RepositoryException> problems() {
+        List<RepositoryException> problems = new ArrayList<>(catalog.list("").problems());
+        // The order matters, because runs may be committed concurrently.
+        List<RunSlot> slots = catalog.slots("");
+        Map<String, Long> packs = sizes(blobStore);
+        Parallel.map(blobStore.requests(), slots, slot -> problems(slot, packs)).forEach(problems::addAll);
+        return problems;
+    }
+
+    private List<RepositoryException> problems(RunSlot slot, Map<String, Long> packs) {
+        List<RepositoryException> problems = new ArrayList<>();
+        try {
+            Manifest manifest = catalog.manifest(slot);
+            manifest.packs().forEach((id, pack) -> check(manifest.run().id(), id, pack, packs, problems));
+        } catch (RepositoryException e) {
+            if (e.reason() != Reason.Missing && e.reason() != Reason.Damaged) {
+                throw e;
+            }
+        }
+        return problems;
+    }
+
+    public static Map<String, Long> sizes(BlobStore blobStore) {
+        return blobStore.list(PackId.FOLDER).stream().collect(Collectors.toMap(BlobInfo::name, BlobInfo::size));
+    }
+
+    private void check(
+            RunId run, PackId id, PackUsage pack, Map<String, Long> packs, List<RepositoryException> problems) {
+        String file = id.file();
+        Long size = packs.get(file);
+        if (size == null || size != pack.stored()) {
+            problems.add(new RepositoryException(
+                    size == null ? Reason.Missing : Reason.Damaged,
+                    blobStore + "/" + file
+                            + (size == null ? " is missing" : " has " + size + " bytes instead of " + pack.stored())
+                            + ", and run " + run + " needs it; recover it from a replica, or take a new backup"));
+        }
+    }
+}

@@ -1,0 +1,279 @@
+package io.davit.repository.run;
+
+import io.davit.model.json.Json;
+import io.davit.repository.blobstore.BlobStore;
+import io.davit.repository.blobstore.BlobStore.BlobInfo;
+import io.davit.repository.crypto.EncryptedDocuments;
+import io.davit.repository.error.RepositoryException;
+import io.davit.repository.error.RepositoryException.Reason;
+import io.davit.repository.transfer.Parallel;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import tools.jackson.databind.node.ObjectNode;
+
+/** Lists the committed runs. Each file is read once; a manifest is cached without its pack list. */
+public final class RunCatalog {
+
+    /** Orders verifications by time. On a tie, the failed one wins. */
+    private static final Comparator<Verification> LATEST =
+            Comparator.comparing(Verification::time).thenComparing(Verification::passed, Comparator.reverseOrder());
+
+    private static final Comparator<Run> NEWEST_FIRST = Comparator.comparing(Run::started)
+            .thenComparing(run -> run.id().toString())
+            .reversed();
+
+    /** The field of a verification record that holds its run's start time. */
+    private static final String STARTED = "started";
+
+    private final BlobStore blobStore;
+    private final EncryptedDocuments documents;
+    private final Map<String, Run> runs = new ConcurrentHashMap<>();
+    private final Map<String, Verification> verifications = new ConcurrentHashMap<>();
+
+    /**
+     * @param doubtful runs whose verification record is corrupt, reported as unverified
+     * @param problems the errors of corrupt runs, which are not listed
+     */
+    public record Listing(List<Run> runs, List<Run> doubtful, List<RepositoryException> problems) {
+
+        /** Returns both the intact and the doubtful runs, newest first. */
+        public List<Run> readable() {
+            return Stream.concat(runs.stream(), doubtful.stream())
+                    .sorted(NEWEST_FIRST)
+                    .toList();
+        }
+    }
+
+    public RunCatalog(BlobStore blobStore, EncryptedDocuments documents) {
+        this.blobStore = blobStore;
+        this.documents = documents;
+    }
+
+    /**
+     * @param beginning the prefix of the slot names
+     */
+    public List<RunSlot> slots(String beginning) {
+        return complete(blobStore.list(RunSlot.MANIFESTS + beginning));
+    }
+
+    /** Returns the slots that hold a committed run. */
+    public static List<RunSlot> complete(List<BlobInfo> manifests) {
+        return manifests.stream()
+                .filter(file -> file.size() != RunSlot.GIVEN_UP.length)
+                .map(file -> RunSlot.of(file.name()))
+                .toList();
+    }
+
+    public Manifest manifest(RunSlot slot) {
+        return Manifest.of(documents.read(slot.manifest()));
+    }
+
+    /** Lists the runs, newest first. */
+    public Listing list(String beginning) {
+        Map<RunSlot, List<String>> verified = verified(beginning);
+        List<RunSlot> slots = slots(beginning);
+        forgetAllBut(slots, verified, beginning);
+        List<Run> doubtful = Collections.synchronizedList(new ArrayList<>());
+        List<RepositoryException> problems = Collections.synchronizedList(new ArrayList<>());
+        List<Run> found = Parallel.map(
+                        blobStore.requests(),
+                        slots,
+                        slot -> run(slot, verified.getOrDefault(slot, List.of()), doubtful, problems))
+                .stream()
+                .flatMap(Optional::stream)
+                .sorted(NEWEST_FIRST)
+                .toList();
+        return new Listing(found, List.copyOf(doubtful), List.copyOf(problems));
+    }
+
+    /** Returns the run; empty if it was deleted concurrently, or is corrupt, which adds a problem. */
+    private Optional<Run> run(
+            RunSlot slot, List<String> verified, List<Run> doubtful, List<RepositoryException> problems) {
+        Optional<Run> readable = Optional.empty();
+        try {
+            Run run = run(slot);
+            readable = Optional.of(with(Optional.empty(), run));
+            return verified.isEmpty()
+                    ? readable
+                    : latest(slot, verified).map(verification -> with(Optional.of(verification), run));
+        } catch (RepositoryException e) {
+            switch (e.reason()) {
+                case Missing -> {}
+                case Damaged -> {
+                    problems.add(e);
+                    readable.ifPresent(doubtful::add);
+                }
+                default -> throw e;
+            }
+            return Optional.empty();
+        }
+    }
+
+    private Run run(RunSlot slot) {
+        return remembered(runs, slot.manifest(), _ -> manifest(slot).run());
+    }
+
+    /** Returns the first corrupt or lost file that hides a run that may have started after this time. */
+    public Optional<RepositoryException> damageAfter(String beginning, Instant time) {
+        Map<RunSlot, List<String>> verified = verified(beginning);
+        Set<RunSlot> slots = new HashSet<>(slots(beginning));
+        slots.addAll(verified.keySet());
+        return slots.stream()
+                .flatMap(slot -> damageAfter(slot, verified.getOrDefault(slot, List.of()), time).stream())
+                .findFirst();
+    }
+
+    private Optional<RepositoryException> damageAfter(RunSlot slot, List<String> verified, Instant time) {
+        boolean readable = false;
+        try {
+            boolean newer = run(slot).started().isAfter(time);
+            readable = true;
+            if (newer) {
+                latest(slot, verified);
+            }
+            return Optional.empty();
+        } catch (RepositoryException e) {
+            if (e.reason() != Reason.Damaged && e.reason() != Reason.Missing) {
+                throw e;
+            }
+            // A lost manifest is detectable only by the verification records that it leaves behind.
+            boolean matters = readable
+                    ? e.reason() == Reason.Damaged
+                    : started(verified).map(time::isBefore).orElse(e.reason() == Reason.Damaged);
+            return matters ? Optional.of(e) : Optional.empty();
+        }
+    }
+
+    /** Returns whether an orphaned verification record is the only evidence that the newest run of a series is lost. */
+    public boolean isOfLostRun(String verification) {
+        return started(List.of(verification))
+                .flatMap(lost -> list(RunSlot.of(verification).series()).readable().stream()
+                        .findFirst()
+                        .filter(newest -> newest.started().isBefore(lost)))
+                .isPresent();
+    }
+
+    /** Returns the latest time at which a run can have started, according to its verification records. */
+    private Optional<Instant> started(List<String> verified) {
+        for (String file : verified) {
+            try {
+                ObjectNode json = documents.read(file);
+                return Optional.of(Instant.parse(
+                        json.path(json.has(STARTED) ? STARTED : "time").asString()));
+            } catch (RepositoryException e) {
+                if (e.reason() != Reason.Damaged && e.reason() != Reason.Missing) {
+                    throw e;
+                }
+            }
+        }
+        return Optional.empty();
+    }
+
+    private Map<RunSlot, List<String>> verified(String beginning) {
+        return blobStore.list(RunSlot.VERIFICATIONS + beginning).stream()
+                .map(BlobInfo::name)
+                .collect(Collectors.groupingBy(RunSlot::of));
+    }
+
+    private Optional<Verification> latest(RunSlot slot, List<String> files) {
+        try {
+            return latest(files);
+        } catch (RepositoryException perhapsReplaced) {
+            return latest(verifications(slot));
+        }
+    }
+
+    private Optional<Verification> latest(List<String> files) {
+        return files.stream()
+                .map(file -> remembered(verifications, file, this::verification))
+                .max(LATEST);
+    }
+
+    private List<String> verifications(RunSlot slot) {
+        return blobStore.list(slot.verifications()).stream().map(BlobInfo::name).toList();
+    }
+
+    /**
+     * Records a verification result, and deletes the previous ones, even those with a later timestamp from a wrong
+     * clock.
+     */
+    public void add(RunSlot slot, Verification verification) {
+        List<String> before = verifications(slot);
+        ObjectNode json = Json.object()
+                .put(STARTED, run(slot).started().toString())
+                .put("time", verification.time().toString())
+                .put("passed", verification.passed())
+                .put("compared", verification.compared())
+                .put("message", verification.message())
+                .put("unrestorable", verification.unrestorable());
+        ObjectNode causes = json.putObject("unrestorableObjects");
+        verification.unrestorableObjects().forEach(each -> causes.put(each.object(), each.cause()));
+        // Store two copies: if its only result were lost, the run would appear unverified and a restore would use an
+        // older one.
+        for (int copy = 0; copy < 2; copy++) {
+            documents.create(
+                    slot.verifications()
+                            + Long.toHexString(ThreadLocalRandom.current().nextLong()),
+                    json);
+        }
+        before.forEach(blobStore::delete);
+    }
+
+    private Verification verification(String file) {
+        ObjectNode json = documents.read(file);
+        return new Verification(
+                Instant.parse(json.path("time").asString()),
+                json.path("passed").asBoolean(),
+                json.path("compared").asLong(),
+                json.path("message").asString(),
+                json.path("unrestorable").asLong(0),
+                json.path("unrestorableObjects").properties().stream()
+                        .map(each -> new Verification.Unrestorable(
+                                each.getKey(), each.getValue().asString()))
+                        .toList());
+    }
+
+    private static <T> T remembered(Map<String, T> memory, String file, Function<String, T> read) {
+        T known = memory.get(file);
+        if (known != null) {
+            return known;
+        }
+        T value = read.apply(file);
+        memory.put(file, value);
+        return value;
+    }
+
+    private void forgetAllBut(List<RunSlot> slots, Map<RunSlot, List<String>> verified, String beginning) {
+        Set<String> present = new HashSet<>();
+        slots.forEach(slot -> present.add(slot.manifest()));
+        verified.values().forEach(present::addAll);
+        runs.keySet().removeIf(file -> file.startsWith(RunSlot.MANIFESTS + beginning) && !present.contains(file));
+        verifications
+                .keySet()
+                .removeIf(file -> file.startsWith(RunSlot.VERIFICATIONS + beginning) && !present.contains(file));
+    }
+
+    private static Run with(Optional<Verification> verification, Run run) {
+        return new Run(
+                run.id(),
+                run.started(),
+                run.completed(),
+                run.entries(),
+                run.bytes(),
+                run.storedBytes(),
+                run.facts().deepCopy(),
+                verification);
+    }
+}

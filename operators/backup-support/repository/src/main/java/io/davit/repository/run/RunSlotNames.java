@@ -1,0 +1,35 @@
+package io.davit.repository.run;
+
+import io.davit.repository.crypto.DerivedKeys;
+import java.util.HexFormat;
+
+/** Names slots so that they can be listed by series, without revealing anything else to readers who lack the key. */
+public final class RunSlotNames {
+
+    private static final int SHORT = 8;
+    private static final int LONG = 16;
+
+    private final DerivedKeys derivedKeys;
+
+    public RunSlotNames(DerivedKeys derivedKeys) {
+        this.derivedKeys = derivedKeys;
+    }
+
+    /** Returns the slot prefix of all series with the same owner, which is the namespace before the slash. */
+    public String ofOwner(String series) {
+        int slash = series.indexOf('/');
+        return derivedKeys.pseudonym("owner " + (slash < 0 ? series : series.substring(0, slash)), SHORT) + "-";
+    }
+
+    public String ofSeries(String series) {
+        return ofOwner(series) + derivedKeys.pseudonym("series " + series, SHORT) + "-";
+    }
+
+    public String of(RunId run) {
+        return ofSeries(run.series()) + derivedKeys.pseudonym("run " + run, LONG) + "-";
+    }
+
+    public RunSlot of(RunId run, long writer) {
+        return new RunSlot(of(run) + HexFormat.of().toHexDigits(writer));
+    }
+}

@@ -1,0 +1,67 @@
+package io.davit.repository.run;
+
+import io.davit.repository.blobstore.BlobStore;
+import io.davit.repository.blobstore.BlobStore.BlobInfo;
+import io.davit.repository.error.RepositoryException;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+
+/**
+ * The marker of a writer in progress. While it exists, garbage collection deletes no pack that the writer may reuse.
+ */
+public final class WriterMarker {
+
+    private static final Duration SIGN_OF_LIFE = Duration.ofHours(1);
+    private static final byte[] NOTHING_MORE = {'\n'};
+
+    private final BlobStore blobStore;
+    private final RunSlot slot;
+    private final InstantSource clock;
+    private Instant last;
+    private long signs;
+
+    private WriterMarker(BlobStore blobStore, RunSlot slot, InstantSource clock) {
+        this.blobStore = blobStore;
+        this.slot = slot;
+        this.clock = clock;
+        this.last = clock.instant();
+    }
+
+    /** @param cluster a pseudonym of the writer's cluster; empty if it has none */
+    public static WriterMarker leave(BlobStore blobStore, RunSlot slot, String cluster, InstantSource clock) {
+        blobStore.create(slot.mark(), (cluster + "\n").getBytes(StandardCharsets.US_ASCII));
+        return new WriterMarker(blobStore, slot, clock);
+    }
+
+    /** Returns whether the slot's mark exists and records a cluster other than the given one. */
+    public static boolean isOfAnotherCluster(BlobStore blobStore, RunSlot slot, String cluster) {
+        try {
+            String writer = new String(blobStore.read(slot.mark()), StandardCharsets.US_ASCII).strip();
+            return !cluster.isEmpty() && !writer.isEmpty() && !writer.equals(cluster);
+        } catch (RepositoryException e) {
+            if (e.reason() != RepositoryException.Reason.Missing) {
+                throw e;
+            }
+            return false;
+        }
+    }
+
+    /** Writes a heartbeat, at most once an hour. */
+    synchronized void renew() {
+        Instant now = clock.instant();
+        if (now.isBefore(last) || !now.isBefore(last.plus(SIGN_OF_LIFE))) {
+            last = now;
+            signs++;
+            blobStore.create(slot.signOfLife(signs), NOTHING_MORE);
+        }
+    }
+
+    /** Removes the marker once the run is committed or abandoned. */
+    public static void remove(BlobStore blobStore, RunSlot slot) {
+        for (BlobInfo file : blobStore.list(slot.mark()).reversed()) {
+            blobStore.delete(file.name());
+        }
+    }
+}

@@ -1,0 +1,17 @@
+package io.davit.repository.transfer;
+
+/** Sizes buffers and caches relative to the maximum heap, so that concurrent runs fit into a small container. */
+public final class HeapBudget {
+
+    private HeapBudget() {}
+
+    /**
+     * Returns how many items fit into a fraction of the heap, but at least one.
+     *
+     * @param divisor 8 for an eighth of the heap
+     * @param itemBytes the size of one item
+     */
+    public static int items(int divisor, int itemBytes, int max) {
+        return Math.clamp(Runtime.getRuntime().maxMemory() / divisor / itemBytes, 1, max);
+    }
+}

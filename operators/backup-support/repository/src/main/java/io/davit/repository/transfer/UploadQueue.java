@@ -1,0 +1,74 @@
+package io.davit.repository.transfer;
+
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/** Uploads files in the background while the next one is prepared. The first failure aborts all uploads. */
+public final class UploadQueue implements AutoCloseable {
+
+    private static final int MOST = Math.max(2, HeapBudget.items(8, 12 << 20, 4));
+
+    private final int atOnce;
+    private final Semaphore free;
+    private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
+    private volatile @Nullable Throwable failure;
+
+    public UploadQueue(int atOnce) {
+        this.atOnce = Math.min(atOnce, MOST);
+        this.free = new Semaphore(this.atOnce);
+    }
+
+    public void start(Runnable upload) {
+        if (atOnce <= 1) {
+            run(upload);
+        } else {
+            free.acquireUninterruptibly();
+            threads.execute(() -> {
+                try {
+                    run(upload);
+                } finally {
+                    free.release();
+                }
+            });
+        }
+        throwFailure();
+    }
+
+    /** Waits for all uploads to complete. */
+    public void finish() {
+        free.acquireUninterruptibly(atOnce);
+        free.release(atOnce);
+        throwFailure();
+    }
+
+    private void run(Runnable upload) {
+        try {
+            if (failure == null) {
+                upload.run();
+            }
+        } catch (RuntimeException | Error e) {
+            failure = e;
+        }
+    }
+
+    private void throwFailure() {
+        switch (failure) {
+            case RuntimeException e -> throw e;
+            case Error e -> throw e;
+            case null, default -> {}
+        }
+    }
+
+    @Override
+    public void close() {
+        threads.shutdown();
+        try {
+            threads.awaitTermination(1, TimeUnit.HOURS);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+}

@@ -1,0 +1,124 @@
+package io.davit.repository.blobstore;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.davit.model.json.Json;
+import io.davit.repository.Repository;
+import io.davit.repository.blobstore.BlobStore.BlobInfo;
+import io.davit.repository.crypto.KeyEncryptionKey;
+import io.davit.repository.error.RepositoryException;
+import io.davit.repository.error.RepositoryException.Reason;
+import io.davit.repository.run.RunId;
+import io.davit.repository.run.RunReader;
+import io.davit.repository.run.RunWriter;
+import io.davit.repository.run.Verification;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Random;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+/** What every place does. */
+abstract class BlobStoreContract {
+
+    /** An empty one. */
+    abstract BlobStore place();
+
+    @Test
+    void filesAreMadeOnce() {
+        BlobStore blobStore = place();
+        assertThat(blobStore.create("runs/a-1", "one".getBytes(UTF_8))).isTrue();
+        assertThat(blobStore.create("runs/a-1", "two".getBytes(UTF_8))).isFalse();
+        assertThat(blobStore.read("runs/a-1")).asString(UTF_8).isEqualTo("one");
+    }
+
+    @Test
+    void ofManyWritersOneWins() throws Exception {
+        BlobStore blobStore = place();
+        blobStore.create("runs/other", new byte[1]);
+        try (ExecutorService writers = Executors.newVirtualThreadPerTaskExecutor()) {
+            List<Future<Boolean>> made = IntStream.range(0, 10)
+                    .mapToObj(i -> writers.submit(() -> blobStore.create("runs/a", ("content " + i).getBytes(UTF_8))))
+                    .toList();
+            int winners = 0;
+            for (Future<Boolean> each : made) {
+                winners += each.get() ? 1 : 0;
+            }
+            assertThat(winners).isEqualTo(1);
+        }
+    }
+
+    @Test
+    void partsAreReadAsFarAsTheyGo() {
+        BlobStore blobStore = place();
+        blobStore.create("packs/a", "0123456789".getBytes(UTF_8));
+        assertThat(blobStore.read("packs/a", 3, 4)).asString(UTF_8).isEqualTo("3456");
+        assertThat(blobStore.read("packs/a", 8, 4)).asString(UTF_8).isEqualTo("89");
+        assertThat(blobStore.read("packs/a", 12, 4)).isEmpty();
+    }
+
+    @Test
+    void listsByTheBeginningOfNames() {
+        BlobStore blobStore = place();
+        assertThat(blobStore.list("")).isEmpty();
+        blobStore.create("runs/b-1", new byte[3]);
+        blobStore.create("runs/a-2", new byte[2]);
+        blobStore.create("runs/a-1", new byte[1]);
+        blobStore.create("packs/a-1", new byte[1]);
+        assertThat(blobStore.list("runs/a-")).containsExactly(new BlobInfo("runs/a-1", 1), new BlobInfo("runs/a-2", 2));
+        assertThat(blobStore.list("")).hasSize(4);
+        assertThat(blobStore.list("none/")).isEmpty();
+
+        blobStore.delete("runs/a-1");
+        blobStore.delete("runs/a-1");
+        assertThat(blobStore.list("runs/a-")).containsExactly(new BlobInfo("runs/a-2", 2));
+    }
+
+    @Test
+    void whatIsNotThereIsMissing() {
+        BlobStore blobStore = place();
+        blobStore.create("runs/a", new byte[1]);
+        assertThatThrownBy(() -> blobStore.read("runs/b"))
+                .isInstanceOfSatisfying(
+                        RepositoryException.class, e -> assertThat(e.reason()).isEqualTo(Reason.Missing))
+                .hasMessage(blobStore + "/runs/b is missing");
+        assertThatThrownBy(() -> blobStore.read("packs/b", 0, 10)).isInstanceOf(RepositoryException.class);
+    }
+
+    @Test
+    void keepsARepository() {
+        KeyEncryptionKey key = KeyEncryptionKey.of(KeyEncryptionKey.random());
+        Instant[] now = {Instant.parse("2026-12-21T01:00:00Z")};
+        byte[] large = new byte[5 << 20];
+        new Random(5).nextBytes(large);
+        RunId monday = new RunId("shop/nightly", "monday");
+        RunId tuesday = new RunId("shop/nightly", "tuesday");
+        Repository repository = Repository.open(place(), key, () -> now[0]);
+        for (RunId id : List.of(monday, tuesday)) {
+            try (RunWriter writer = repository.begin(id)) {
+                writer.add("large", large);
+                writer.add("small", id.name().getBytes(UTF_8));
+                writer.commit(Json.object());
+            }
+        }
+        repository.add(tuesday, new Verification(now[0], true, 2, "equal"));
+        repository.delete(monday);
+        repository.collectGarbage();
+        now[0] = now[0].plus(Duration.ofDays(1));
+        repository.collectGarbage();
+
+        assertThat(repository.runs()).singleElement().satisfies(run -> {
+            assertThat(run.isVerified()).isTrue();
+            assertThat(run.storedBytes()).isLessThan(10_000);
+        });
+        try (RunReader reader = repository.read(tuesday)) {
+            assertThat(reader.entries().map(reader::read)).containsExactly(large, "tuesday".getBytes(UTF_8));
+        }
+    }
+}

@@ -1,0 +1,71 @@
+package io.davit.repository.chunk;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.davit.repository.crypto.DerivedKeys;
+import io.davit.repository.crypto.KeyEncryptionKey;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Random;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class ChunkerTest {
+
+    private final Chunker chunker = new Chunker(new DerivedKeys(new byte[KeyEncryptionKey.LENGTH]));
+
+    private List<byte[]> cut(byte[] content) throws IOException {
+        List<byte[]> chunks = new ArrayList<>();
+        chunker.split(new ByteArrayInputStream(content), (chunk, only) -> chunks.add(chunk));
+        return chunks;
+    }
+
+    private static byte[] random(int size) {
+        byte[] content = new byte[size];
+        new Random(3).nextBytes(content);
+        return content;
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1, Chunker.SMALLEST, Chunker.SMALLEST + 1, 2 * Chunker.LARGEST, 2 * Chunker.LARGEST + 1})
+    void theChunksAreTheContent(int size) throws IOException {
+        byte[] content = random(size);
+        ByteArrayOutputStream together = new ByteArrayOutputStream();
+        cut(content).forEach(together::writeBytes);
+        assertThat(together.toByteArray()).isEqualTo(content);
+    }
+
+    @Test
+    void sizesAreNearTheAverage() throws IOException {
+        List<byte[]> chunks = cut(random(24 << 20));
+        assertThat(chunks).hasSizeBetween(14, 36);
+        assertThat(chunks.subList(0, chunks.size() - 1))
+                .allSatisfy(chunk -> assertThat(chunk.length).isBetween(Chunker.SMALLEST, Chunker.LARGEST));
+    }
+
+    @Test
+    void anInsertedByteChangesFewChunks() throws IOException {
+        byte[] before = random(12 << 20);
+        byte[] after = new byte[before.length + 1];
+        int at = before.length / 2;
+        System.arraycopy(before, 0, after, 0, at);
+        System.arraycopy(before, at, after, at + 1, before.length - at);
+
+        Set<ContentHash> known = new HashSet<>();
+        cut(before).forEach(chunk -> known.add(ContentHash.of(chunk, chunk.length)));
+        assertThat(cut(after))
+                .filteredOn(chunk -> !known.contains(ContentHash.of(chunk, chunk.length)))
+                .hasSizeBetween(1, 3);
+    }
+
+    @Test
+    void equalBytesAreCutToo() throws IOException {
+        assertThat(cut(new byte[9 << 20])).hasSizeBetween(3, 36);
+    }
+}

@@ -1,0 +1,22 @@
+package io.davit.repository.transfer;
+
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import org.junit.jupiter.api.Test;
+
+class UploadQueueTest {
+
+    @Test
+    void whateverEndsAnUploadIsThrown() {
+        OutOfMemoryError error = new OutOfMemoryError("for a test");
+        try (UploadQueue uploads = new UploadQueue(2)) {
+            assertThatThrownBy(() -> {
+                        uploads.start(() -> {
+                            throw error;
+                        });
+                        uploads.finish();
+                    })
+                    .isSameAs(error);
+        }
+    }
+}

@@ -1,0 +1,142 @@
+package io.davit.backup;
+
+import static io.davit.operator.Resources.name;
+
+import io.davit.copies.FailureCause;
+import io.davit.copies.retention.RunOwnership;
+import io.davit.copies.schedule.ScheduleDecision;
+import io.davit.copies.schedule.TimeSuffix;
+import io.davit.crds.backup.Backup;
+import io.davit.crds.backup.BackupRun;
+import io.davit.operator.Check;
+import io.davit.operator.Desired;
+import io.davit.operator.External;
+import io.davit.operator.Now;
+import io.davit.operator.Operator;
+import io.davit.operator.Progress;
+import io.davit.operator.RbacRule;
+import io.davit.operator.Related;
+import io.davit.operator.Reported;
+import io.davit.operator.Selection;
+import io.fabric8.kubernetes.api.model.Condition;
+import io.fabric8.kubernetes.api.model.LocalObjectReference;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Reconciles Backups: creates BackupRuns on schedule and deletes expired backups. */
+@Operator
+@RbacRule(apiGroups = "davit.io", resources = "backupruns", verbs = "delete")
+public final class BackupController {
+
+    private final RetentionTask retentionTask;
+    private final BackupMetrics meters;
+
+    BackupController(RetentionTask retentionTask, BackupMetrics meters) {
+        this.retentionTask = retentionTask;
+        this.meters = meters;
+    }
+
+    @Check
+    void schedule(Backup backup) {
+        BackupSchedules.of(backup);
+        BackupSchedules.zone(backup);
+    }
+
+    /** Selects all runs in the namespace, because manually created ones have no labels. */
+    @Related
+    Selection<BackupRun> runs(Backup backup) {
+        return Selection.all();
+    }
+
+    /** Returns the run that is due. Like the stored backups, runs outlive their Backup. */
+    @Desired(keep = true, awaited = false)
+    Optional<BackupRun> next(Backup backup, List<BackupRun> runs, Now now) {
+        return BackupSchedules.due(backup, own(backup, runs), now)
+                .flatMap(ScheduleDecision::start)
+                .map(time -> {
+                    BackupRun run = new BackupRun();
+                    run.getMetadata().setName(name(backup, TimeSuffix.of(time)));
+                    run.setSpec(new BackupRun.Spec(new LocalObjectReference(name(backup)), time));
+                    return run;
+                });
+    }
+
+    /** Applies retention. It is also applied after each run; this covers policy changes and days without runs. */
+    @External(keep = true, every = "1h")
+    RunOwnership.Notice retention(Backup backup, Progress<RunOwnership.Notice> progress) {
+        try {
+            return retentionTask.applyRetention(backup);
+        } catch (RuntimeException e) {
+            throw FailureCause.of(e).retry(backup);
+        }
+    }
+
+    @Reported
+    Optional<Condition> foreignRuns(Backup backup, Optional<RunOwnership.Notice> retention) {
+        return retention.flatMap(RunOwnership.Notice::condition);
+    }
+
+    @Reported
+    Backup.Status status(Backup backup, List<BackupRun> runs, Now now) {
+        List<BackupRun> own = own(backup, runs);
+        Backup.Status before = backup.getStatus();
+        // A run that could not be created is still due: its time is recorded only once the BackupRun exists.
+        Optional<ScheduleDecision> due = BackupSchedules.due(backup, own, now)
+                .filter(each -> each.start().isEmpty());
+        Backup.Status status = new Backup.Status(
+                lastVerified(before, own, now),
+                due.flatMap(each -> BackupSchedules.settled(backup, each))
+                        .orElse(before == null ? null : before.lastScheduleTime()),
+                backup.getSpec().suspend()
+                        ? null
+                        : next(backup, due.map(ScheduleDecision::last).orElse(now.instant()), now),
+                Math.toIntExact(own.stream().filter(RunStatus::isVerified).count()),
+                (before == null ? 0 : before.missedRuns())
+                        + due.map(ScheduleDecision::missed).orElse(0L));
+        meters.show(backup, status, now.instant());
+        return status;
+    }
+
+    private static @Nullable Instant next(Backup backup, Instant since, Now now) {
+        return BackupSchedules.of(backup)
+                .flatMap(schedule -> schedule.next(since, now.instant()))
+                .orElse(null);
+    }
+
+    /** Returns the last verified time, even if its BackupRun was deleted. Future times are ignored as clock errors. */
+    private static @Nullable Instant lastVerified(Backup.@Nullable Status before, List<BackupRun> runs, Now now) {
+        return Stream.concat(
+                        Stream.ofNullable(before).map(Backup.Status::lastVerifiedTime),
+                        runs.stream()
+                                .filter(RunStatus::isGood)
+                                .map(run -> run.getStatus().startTime()))
+                .filter(Objects::nonNull)
+                .filter(now::reached)
+                .max(Comparator.naturalOrder())
+                .orElse(null);
+    }
+
+    /** Reports the result of the latest finished run. */
+    @Reported
+    Optional<Condition> verified(Backup backup, List<BackupRun> runs) {
+        return own(backup, runs).stream()
+                .filter(RunStatus::hasEnded)
+                .max(Comparator.comparing(run -> Instant.parse(run.getMetadata().getCreationTimestamp())))
+                .map(run -> {
+                    Condition condition = RunStatus.verified(run.getStatus());
+                    condition.setMessage("%s: %s".formatted(name(run), condition.getMessage()));
+                    return condition;
+                });
+    }
+
+    private static List<BackupRun> own(Backup backup, List<BackupRun> runs) {
+        return runs.stream()
+                .filter(run -> run.getSpec().backupRef().getName().equals(name(backup)))
+                .toList();
+    }
+}

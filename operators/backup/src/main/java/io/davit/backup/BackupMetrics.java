@@ -1,0 +1,160 @@
+package io.davit.backup;
+
+import io.davit.crds.backup.Backup;
+import io.davit.crds.backup.BackupRun;
+import io.davit.model.cron.CronSchedule;
+import io.davit.operator.runtime.watch.Key;
+import io.micrometer.core.instrument.Counter;
+import io.micrometer.core.instrument.DistributionSummary;
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.Tags;
+import io.micrometer.core.instrument.Timer;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.ToDoubleFunction;
+import org.jspecify.annotations.Nullable;
+
+/** The metrics of the backup operator. */
+final class BackupMetrics {
+
+    private static final String NAME = "davit.backup.";
+    private static final List<String> RESULTS = List.of("verified", "partial", "different", "failed", "written");
+
+    /**
+     * Every Backup is reconciled hourly. One that was not seen for this long has been deleted, and its meters are
+     * removed.
+     */
+    private static final Duration GONE = Duration.ofHours(3);
+
+    private final MeterRegistry registry;
+    private final InstantSource clock;
+    private final Map<Key, Shown> backups = new ConcurrentHashMap<>();
+
+    BackupMetrics(MeterRegistry registry, InstantSource clock) {
+        this.registry = registry;
+        this.clock = clock;
+    }
+
+    /**
+     * The state of a Backup at one point in time.
+     *
+     * @param verified the start time of the latest verified run, or the Backup's creation time if there is none
+     * @param interval the time between two scheduled runs; null without a schedule
+     */
+    private record Seen(
+            Instant at, Instant verified, @Nullable Duration interval, long missed) {}
+
+    private static final class Shown {
+        private volatile Seen seen;
+
+        Shown(Seen seen) {
+            this.seen = seen;
+        }
+    }
+
+    void show(Backup backup, Backup.Status status, Instant now) {
+        Instant created = Instant.parse(backup.getMetadata().getCreationTimestamp());
+        Seen seen = new Seen(
+                now,
+                status.lastVerifiedTime() == null ? created : status.lastVerifiedTime(),
+                interval(backup, now).orElse(null),
+                status.missedRuns());
+        Key key = Key.of(backup);
+        backups.computeIfAbsent(key, any -> register(key, new Shown(seen))).seen = seen;
+    }
+
+    private static Optional<Duration> interval(Backup backup, Instant now) {
+        Optional<CronSchedule> schedule = backup.getSpec().suspend() ? Optional.empty() : BackupSchedules.of(backup);
+        return schedule.flatMap(times ->
+                times.after(now).flatMap(next -> times.after(next).map(after -> Duration.between(next, after))));
+    }
+
+    private Shown register(Key key, Shown shown) {
+        Tags tags = tags(key.namespace(), key.name());
+        // Register the counters at zero: Prometheus detects no increase in a counter that starts at 1.
+        RESULTS.forEach(result -> runs(tags, result));
+        gauge(
+                "verified.age",
+                "Time since the newest verified run started",
+                tags,
+                shown,
+                seen -> Duration.between(seen.verified(), clock.instant()).toSeconds());
+        gauge(
+                "interval",
+                "Interval between scheduled runs",
+                tags,
+                shown,
+                seen -> seen.interval() == null ? Double.NaN : seen.interval().toSeconds());
+        Gauge.builder(NAME + "missed.runs", shown, each -> value(each, Seen::missed))
+                .description("Scheduled runs that missed their start deadline")
+                .tags(tags)
+                .register(registry);
+        return shown;
+    }
+
+    private void gauge(String name, String description, Tags tags, Shown shown, ToDoubleFunction<Seen> value) {
+        Gauge.builder(NAME + name, shown, each -> value(each, value))
+                .description(description)
+                .baseUnit("seconds")
+                .tags(tags)
+                .strongReference(true)
+                .register(registry);
+    }
+
+    private double value(Shown shown, ToDoubleFunction<Seen> value) {
+        Seen seen = shown.seen;
+        return seen.at().plus(GONE).isBefore(clock.instant()) ? Double.NaN : value.applyAsDouble(seen);
+    }
+
+    void ended(BackupRun run, BackupRun.Status status) {
+        Tags tags =
+                tags(run.getMetadata().getNamespace(), run.getSpec().backupRef().getName());
+        runs(tags, result(status)).increment();
+        if (status.startTime() != null && status.completionTime() != null) {
+            Timer.builder(NAME + "run.duration")
+                    .description("Duration of backup runs")
+                    .tags(tags)
+                    .register(registry)
+                    .record(Duration.between(status.startTime(), status.completionTime()));
+        }
+        if (status.bytes() != null && status.storedBytes() != null) {
+            DistributionSummary.builder(NAME + "run.size.bytes")
+                    .description("Size of the data that a run backed up")
+                    .tags(tags)
+                    .register(registry)
+                    .record(status.bytes());
+            DistributionSummary.builder(NAME + "run.stored.bytes")
+                    .description("Bytes that a run added to its location")
+                    .tags(tags)
+                    .register(registry)
+                    .record(status.storedBytes());
+        }
+    }
+
+    private Counter runs(Tags tags, String result) {
+        return Counter.builder(NAME + "runs")
+                .description("Finished runs, by result")
+                .tags(tags.and("result", result))
+                .register(registry);
+    }
+
+    private static String result(BackupRun.Status status) {
+        if (status.failure() != null) {
+            return "failed";
+        }
+        if (status.verification() != null && !status.verification().passed()) {
+            return "different";
+        }
+        return status.missing() != null ? "partial" : status.verification() == null ? "written" : "verified";
+    }
+
+    private static Tags tags(@Nullable String namespace, String backup) {
+        return Tags.of("namespace", String.valueOf(namespace), "backup", backup);
+    }
+}

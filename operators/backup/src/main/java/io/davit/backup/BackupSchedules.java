@@ -1,0 +1,97 @@
+package io.davit.backup;
+
+import io.davit.copies.schedule.ScheduleDecision;
+import io.davit.crds.backup.Backup;
+import io.davit.crds.backup.BackupRun;
+import io.davit.model.cron.CronSchedule;
+import io.davit.model.text.TimeZones;
+import io.davit.operator.Now;
+import io.davit.operator.Stalled;
+import java.time.DateTimeException;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+
+/** Parses and evaluates the schedule of a Backup. */
+final class BackupSchedules {
+
+    private BackupSchedules() {}
+
+    /**
+     * @throws Stalled if the schedule is invalid
+     */
+    static Optional<CronSchedule> of(Backup backup) {
+        String text = backup.getSpec().schedule();
+        if (text == null) {
+            return Optional.empty();
+        }
+        ZoneId zone = zone(backup);
+        try {
+            return Optional.of(CronSchedule.parseExtended(text, zone));
+        } catch (IllegalArgumentException | DateTimeException e) {
+            throw new Stalled(
+                    "InvalidSchedule",
+                    "spec.schedule: '%s' is not a cron expression such as '0 3 * * *': %s"
+                            .formatted(text, e.getMessage()));
+        }
+    }
+
+    static ZoneId zone(Backup backup) {
+        String name = backup.getSpec().timeZone();
+        try {
+            return name == null ? ZoneOffset.UTC : TimeZones.ofNameOrOffset(name);
+        } catch (DateTimeException e) {
+            throw new Stalled(
+                    "InvalidTimeZone", "spec.timeZone: '%s' is not a time zone such as Europe/Berlin".formatted(name));
+        }
+    }
+
+    /** Returns what is due now; empty without a schedule. */
+    static Optional<ScheduleDecision> due(Backup backup, List<BackupRun> runs, Now now) {
+        Backup.Spec spec = backup.getSpec();
+        ScheduleDecision.Rules rules =
+                new ScheduleDecision.Rules(spec.suspend(), spec.concurrencyPolicy(), spec.startingDeadlineSeconds());
+        return of(backup)
+                .map(schedule -> ScheduleDecision.of(
+                        rules,
+                        schedule,
+                        told(backup, now),
+                        runs.stream()
+                                .map(run -> run.getSpec().scheduledTime())
+                                .filter(Objects::nonNull)
+                                .toList(),
+                        runs.stream().anyMatch(BackupSchedules::isInProgress),
+                        now));
+    }
+
+    /** Returns the time from which due runs are counted. A Backup whose schedule was just added has missed none. */
+    private static Instant told(Backup backup, Now now) {
+        Backup.Status status = backup.getStatus();
+        if (status != null && status.lastScheduleTime() != null) {
+            return status.lastScheduleTime();
+        }
+        return status != null && status.nextScheduleTime() == null
+                ? now.instant().truncatedTo(ChronoUnit.SECONDS)
+                : created(backup);
+    }
+
+    private static Instant created(Backup backup) {
+        return Instant.parse(backup.getMetadata().getCreationTimestamp());
+    }
+
+    /**
+     * Returns the latest scheduled time that has been handled. It never precedes the Backup's creation, which may be in
+     * the future on this operator's clock.
+     */
+    static Optional<Instant> settled(Backup backup, ScheduleDecision scheduleDecision) {
+        return Optional.of(scheduleDecision.last()).filter(last -> last.isAfter(created(backup)));
+    }
+
+    static boolean isInProgress(BackupRun run) {
+        return run.getMetadata().getDeletionTimestamp() == null && !RunStatus.hasEnded(run);
+    }
+}

@@ -1,0 +1,70 @@
+package io.davit.backup;
+
+import io.davit.backup.capture.Capture;
+import io.davit.backup.capture.CaptureResult;
+import io.davit.backup.restore.ClusterRestorer;
+import io.davit.backup.verification.BackupVerifier;
+import io.davit.copies.FailureCause;
+import io.davit.copies.command.DataMover;
+import io.davit.copies.command.ExecPods;
+import io.davit.crds.backup.Backup;
+import io.davit.crds.backup.Restore;
+import io.davit.operator.RbacRule;
+import io.davit.operator.runtime.api.ApiClient;
+import io.davit.repository.run.RunReader;
+import io.davit.repository.run.RunWriter;
+import io.davit.repository.run.Verification;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.time.Clock;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Backs up from and restores into a cluster. Permissions for exec and for restoring are granted separately, where they
+ * are needed.
+ */
+@RbacRule(
+        apiGroups = "*",
+        resources = "*",
+        verbs = {"get", "list"},
+        allNamespaces = true)
+@RbacRule(
+        apiGroups = "snapshot.storage.k8s.io",
+        resources = {"volumesnapshots", "volumesnapshotcontents"},
+        verbs = {"create", "patch", "delete"},
+        allNamespaces = true)
+record ClusterBackupEngine(KubernetesClient client, ApiClient api, Clock clock, DataMover mover)
+        implements BackupEngine {
+
+    private static final Logger LOG = LoggerFactory.getLogger(ClusterBackupEngine.class);
+
+    ClusterBackupEngine(KubernetesClient client, ApiClient api, Clock clock) {
+        this(client, api, clock, DataMover.DEFAULT);
+    }
+
+    @Override
+    public CaptureResult capture(Backup backup, RunWriter run, Consumer<String> progress) {
+        return new Capture(client, api, mover).copy(backup, run, progress);
+    }
+
+    @Override
+    public Verification verify(RunReader run) {
+        return new BackupVerifier(clock).verify(run);
+    }
+
+    @Override
+    public Restore.Status restore(Restore restore, RunReader run, Consumer<Restore.Status> progress) {
+        return new ClusterRestorer(client, api, mover).restore(restore, run, progress);
+    }
+
+    @Override
+    public void deleteLeftoverPods(String owner) {
+        try {
+            new ExecPods(client, owner).deleteLeftovers();
+        } catch (KubernetesClientException e) {
+            LOG.warn("Could not delete the leftover pods of {}: {}", owner, FailureCause.describe(e));
+        }
+    }
+}

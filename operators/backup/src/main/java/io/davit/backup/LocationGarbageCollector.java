@@ -1,0 +1,104 @@
+package io.davit.backup;
+
+import io.davit.crds.backup.Backup;
+import io.davit.operator.RbacRule;
+import io.davit.operator.runtime.api.ApiClient;
+import io.davit.operator.runtime.api.Kind;
+import io.davit.repository.Repository;
+import io.fabric8.kubernetes.api.model.LocalObjectReference;
+import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
+import io.fabric8.kubernetes.api.model.coordination.v1.LeaseBuilder;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.time.ZoneOffset;
+import java.time.ZonedDateTime;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Garbage-collects each location at most once an hour. A Lease records the last collection. */
+@RbacRule(
+        apiGroups = "coordination.k8s.io",
+        resources = "leases",
+        verbs = {"create", "update"},
+        allNamespaces = true)
+final class LocationGarbageCollector {
+
+    private static final Logger LOG = LoggerFactory.getLogger(LocationGarbageCollector.class);
+    private static final Kind<Lease> LEASES = Kind.of(Lease.class);
+    private static final Duration PAUSE = Duration.ofHours(1);
+    private static final Duration SKEW = Duration.ofMinutes(1);
+    private static final String JSON = "application/json";
+
+    private final ApiClient api;
+    private final String home;
+    private final String identity;
+    private final InstantSource clock;
+
+    /**
+     * @param home the operator's namespace, which holds the Lease of the default location
+     * @param identity unique to each operator instance
+     */
+    LocationGarbageCollector(ApiClient api, String home, String identity, InstantSource clock) {
+        this.api = api;
+        this.home = home;
+        this.identity = identity;
+        this.clock = clock;
+    }
+
+    void collect(Backup backup, Repository repository) {
+        LocalObjectReference location = backup.getSpec().locationRef();
+        boolean isDue = location == null
+                ? acquire(home, "davit-backup")
+                : acquire(backup.getMetadata().getNamespace(), "davit-backup-" + location.getName());
+        if (isDue) {
+            LOG.info("Garbage-collected a backup location: {}", repository.collectGarbage());
+        }
+    }
+
+    /** Acquires the Lease, unless it was acquired within the last hour. */
+    private boolean acquire(String namespace, String name) {
+        Instant now = clock.instant();
+        Optional<Lease> held = api.get(LEASES, namespace, name);
+        if (held.filter(lease -> isFresh(lease, now)).isPresent()) {
+            return false;
+        }
+        ZonedDateTime time = now.atZone(ZoneOffset.UTC);
+        Lease lease = held.map(LeaseBuilder::new)
+                .orElseGet(LeaseBuilder::new)
+                .editOrNewMetadata()
+                .withNamespace(namespace)
+                .withName(name)
+                .endMetadata()
+                .editOrNewSpec()
+                .withHolderIdentity(identity)
+                .withRenewTime(time)
+                .withLeaseDurationSeconds(Math.toIntExact(PAUSE.toSeconds()))
+                .endSpec()
+                .build();
+        try {
+            api.tell(
+                    held.isPresent() ? "PUT" : "POST",
+                    held.isPresent() ? LEASES.path(namespace, name) : LEASES.path(namespace),
+                    JSON,
+                    lease);
+            return true;
+        } catch (KubernetesClientException e) {
+            if (e.getCode() == 409) {
+                return false; // another instance acquired it first
+            }
+            throw e;
+        }
+    }
+
+    /** Returns whether the Lease was acquired recently. A future time is treated as a clock error. */
+    private static boolean isFresh(Lease lease, Instant now) {
+        if (lease.getSpec() == null || lease.getSpec().getRenewTime() == null) {
+            return false;
+        }
+        Instant renewed = lease.getSpec().getRenewTime().toInstant();
+        return !renewed.isAfter(now.plus(SKEW)) && renewed.plus(PAUSE).isAfter(now);
+    }
+}

@@ -1,0 +1,186 @@
+package io.davit.backup;
+
+import io.davit.copies.FailureCause;
+import io.davit.copies.RestartCounter;
+import io.davit.copies.RetryPolicy;
+import io.davit.copies.location.LocationResolver;
+import io.davit.crds.backup.Failure;
+import io.davit.crds.backup.Restore;
+import io.davit.crds.backup.Restore.Change;
+import io.davit.repository.Repository;
+import io.davit.repository.error.RepositoryException;
+import io.davit.repository.error.RepositoryException.Reason;
+import io.davit.repository.run.RunId;
+import io.davit.repository.run.RunReader;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Runs a Restore once. After a crash, it resumes with the same backup. */
+final class RestoreTask {
+
+    private static final int MAX_WARNINGS = 100;
+
+    private final LocationResolver locations;
+    private final BackupEngine backupEngine;
+    private final InstantSource clock;
+    private final Instant began;
+    private final RestartCounter restarts = new RestartCounter();
+
+    RestoreTask(LocationResolver locations, BackupEngine backupEngine, InstantSource clock) {
+        this.locations = locations;
+        this.backupEngine = backupEngine;
+        this.clock = clock;
+        this.began = clock.instant();
+    }
+
+    static boolean hasEnded(Restore restore) {
+        Restore.Status status = restore.getStatus();
+        return status != null && (status.completionTime() != null || status.failure() != null);
+    }
+
+    Restore.Status restore(Restore restore, Consumer<Restore.Status> progress) {
+        Restore.Status before = restore.getStatus();
+        if (hasEnded(restore)) {
+            return before;
+        }
+        String step = before == null ? null : before.progress();
+        int count = restarts.count(restore, before == null ? null : before.restarts(), step);
+        Restore.Status result = RetryPolicy.of(
+                restore,
+                began,
+                clock.instant(),
+                () -> {
+                    if (before != null && count > 0) {
+                        progress.accept(before.withRestarts(count));
+                        backupEngine.deleteLeftoverPods(restore.getMetadata().getUid());
+                    }
+                    if (count >= RestartCounter.LIMIT) {
+                        throw RestartCounter.exceeded(count, step);
+                    }
+                    Restore.Status done = restoreNow(restore, status -> progress.accept(status.withRestarts(count)));
+                    if (done.failed() != null && done.failed() > 0) {
+                        new FailureCause("Incomplete", failures(done), false).logFailure(restore);
+                    }
+                    return done.completed(clock.instant());
+                },
+                failureCause ->
+                        failed(before, new Failure(clock.instant(), failureCause.reason(), failureCause.message())));
+        restarts.forget(restore);
+        return result.withRestarts(count);
+    }
+
+    /** Summarizes what could not be restored, with the first cause. */
+    static String failures(Restore.Status status) {
+        String first = Stream.ofNullable(status.changes())
+                .flatMap(List::stream)
+                .filter(change -> change.action().equals("Failed"))
+                .findFirst()
+                .map(change -> ", such as %s (%s)".formatted(change.object(), change.detail()))
+                .orElse("");
+        return "%d of %d objects could not be restored%s; see status.changes"
+                .formatted(status.failed(), status.total(), first);
+    }
+
+    private static Restore.Status failed(Restore.@Nullable Status before, Failure failure) {
+        String progress = "failed: " + failure.message();
+        return before == null
+                ? new Restore.Status(progress, null, null, null, null, null, null, null, null, failure)
+                : new Restore.Status(
+                                progress,
+                                before.run(),
+                                before.total(),
+                                before.created(),
+                                before.updated(),
+                                before.skipped(),
+                                before.failed(),
+                                before.changes(),
+                                null,
+                                failure)
+                        .withWarnings(before.warnings());
+    }
+
+    /**
+     * Carries over what earlier attempts restored. Otherwise a restore command would run again after the next
+     * interruption and overwrite newer data.
+     */
+    static Restore.Status keeping(Restore.@Nullable Status before, Restore.Status status) {
+        List<String> warnings = Stream.concat(Stream.ofNullable(before), Stream.of(status))
+                .flatMap(each -> Stream.ofNullable(each.warnings()).flatMap(List::stream))
+                .distinct()
+                .limit(MAX_WARNINGS)
+                .toList();
+        Map<String, Change> changes = new LinkedHashMap<>();
+        Stream.ofNullable(before)
+                .flatMap(each -> Stream.ofNullable(each.changes()).flatMap(List::stream))
+                .filter(change -> change.action().equals("Restored"))
+                .forEach(change -> changes.put(change.object(), change));
+        if (changes.isEmpty()) {
+            return status.withWarnings(warnings);
+        }
+        Stream.ofNullable(status.changes())
+                .flatMap(List::stream)
+                .forEach(change -> changes.merge(
+                        change.object(), change, (old, now) -> now.action().equals("Skipped") ? old : now));
+        return new Restore.Status(
+                        status.progress(),
+                        status.run(),
+                        status.total(),
+                        status.created(),
+                        status.updated(),
+                        status.skipped(),
+                        status.failed(),
+                        List.copyOf(changes.values()))
+                .withWarnings(warnings);
+    }
+
+    private Restore.Status restoreNow(Restore restore, Consumer<Restore.Status> listener) {
+        Restore.Status before = restore.getStatus();
+        try (Repository repository = locations.open(restore)) {
+            List<String> warnings = new ArrayList<>();
+            RunId id = chosen(restore)
+                    .map(run -> before != null && before.run() != null ? run : repository.resolve(run))
+                    .orElseGet(() -> newest(repository, series(restore), warnings::add));
+            Restore.Status started = keeping(
+                    before,
+                    new Restore.Status("reading the backup", id.name(), null, null, null, null, null, null)
+                            .withWarnings(warnings));
+            listener.accept(started);
+            try (RunReader reader = repository.read(id)) {
+                return keeping(
+                        started,
+                        backupEngine.restore(restore, reader, status -> listener.accept(keeping(started, status))));
+            }
+        }
+    }
+
+    /** Returns the run that the Restore has selected or specifies. */
+    static Optional<RunId> chosen(Restore restore) {
+        return Optional.ofNullable(restore.getStatus())
+                .map(Restore.Status::run)
+                .or(() -> Optional.ofNullable(restore.getSpec().run()))
+                .map(run -> new RunId(series(restore), run));
+    }
+
+    private static String series(Restore restore) {
+        String backup = restore.getSpec().backup();
+        return backup.contains("/") ? backup : restore.getMetadata().getNamespace() + "/" + backup;
+    }
+
+    private static RunId newest(Repository repository, String series, Consumer<String> warnings) {
+        return repository
+                .newestVerified(series, warnings)
+                .orElseThrow(() -> new RepositoryException(
+                        Reason.Missing,
+                        "the location has no verified run of Backup %s; set spec.run to restore an unverified one"
+                                .formatted(series)))
+                .id();
+    }
+}

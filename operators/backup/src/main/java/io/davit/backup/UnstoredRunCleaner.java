@@ -1,0 +1,49 @@
+package io.davit.backup;
+
+import io.davit.crds.backup.BackupRun;
+import io.davit.crds.backup.Failure;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.IntStream;
+
+/**
+ * Expires BackupRuns that have no stored backup, and so are not subject to retention: failed runs and Git exports. The
+ * latest ten are kept for a week for inspection.
+ */
+final class UnstoredRunCleaner {
+
+    private static final int MOST = 10;
+    private static final Duration WEEK = Duration.ofDays(7);
+
+    private UnstoredRunCleaner() {}
+
+    /**
+     * @param runs the runs of one Backup
+     */
+    static List<BackupRun> of(List<BackupRun> runs, Instant now) {
+        List<BackupRun> ended = runs.stream()
+                .filter(UnstoredRunCleaner::hasNoCopy)
+                .sorted(Comparator.comparing(UnstoredRunCleaner::time).reversed())
+                .toList();
+        return IntStream.range(0, ended.size())
+                .filter(i -> i >= MOST || time(ended.get(i)).plus(WEEK).isBefore(now))
+                .mapToObj(ended::get)
+                .toList();
+    }
+
+    private static boolean hasNoCopy(BackupRun run) {
+        BackupRun.Status status = run.getStatus();
+        return status != null
+                && (status.failure() != null || (status.completionTime() != null && status.verification() == null));
+    }
+
+    private static Instant time(BackupRun run) {
+        Failure failure = run.getStatus().failure();
+        return failure != null
+                ? failure.time()
+                : Objects.requireNonNull(run.getStatus().completionTime());
+    }
+}

@@ -1,0 +1,49 @@
+package io.davit.backup.capture;
+
+import io.davit.backup.content.ObjectPath;
+import io.davit.operator.runtime.discovery.ServerResource;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One list request.
+ *
+ * @param namespace null for all namespaces and for cluster-scoped resources
+ * @param labels a label selector in query syntax; empty for all objects
+ * @param name the name of a single object; null for all
+ * @param whole whether the user requested this resource by name, which disables the default exclusions
+ */
+record ListRequest(
+        ServerResource resource,
+        @Nullable String namespace,
+        String labels,
+        @Nullable String name,
+        boolean whole) {
+
+    /**
+     * @param more additional query parameters
+     */
+    String url(String more) {
+        List<String> query = new ArrayList<>();
+        if (!labels.isEmpty()) {
+            query.add("labelSelector=" + encoded(labels));
+        }
+        if (name != null) {
+            query.add("fieldSelector=" + encoded("metadata.name=" + name));
+        }
+        query.add(more);
+        return resource.path(namespace) + "?" + String.join("&", query);
+    }
+
+    static String encoded(String text) {
+        return URLEncoder.encode(text, StandardCharsets.UTF_8);
+    }
+
+    @Override
+    public String toString() {
+        return ObjectPath.resource(resource) + (namespace == null ? "" : " in " + namespace);
+    }
+}

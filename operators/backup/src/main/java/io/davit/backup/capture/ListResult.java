@@ -1,0 +1,17 @@
+package io.davit.backup.capture;
+
+import io.davit.backup.content.ObjectPage;
+import io.davit.backup.content.SpooledList;
+
+/** The result of a list request. */
+record ListResult(ListRequest part, SpooledList list) {
+
+    /** Returns the resource version of the list. */
+    String revision() {
+        return list.revision();
+    }
+
+    void objects(ObjectPage.Visitor visitor) {
+        list.forEach(visitor);
+    }
+}

@@ -1,0 +1,238 @@
+package io.davit.backup.capture;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.davit.backup.capture.ConsistentLister.Outdated;
+import io.davit.backup.content.MissingResources;
+import io.davit.backup.content.ObjectJson;
+import io.davit.backup.content.ObjectPath;
+import io.davit.backup.content.ResourceFilter;
+import io.davit.copies.BackupException;
+import io.davit.crds.backup.Backup.Source;
+import io.davit.crds.backup.BackupRun.MissingResource;
+import io.davit.operator.runtime.api.ApiClient;
+import io.davit.operator.runtime.discovery.Discovery;
+import io.davit.operator.runtime.discovery.ServerResource;
+import io.davit.repository.crypto.Spool;
+import io.davit.repository.run.RunWriter;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Backs up a cluster's objects at a single point in time.
+ *
+ * <p>All lists are spooled before anything is written, so the revision cannot expire because the repository is slow,
+ * and a retry leaves nothing behind.
+ */
+final class ObjectCapture {
+
+    private static final int TRIES = 4;
+    private static final int TOLD_EACH = 5_000;
+    private static final String JSON = "application/json";
+    private static final String API_SERVICES = "/apis/apiregistration.k8s.io/v1/apiservices";
+
+    private final ApiClient api;
+
+    ObjectCapture(ApiClient api) {
+        this.api = api;
+    }
+
+    /**
+     * @param definitions the list of all CRDs
+     */
+    private record Moment(
+            String revision,
+            List<ListResult> lists,
+            Optional<ListResult> definitions,
+            Set<String> extensions,
+            List<MissingResource> missing) {}
+
+    CaptureResult copy(List<Source> sources, String home, RunWriter run, Consumer<String> progress) {
+        if (sources.isEmpty()) {
+            return CaptureResult.withoutObjects();
+        }
+        for (int attempt = 1; ; attempt++) {
+            try (Spool spool = new Spool()) {
+                Optional<Moment> moment =
+                        read(new ConsistentLister(api, spool), sources, home, attempt == TRIES, progress);
+                if (moment.isPresent()) {
+                    return copy(moment.get(), sources, run, progress);
+                }
+            }
+            pause();
+        }
+    }
+
+    private static CaptureResult copy(Moment moment, List<Source> sources, RunWriter run, Consumer<String> progress) {
+        Map<String, Long> counts = write(moment, run, progress);
+        if (counts.isEmpty() && !moment.missing().isEmpty()) {
+            MissingResource first = moment.missing().getFirst();
+            throw new BackupException(
+                    "Unreadable", "%s are unavailable: %s".formatted(first.resource(), first.cause()));
+        }
+        if (moment.missing().isEmpty()) {
+            refuseEmpty(sources, counts.keySet());
+        }
+        CaptureResult captureResult = CaptureResult.of(
+                moment.revision(),
+                Stream.concat(moment.lists().stream(), moment.definitions().stream())
+                        .toList(),
+                moment.extensions(),
+                counts);
+        moment.missing().forEach(missing -> MissingResources.record(captureResult.facts(), missing));
+        return captureResult;
+    }
+
+    /** Reads all lists. Returns empty if the revision expired, except on the last attempt. */
+    private Optional<Moment> read(
+            ConsistentLister consistentLister,
+            List<Source> sources,
+            String home,
+            boolean last,
+            Consumer<String> progress) {
+        // Get the revision first, so that discovery includes everything that existed at that revision.
+        String revision = consistentLister.present();
+        Discovery discovery = Discovery.read(api);
+        List<ServerResource> served = discovery.resources();
+        sources.forEach(source -> SourceSelector.refuseUnknown(source, discovery));
+        List<ListRequest> parts = sources.stream()
+                .flatMap(source -> SourceSelector.of(source, home, served).stream())
+                .distinct()
+                .toList();
+        progress.accept("reading %d lists at revision %s".formatted(parts.size(), revision));
+        try {
+            List<ListResult> lists = consistentLister.read(parts, revision, !last);
+            Optional<ListResult> definitions = definitions(consistentLister, sources, served, revision, !last);
+            if (last || definitions.stream().allMatch(list -> CrdDiscoveryCheck.areServed(list, served))) {
+                refuseMissingNamespaces(lists);
+                List<MissingResource> missing = Stream.concat(
+                                sources.stream()
+                                        .flatMap(source -> SourceSelector.undiscovered(source, discovery).stream()),
+                                consistentLister.missing().stream())
+                        .toList();
+                return Optional.of(new Moment(revision, lists, definitions, extensions(served), missing));
+            }
+        } catch (Outdated e) {
+            progress.accept("starting over, because " + e.getMessage());
+        }
+        return Optional.empty();
+    }
+
+    private static void pause() {
+        try {
+            TimeUnit.MILLISECONDS.sleep(500);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new BackupException("Interrupted", "interrupted while reading objects", e);
+        }
+    }
+
+    private static Optional<ListResult> definitions(
+            ConsistentLister consistentLister,
+            List<Source> sources,
+            List<ServerResource> served,
+            String revision,
+            boolean strict) {
+        boolean unwanted = sources.stream()
+                .allMatch(source ->
+                        !ResourceFilter.of(null, source.excludedResources()).contain(SourceSelector.DEFINITIONS));
+        return served.stream()
+                .filter(resource -> !unwanted && ObjectPath.resource(resource).equals(SourceSelector.DEFINITIONS))
+                .findFirst()
+                .map(resource -> new ListRequest(resource, null, "", null, false))
+                .flatMap(part -> consistentLister.read(List.of(part), revision, strict).stream()
+                        .findFirst());
+    }
+
+    /**
+     * Rejects an empty backup, which would cause useful backups to expire.
+     *
+     * @param found the resources whose objects were backed up
+     */
+    static void refuseEmpty(List<Source> sources, Set<String> found) {
+        // The Namespace objects are backed up regardless of their labels.
+        boolean selected = sources.stream().allMatch(source -> source.selector() != null && !source.cluster());
+        if (found.isEmpty() || (selected && found.equals(Set.of(SourceSelector.NAMESPACES)))) {
+            throw new BackupException("Empty", "the sources match no object, and empty backups are rejected");
+        }
+    }
+
+    private static void refuseMissingNamespaces(List<ListResult> lists) {
+        for (ListResult list : lists) {
+            String namespace = list.part().name();
+            if (namespace != null) {
+                Set<String> found = new HashSet<>();
+                list.objects((path, json) -> {
+                    if (!ObjectJson.read(path.toString(), json).path("metadata").has("deletionTimestamp")) {
+                        found.add(path.name());
+                    }
+                });
+                if (found.isEmpty()) {
+                    throw new BackupException(
+                            "NamespaceNotFound",
+                            "cannot back up namespace " + namespace + ": it does not exist or is being deleted");
+                }
+            }
+        }
+    }
+
+    /** Returns the resources of extension API servers, which have their own revisions. */
+    private Set<String> extensions(List<ServerResource> served) {
+        try {
+            Set<String> versions = new HashSet<>();
+            for (JsonNode service : api.read(API_SERVICES, JSON, JsonNode.class).path("items")) {
+                JsonNode spec = service.path("spec");
+                if (!spec.path("service").isMissingNode()
+                        && !spec.path("service").isNull()) {
+                    versions.add(spec.path("group").asText() + "/"
+                            + spec.path("version").asText());
+                }
+            }
+            return served.stream()
+                    .filter(resource -> versions.contains(resource.apiVersion()))
+                    .map(ObjectPath::resource)
+                    .collect(Collectors.toSet());
+        } catch (KubernetesClientException e) {
+            if (e.getCode() == 404) {
+                return Set.of();
+            }
+            throw e;
+        }
+    }
+
+    /**
+     * @return the object count per resource
+     */
+    private static Map<String, Long> write(Moment moment, RunWriter run, Consumer<String> progress) {
+        Map<String, Long> counts = new TreeMap<>();
+        Set<String> written = new HashSet<>();
+        for (ListResult list : moment.lists()) {
+            list.objects((path, json) -> {
+                if ((list.part().whole() || !DefaultExclusions.isObject(path)) && written.add(path.path())) {
+                    run.add(path.path(), json);
+                    counts.merge(path.resource(), 1L, Long::sum);
+                    if (written.size() % TOLD_EACH == 0) {
+                        progress.accept("backed up %d objects".formatted(written.size()));
+                    }
+                }
+            });
+        }
+        Set<String> used = Set.copyOf(counts.keySet());
+        moment.definitions()
+                .ifPresent(definitions -> definitions.objects((path, json) -> {
+                    if (used.contains(path.name()) && written.add(path.path())) {
+                        run.add(path.path(), json);
+                        counts.merge(path.resource(), 1L, Long::sum);
+                    }
+                }));
+        return counts;
+    }
+}

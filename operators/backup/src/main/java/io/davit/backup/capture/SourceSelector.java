@@ -1,0 +1,115 @@
+package io.davit.backup.capture;
+
+import io.davit.backup.content.ObjectPath;
+import io.davit.backup.content.ResourceFilter;
+import io.davit.copies.BackupException;
+import io.davit.crds.backup.Backup.Source;
+import io.davit.crds.backup.BackupRun.MissingResource;
+import io.davit.operator.runtime.discovery.Discovery;
+import io.davit.operator.runtime.discovery.ServerResource;
+import io.davit.operator.runtime.match.Selectors;
+import io.fabric8.kubernetes.api.model.LabelSelector;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Translates a backup source into list requests. */
+final class SourceSelector {
+
+    static final String DEFINITIONS = "customresourcedefinitions.apiextensions.k8s.io";
+    static final String NAMESPACES = "namespaces";
+
+    private SourceSelector() {}
+
+    /**
+     * @param home the Backup's namespace
+     * @param served all resources that the cluster serves
+     */
+    static List<ListRequest> of(Source source, String home, List<ServerResource> served) {
+        ResourceFilter names = ResourceFilter.of(source.resources(), source.excludedResources());
+        String labels = labels(source.selector());
+        List<ListRequest> parts = new ArrayList<>();
+        for (ServerResource resource : served) {
+            String name = ObjectPath.resource(resource);
+            boolean named = names.isNamed(name);
+            if (!resource.can("list", "get")
+                    || names.not().stream().anyMatch(not -> ResourceFilter.matches(not, name))) {
+                continue;
+            }
+            if (!source.cluster() && name.equals(NAMESPACES)) {
+                namespaces(source, home)
+                        .forEach(namespace -> parts.add(new ListRequest(resource, null, "", namespace, false)));
+            } else if (named
+                    || (names.only().isEmpty() && resource.can("create") && !DefaultExclusions.isResource(name))) {
+                String chosen = named ? labels : both(labels, DefaultExclusions.labels(name));
+                if (source.cluster()) {
+                    parts.add(new ListRequest(resource, null, chosen, null, named));
+                } else if (resource.namespaced()) {
+                    namespaces(source, home)
+                            .forEach(namespace -> parts.add(new ListRequest(resource, namespace, chosen, null, named)));
+                }
+            }
+        }
+        return parts;
+    }
+
+    /** Returns the namespaces of a source; empty for the whole cluster. */
+    static List<String> namespaces(Source source, String home) {
+        if (source.cluster()) {
+            return List.of();
+        }
+        return source.namespaces() == null || source.namespaces().isEmpty() ? List.of(home) : source.namespaces();
+    }
+
+    /** Returns the source's API groups that cannot be discovered because their extension API server is unavailable. */
+    static List<MissingResource> undiscovered(Source source, Discovery discovery) {
+        ResourceFilter names = ResourceFilter.of(source.resources(), source.excludedResources());
+        List<MissingResource> missing = new ArrayList<>();
+        for (String version : discovery.failed().keySet()) {
+            String group = group(version);
+            boolean known =
+                    discovery.resources().stream().anyMatch(each -> each.group().equals(group));
+            boolean wanted = names.contain("*." + group)
+                    || names.only().stream().anyMatch(name -> isOfGroup(name, group) && names.contain(name));
+            if (!known && wanted && !DefaultExclusions.isGroup(group)) {
+                missing.add(new MissingResource(
+                        "*." + group, "%s cannot be discovered: check its APIService".formatted(version)));
+            }
+        }
+        return missing;
+    }
+
+    private static String group(String groupVersion) {
+        return groupVersion.substring(0, groupVersion.indexOf('/'));
+    }
+
+    private static boolean isOfGroup(String name, String group) {
+        return ResourceFilter.matches("*." + group, name);
+    }
+
+    /** Rejects unknown resources, except in API groups that cannot be discovered. */
+    static void refuseUnknown(Source source, Discovery discovery) {
+        List<String> unknown = ResourceFilter.of(source.resources(), null).only().stream()
+                .filter(name -> discovery.resources().stream()
+                        .noneMatch(resource -> ResourceFilter.matches(name, ObjectPath.resource(resource))))
+                .filter(name -> undiscovered(source, discovery).stream()
+                        .noneMatch(missing -> ResourceFilter.matches(missing.resource(), name)))
+                .toList();
+        if (!unknown.isEmpty()) {
+            throw new BackupException(
+                    "UnknownResource",
+                    "the cluster has no resource " + String.join(", ", unknown)
+                            + ": resource names include their group, such as deployments.apps or secrets");
+        }
+    }
+
+    private static String labels(@Nullable LabelSelector selector) {
+        return selector == null ? "" : Selectors.format(selector);
+    }
+
+    private static String both(String first, String second) {
+        return Stream.of(first, second).filter(each -> !each.isEmpty()).collect(Collectors.joining(","));
+    }
+}

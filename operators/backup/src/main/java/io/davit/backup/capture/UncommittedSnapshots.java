@@ -1,0 +1,104 @@
+package io.davit.backup.capture;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.davit.backup.content.ObjectJson;
+import io.davit.backup.content.ObjectPath;
+import io.davit.backup.content.VolumeSnapshots;
+import io.davit.operator.runtime.api.ApiClient;
+import io.davit.repository.run.Run;
+import io.davit.repository.run.RunId;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
+
+/**
+ * Tracks the volume snapshots of uncommitted runs. An annotation records the run, because nothing else references the
+ * snapshots after a crash.
+ */
+public final class UncommittedSnapshots {
+
+    private static final String JSON = "application/json";
+    private static final String MERGE = "application/merge-patch+json";
+    private static final String LABELLED = "?labelSelector=" + VolumeSnapshots.LABEL.replace("/", "%2F");
+
+    private UncommittedSnapshots() {}
+
+    /**
+     * @param run the value of the annotation
+     */
+    private record Unsettled(ObjectPath path, String run, Instant made) {
+
+        boolean isContent() {
+            return path.namespace() == null;
+        }
+    }
+
+    /**
+     * Keeps the snapshots that a run references and deletes the others taken for it. The run must not be committed
+     * concurrently.
+     *
+     * @param copy empty if the run is not committed
+     */
+    public static void settle(ApiClient api, RunId id, Optional<Run> copy) {
+        Set<String> needed = copy.map(Capture::snapshots).orElse(Set.of());
+        all(api).filter(each -> each.run().equals(id.toString())).forEach(each -> {
+            if (!each.isContent()) {
+                CsiSnapshotter.delete(api, each.path());
+            } else if (needed.contains(each.path().name())) {
+                api.send("PATCH", each.path().url(), MERGE, withoutMark(), JsonNode.class);
+            } else {
+                CsiSnapshotter.release(api, each.path().name(), Capture.home(id));
+            }
+        });
+    }
+
+    /** Returns the runs of a series that have unsettled snapshots older than the given time. */
+    public static Set<RunId> runs(ApiClient api, String series, Instant before) {
+        return all(api).filter(each -> each.made().isBefore(before))
+                .map(Unsettled::run)
+                .filter(run -> run.startsWith(series + "/"))
+                .map(run -> new RunId(series, run.substring(series.length() + 1)))
+                .collect(Collectors.toSet());
+    }
+
+    private static JsonNode withoutMark() {
+        return ObjectJson.object()
+                .set(
+                        "metadata",
+                        ObjectJson.object()
+                                .set("annotations", ObjectJson.object().putNull(VolumeSnapshots.UNSETTLED)));
+    }
+
+    private static Stream<Unsettled> all(ApiClient api) {
+        return Stream.of(VolumeSnapshots.snapshots(), VolumeSnapshots.contents())
+                .flatMap(kind -> list(api, kind))
+                .filter(each -> !each.run().isEmpty());
+    }
+
+    /** Returns an empty stream if the cluster does not support volume snapshots. */
+    private static Stream<Unsettled> list(ApiClient api, ObjectPath kind) {
+        try {
+            JsonNode items =
+                    api.read(kind.listUrl() + LABELLED, JSON, JsonNode.class).path("items");
+            return StreamSupport.stream(items.spliterator(), false).map(item -> {
+                JsonNode metadata = item.path("metadata");
+                String namespace = metadata.path("namespace").asText();
+                return new Unsettled(
+                        kind.named(metadata.path("name").asText()).in(namespace.isEmpty() ? null : namespace),
+                        metadata.path("annotations")
+                                .path(VolumeSnapshots.UNSETTLED)
+                                .asText(),
+                        Instant.parse(metadata.path("creationTimestamp").asText()));
+            });
+        } catch (KubernetesClientException e) {
+            if (e.getCode() == 404) {
+                return Stream.empty();
+            }
+            throw e;
+        }
+    }
+}

@@ -1,0 +1,43 @@
+package io.davit.backup.content;
+
+import io.davit.crds.backup.BackupRun.MissingResource;
+import io.davit.repository.run.Run;
+import java.util.List;
+import java.util.stream.Collectors;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/** Records in a partial run which resources were unavailable. */
+public final class MissingResources {
+
+    private static final int MAX_CAUSE = 400;
+
+    private MissingResources() {}
+
+    /** Records a missing resource, keeping only its first cause. */
+    public static void record(ObjectNode facts, MissingResource missing) {
+        String cause = missing.cause();
+        facts.withObjectProperty(Run.MISSING)
+                .putIfAbsent(
+                        missing.resource(),
+                        facts.stringNode(cause.length() > MAX_CAUSE ? cause.substring(0, MAX_CAUSE) + "…" : cause));
+    }
+
+    /** Returns the missing resources; empty for a complete run. */
+    public static List<MissingResource> of(Run run) {
+        return of(run.facts());
+    }
+
+    public static List<MissingResource> of(JsonNode facts) {
+        return facts.path(Run.MISSING).properties().stream()
+                .map(each -> new MissingResource(each.getKey(), each.getValue().asString()))
+                .toList();
+    }
+
+    /** Returns a summary such as {@code partial: missing *.example.com}. */
+    public static String summary(List<MissingResource> missing) {
+        return missing.stream()
+                .map(MissingResource::resource)
+                .collect(Collectors.joining(", ", "partial: missing ", ""));
+    }
+}

@@ -1,0 +1,246 @@
+package io.davit.backup.git;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.davit.backup.content.MissingResources;
+import io.davit.backup.content.ObjectJson;
+import io.davit.backup.content.ObjectPath;
+import io.davit.backup.content.ResourceFilter;
+import io.davit.copies.BackupException;
+import io.davit.crds.backup.BackupLocation;
+import io.davit.crds.backup.BackupRun.MissingResource;
+import io.davit.operator.runtime.api.KubernetesJson;
+import io.davit.repository.error.RepositoryException;
+import io.davit.repository.error.RepositoryException.Reason;
+import io.davit.repository.run.Run;
+import io.davit.repository.run.RunId;
+import io.davit.repository.run.RunWriter;
+import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
+import org.eclipse.jgit.api.Git;
+import org.eclipse.jgit.api.errors.GitAPIException;
+import org.eclipse.jgit.dircache.DirCache;
+import org.eclipse.jgit.dircache.DirCacheBuilder;
+import org.eclipse.jgit.dircache.DirCacheEntry;
+import org.eclipse.jgit.lib.AnyObjectId;
+import org.eclipse.jgit.lib.CommitBuilder;
+import org.eclipse.jgit.lib.Constants;
+import org.eclipse.jgit.lib.FileMode;
+import org.eclipse.jgit.lib.ObjectId;
+import org.eclipse.jgit.lib.ObjectInserter;
+import org.eclipse.jgit.lib.PersonIdent;
+import org.eclipse.jgit.lib.Repository;
+import org.eclipse.jgit.revwalk.RevCommit;
+import org.eclipse.jgit.revwalk.RevWalk;
+import org.eclipse.jgit.treewalk.TreeWalk;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Writes each object of a run as a file into a directory named after the Backup's namespace and name, and commits the
+ * changes.
+ *
+ * <p>Nothing is ever checked out, so files and symbolic links that others committed never reach the file system.
+ */
+public final class GitExporter implements RunWriter {
+
+    private static final String AUTHOR = "Davit";
+
+    private final GitRemote remote;
+    private final RunId id;
+    private final String folder;
+    private final InstantSource clock;
+    private final Instant started;
+    private final Path home;
+    private final Git git;
+    private final KubernetesSerialization yaml = new KubernetesJson().serialization();
+    private final Map<String, ObjectId> files = new ConcurrentSkipListMap<>();
+    private final AtomicLong bytes = new AtomicLong();
+
+    private GitExporter(GitRemote remote, RunId id, String folder, InstantSource clock) throws IOException {
+        this.remote = remote;
+        this.id = id;
+        this.folder = folder;
+        this.clock = clock;
+        this.started = clock.instant();
+        this.home = Files.createTempDirectory("davit-backup-git");
+        try {
+            this.git = Git.init().setBare(true).setDirectory(home.toFile()).call();
+            // A detached gc would write to the directory while it is being deleted.
+            git.getRepository().getConfig().setBoolean("gc", null, "autoDetach", false);
+            git.getRepository().getConfig().setInt("gc", null, "auto", 0);
+        } catch (GitAPIException e) {
+            throw new IOException(e);
+        }
+    }
+
+    /** Checks that the repository is reachable. */
+    public static void check(BackupLocation.Git settings, @Nullable GitCredentials login) {
+        GitRemote.of(settings, login).exists();
+    }
+
+    public static GitExporter begin(
+            BackupLocation.Git settings, @Nullable GitCredentials login, RunId id, InstantSource clock) {
+        return begin(GitRemote.of(settings, login), settings.path(), id, clock);
+    }
+
+    static GitExporter begin(GitRemote remote, @Nullable String path, RunId id, InstantSource clock) {
+        List<String> folder = new ArrayList<>();
+        if (path != null) {
+            Stream.of(path.strip().split("/")).filter(part -> !part.isEmpty()).forEach(folder::add);
+        }
+        if (folder.contains("..") || folder.contains(".")) {
+            throw new BackupException("InvalidPath", "spec.git.path must be a directory such as clusters/west");
+        }
+        folder.add(id.series());
+        try {
+            return new GitExporter(remote, id, String.join("/", folder), clock);
+        } catch (IOException e) {
+            throw new RepositoryException(
+                    Reason.NoSpace, "cannot create a Git working directory: " + e.getMessage(), e);
+        }
+    }
+
+    @Override
+    public RunId id() {
+        return id;
+    }
+
+    @Override
+    public void add(String path, byte[] content) {
+        Optional<ObjectPath> object = ObjectPath.parse(path);
+        if (object.isEmpty()) {
+            throw onlyObjects();
+        }
+        Optional<ObjectNode> plain = ManifestSanitizer.of(object.get(), ObjectJson.read(path, content));
+        if (plain.isPresent()) {
+            byte[] text = yaml.asYaml(plain.get()).getBytes(StandardCharsets.UTF_8);
+            bytes.addAndGet(text.length);
+            files.put(folder + "/" + object.get().file(), insert(text));
+        }
+    }
+
+    private ObjectId insert(byte[] text) {
+        try (ObjectInserter inserter = git.getRepository().newObjectInserter()) {
+            ObjectId blob = inserter.insert(Constants.OBJ_BLOB, text);
+            inserter.flush();
+            return blob;
+        } catch (IOException e) {
+            throw new RepositoryException(Reason.NoSpace, "cannot write a file: " + e.getMessage(), e);
+        }
+    }
+
+    @Override
+    public void add(String path, InputStream content) {
+        throw onlyObjects();
+    }
+
+    private static BackupException onlyObjects() {
+        return new BackupException(
+                "OnlyObjects", "a Git location stores only objects; back up volumes and commands to another location");
+    }
+
+    @Override
+    public long bytes() {
+        return bytes.get();
+    }
+
+    @Override
+    public long storedBytes() {
+        return 0;
+    }
+
+    @Override
+    public Run commit(tools.jackson.databind.node.ObjectNode facts) {
+        Repository repository = git.getRepository();
+        ObjectId parent = remote.exists() ? remote.fetch(repository) : null;
+        try (ObjectInserter inserter = repository.newObjectInserter();
+                RevWalk commits = new RevWalk(repository)) {
+            RevCommit before = parent == null ? null : commits.parseCommit(parent);
+            ObjectId tree = tree(repository, before, MissingResources.of(facts)).writeTree(inserter);
+            if (before == null || !AnyObjectId.isEqual(before.getTree(), tree)) {
+                ObjectId commit = inserter.insert(commit(tree, parent));
+                inserter.flush();
+                remote.push(repository, commit);
+            }
+        } catch (IOException e) {
+            throw new RepositoryException(Reason.Unavailable, "cannot commit to Git: " + e.getMessage(), e);
+        }
+        return new Run(id, started, clock.instant(), files.size(), bytes(), 0, facts, Optional.empty());
+    }
+
+    /** Returns the previous tree without the Backup's directory, except for the files of missing resources. */
+    private DirCache tree(Repository repository, @Nullable RevCommit before, List<MissingResource> missing)
+            throws IOException {
+        DirCache index = DirCache.newInCore();
+        DirCacheBuilder builder = index.builder();
+        if (before != null) {
+            try (TreeWalk walk = new TreeWalk(repository)) {
+                walk.addTree(before.getTree());
+                walk.setRecursive(true);
+                while (walk.next()) {
+                    String path = walk.getPathString();
+                    if (!path.startsWith(folder + "/") || (!files.containsKey(path) && isOf(missing, path))) {
+                        builder.add(entry(path, walk.getFileMode(0), walk.getObjectId(0)));
+                    }
+                }
+            }
+        }
+        files.forEach((path, blob) -> builder.add(entry(path, FileMode.REGULAR_FILE, blob)));
+        builder.finish();
+        return index;
+    }
+
+    /** Returns whether the file belongs to a missing resource. Its directory is named after the resource. */
+    private static boolean isOf(List<MissingResource> missing, String file) {
+        String directory = file.substring(0, file.lastIndexOf('/'));
+        String resource = directory.substring(directory.lastIndexOf('/') + 1);
+        return missing.stream().anyMatch(each -> ResourceFilter.matches(each.resource(), resource));
+    }
+
+    private static DirCacheEntry entry(String path, FileMode mode, ObjectId content) {
+        DirCacheEntry entry = new DirCacheEntry(path);
+        entry.setFileMode(mode);
+        entry.setObjectId(content);
+        return entry;
+    }
+
+    private CommitBuilder commit(ObjectId tree, @Nullable ObjectId parent) {
+        PersonIdent author = new PersonIdent(AUTHOR, "davit@localhost", clock.instant(), ZoneOffset.UTC);
+        CommitBuilder commit = new CommitBuilder();
+        commit.setTreeId(tree);
+        if (parent != null) {
+            commit.setParentId(parent);
+        }
+        commit.setAuthor(author);
+        commit.setCommitter(author);
+        commit.setMessage("Back up " + id.series() + "\n\nRun " + id.name() + "\n");
+        return commit;
+    }
+
+    @Override
+    public void close() {
+        git.close();
+        try (Stream<Path> all = Files.walk(home)) {
+            for (Path file : all.sorted(Comparator.reverseOrder()).toList()) {
+                Files.delete(file);
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}

@@ -1,0 +1,459 @@
+package io.davit.backup.restore;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.davit.backup.content.DataPath;
+import io.davit.backup.content.ObjectJson;
+import io.davit.backup.content.ObjectPath;
+import io.davit.backup.content.VolumeArchive;
+import io.davit.backup.content.VolumeSnapshots;
+import io.davit.backup.restore.PlannedAction.Action;
+import io.davit.backup.restore.RestoreProgress.Outcome;
+import io.davit.copies.BackupException;
+import io.davit.copies.FailureCause;
+import io.davit.copies.command.DataMover;
+import io.davit.copies.command.ExecPods;
+import io.davit.copies.command.HelperPod;
+import io.davit.copies.command.HelperPodSpecs;
+import io.davit.copies.command.PodContainer;
+import io.davit.copies.command.PodUser;
+import io.davit.copies.command.RunningCommand;
+import io.davit.copies.command.Tar;
+import io.davit.copies.command.VolumeFiles;
+import io.davit.crds.backup.Backup.Command;
+import io.davit.crds.backup.Restore;
+import io.davit.crds.backup.Restore.ConflictPolicy;
+import io.davit.operator.runtime.api.ApiClient;
+import io.davit.repository.index.Entry;
+import io.davit.repository.run.RunReader;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaimBuilder;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+
+/**
+ * Restores the files of volumes and runs restore commands.
+ *
+ * <p>Data in use is overwritten only if the policy says so: by default, files are written only to PVCs that the restore
+ * created, and commands run only in pods started since. Files are never written while a pod mounts the volume, and no
+ * workload is restored onto a volume whose files are missing.
+ */
+final class DataRestorer {
+
+    private static final Duration PATIENCE = Duration.ofMinutes(5);
+
+    private final KubernetesClient client;
+    private final ApiClient api;
+    private final ExecPods pods;
+    private final RunReader run;
+    private final Map<String, Entry> entries;
+    private final RestoreFilter restoreFilter;
+    private final RestoreProgress restoreProgress;
+    private final boolean dryRun;
+
+    /** Volumes whose restore failed and left them empty or incomplete. */
+    private final List<DataPath> incomplete = new ArrayList<>();
+
+    DataRestorer(
+            KubernetesClient client,
+            ApiClient api,
+            ExecPods pods,
+            RunReader run,
+            Map<String, Entry> entries,
+            RestoreFilter restoreFilter,
+            RestoreProgress restoreProgress,
+            boolean dryRun) {
+        this.client = client;
+        this.api = api;
+        this.pods = pods;
+        this.run = run;
+        this.entries = entries;
+        this.restoreFilter = restoreFilter;
+        this.restoreProgress = restoreProgress;
+        this.dryRun = dryRun;
+    }
+
+    /**
+     * Returns the reason an object must not be written yet: its pods could start on a volume whose files are missing.
+     *
+     * @param content reads the object from the run
+     */
+    Optional<String> obstacle(PlannedAction object, Supplier<JsonNode> content, List<DataPath> data) {
+        String namespace = object.to().namespace();
+        if (namespace == null
+                || !Set.of(Action.CREATE, Action.UPDATE, Action.RECREATE).contains(object.action())) {
+            return Optional.empty();
+        }
+        if (object.from().resource().equals("persistentvolumeclaims")) {
+            DataPath path = new DataPath(
+                    DataPath.VOLUMES,
+                    String.valueOf(object.from().namespace()),
+                    object.from().name());
+            return object.action() == Action.CREATE && data.contains(path) && !isSnapshot(path)
+                    ? inUse(namespace, path.name(), dryRun ? Duration.ZERO : PATIENCE)
+                    : Optional.empty();
+        }
+        List<DataPath> nearby = incomplete.stream()
+                .filter(path -> restoreFilter.mapped(path.namespace()).equals(namespace))
+                .toList();
+        if (nearby.isEmpty()) {
+            return Optional.empty();
+        }
+        JsonNode workload = content.get();
+        return nearby.stream()
+                .filter(path -> PvcReferences.mounts(workload, path.name()))
+                .findFirst()
+                .map(path -> "it would start without the files of PVC %s: fix the failure of %s, then restore again"
+                        .formatted(path.name(), path));
+    }
+
+    private Optional<String> inUse(String namespace, String claim, Duration patience) {
+        return pods.blocking(namespace, claim, patience)
+                .map(pod ->
+                        "pod %s/%s uses PVC %s, and must not run while its files are restored: stop it, such as with kubectl scale --replicas=0, then restore again"
+                                .formatted(namespace, pod.getMetadata().getName(), claim));
+    }
+
+    void volumes(List<DataPath> data, Restore restore) {
+        Set<String> done = restoredBefore(restore);
+        for (DataPath path : data) {
+            if (path.kind().equals(DataPath.VOLUMES)) {
+                if (done.contains(path.toString())) {
+                    restoreProgress.add(path.toString(), Outcome.Restored, "");
+                } else {
+                    restoreProgress.begin("restoring " + path);
+                    incomplete.add(path);
+                    attempt(path, () -> volume(path));
+                }
+            }
+        }
+    }
+
+    /** Returns the data that an interrupted attempt already restored. Applications may have changed it since. */
+    private static Set<String> restoredBefore(Restore restore) {
+        Restore.Status before = restore.getStatus();
+        return before == null || before.changes() == null
+                ? Set.of()
+                : before.changes().stream()
+                        .filter(change -> change.action().equals(Outcome.Restored.name()))
+                        .map(Restore.Change::object)
+                        .collect(Collectors.toSet());
+    }
+
+    void commands(List<DataPath> data, Restore restore) {
+        Set<String> done = restoredBefore(restore);
+        String created = restore.getMetadata().getCreationTimestamp();
+        Instant began = created == null ? Instant.now() : Instant.parse(created);
+        for (DataPath path : data) {
+            if (path.kind().equals(DataPath.COMMANDS)) {
+                if (done.contains(path.toString())) {
+                    restoreProgress.add(path.toString(), Outcome.Restored, "");
+                } else {
+                    restoreProgress.begin("restoring " + path);
+                    attempt(path, () -> command(path, began));
+                }
+            }
+        }
+    }
+
+    private interface Work {
+        void run() throws IOException;
+    }
+
+    private void attempt(DataPath path, Work work) {
+        try {
+            work.run();
+        } catch (IOException | BackupException | KubernetesClientException e) {
+            if (Thread.currentThread().isInterrupted()) {
+                throw new BackupException("Interrupted", "interrupted while " + path + " was restored", e);
+            }
+            restoreProgress.add(path.toString(), Outcome.Failed, FailureCause.describe(e));
+        }
+    }
+
+    private void volume(DataPath path) throws IOException {
+        String namespace = restoreFilter.mapped(path.namespace());
+        PersistentVolumeClaim claim = client.persistentVolumeClaims()
+                .inNamespace(namespace)
+                .withName(path.name())
+                .get();
+        if (claim == null) {
+            if (dryRun) {
+                incomplete.remove(path);
+            }
+            restoreProgress.add(
+                    path.toString(),
+                    dryRun ? Outcome.Restored : Outcome.Failed,
+                    dryRun ? "" : "its PVC does not exist: create it, or include it in the restore");
+            return;
+        }
+        boolean awaits = awaitsFiles(claim);
+        if (!awaits) {
+            incomplete.remove(path);
+        }
+        boolean replace = restoreFilter.policyOfData(path.kind()) == ConflictPolicy.Recreate;
+        if (!awaits && !replace) {
+            restoreProgress.add(
+                    path.toString(),
+                    Outcome.Skipped,
+                    "the PVC already exists, so its files are unchanged: delete it first, or set conflictPolicies: "
+                            + "{volumes: Recreate}");
+            return;
+        }
+        List<String> warnings = List.of();
+        if (!isSnapshot(path)) {
+            requireUnused(claim, dryRun ? Duration.ZERO : PATIENCE);
+            warnings = dryRun ? warnings : writeFiles(path, claim, replace);
+        } else if (!dryRun) {
+            restoreSnapshot(path, claim, awaits);
+        }
+        incomplete.remove(path);
+        warnings.forEach(warning -> restoreProgress.warn(path + ": " + warning));
+        restoreProgress.add(path.toString(), Outcome.Restored, String.join("; ", warnings));
+    }
+
+    private void requireUnused(PersistentVolumeClaim claim, Duration patience) {
+        inUse(claim.getMetadata().getNamespace(), claim.getMetadata().getName(), patience)
+                .ifPresent(message -> {
+                    throw new BackupException("VolumeInUse", message);
+                });
+    }
+
+    /**
+     * Returns whether the PVC was created for the files of this run. If another run failed to fill it, pods may have
+     * written to it since.
+     */
+    private boolean awaitsFiles(PersistentVolumeClaim claim) {
+        Map<String, String> annotations = claim.getMetadata().getAnnotations();
+        return annotations != null && run.run().id().name().equals(annotations.get(ServerPopulatedFields.AWAITS_FILES));
+    }
+
+    private void restoreSnapshot(DataPath path, PersistentVolumeClaim claim, boolean empty) throws IOException {
+        String namespace = claim.getMetadata().getNamespace();
+        JsonNode snapshot = how(path, JsonNode.class).path("snapshot");
+        if (!empty || claim.getSpec().getDataSource() == null) {
+            throw new IOException("a volume snapshot can be restored only into a new PVC: delete the PVC first");
+        }
+        if (!restoreFilter.namespaces().isEmpty()) {
+            requireOwn(snapshot, path);
+        }
+        makeSnapshot(snapshot, namespace, claim.getSpec().getDataSource().getName());
+        markRestored(namespace, path.name());
+    }
+
+    /** Writes the files and returns warnings about those that were not restored exactly. */
+    private List<String> writeFiles(DataPath path, PersistentVolumeClaim claim, boolean replace) throws IOException {
+        String namespace = claim.getMetadata().getNamespace();
+        JsonNode how = how(path, JsonNode.class);
+        String requested = how.path("image").asText(DataMover.BUSYBOX);
+        VolumeArchive archive = how.has(VolumeArchive.FIELD)
+                ? api.value(how.path(VolumeArchive.FIELD), VolumeArchive.class)
+                : new VolumeArchive(Tar.OTHER, requested, null, List.of());
+        String image = pods.mover().imageFor(requested, archive.image());
+        Entry data = entry(path.data());
+        if (replace) {
+            // Detect a corrupt backup before the existing files are deleted.
+            try (InputStream check = run.open(data)) {
+                check.transferTo(OutputStream.nullOutputStream());
+            }
+        }
+        List<String> warnings = new ArrayList<>();
+        archive.warnings().forEach(warning -> warnings.add("in the backup, " + warning));
+        Pod wanted = HelperPodSpecs.withVolume(namespace, image, path.name(), false, null);
+        try (VolumeFiles files = new VolumeFiles(client, pods.start(wanted, archive.user(), PATIENCE))) {
+            Tar tar = files.tar();
+            if (archive.tar() == Tar.GNU && tar != Tar.GNU) {
+                throw new IOException(
+                        "GNU tar wrote the archive, and image %s has another tar, which would corrupt sparse files: use Davit's data mover image"
+                                .formatted(image));
+            }
+            requireUnused(claim, PATIENCE);
+            if (replace) {
+                markAwaitingFiles(namespace, path.name());
+                if (!incomplete.contains(path)) {
+                    incomplete.add(path);
+                }
+                files.deleteAll();
+            }
+            try (InputStream content = run.open(data)) {
+                warnings.addAll(files.extract(tar, content));
+            }
+            // A controller or a user may have created a pod in the meantime.
+            requireUnused(claim, PATIENCE);
+        }
+        markRestored(namespace, path.name());
+        return warnings;
+    }
+
+    private void markAwaitingFiles(String namespace, String claim) {
+        client.persistentVolumeClaims()
+                .inNamespace(namespace)
+                .withName(claim)
+                .edit(present -> new PersistentVolumeClaimBuilder(present)
+                        .editMetadata()
+                        .addToAnnotations(
+                                ServerPopulatedFields.AWAITS_FILES,
+                                run.run().id().name())
+                        .endMetadata()
+                        .build());
+    }
+
+    private void markRestored(String namespace, String claim) {
+        client.persistentVolumeClaims().inNamespace(namespace).withName(claim).edit(present -> {
+            Objects.requireNonNullElse(present.getMetadata().getAnnotations(), new HashMap<>())
+                    .remove(ServerPopulatedFields.AWAITS_FILES);
+            return present;
+        });
+    }
+
+    /** Checks the snapshot record against the cluster, because backups are untrusted. */
+    private void requireOwn(JsonNode record, DataPath path) throws IOException {
+        ObjectPath content = VolumeSnapshots.content(record.path("content").asText());
+        JsonNode known;
+        try {
+            known = api.read(content.url(), "application/json", JsonNode.class);
+        } catch (KubernetesClientException e) {
+            if (e.getCode() != ClusterObjects.NOT_FOUND) {
+                throw e;
+            }
+            known = ObjectJson.object();
+        }
+        JsonNode spec = known.path("spec");
+        String handle = record.path("handle").asText();
+        if (handle.isEmpty()
+                || !known.path("status").path("snapshotHandle").asText().equals(handle)
+                || !spec.path("driver").equals(record.path("driver"))
+                || !spec.path("volumeSnapshotRef").path("namespace").asText().equals(path.namespace())) {
+            throw new IOException(
+                    "its volume snapshot is not registered for namespace %s in this cluster: only a Restore without spec.namespaces can restore it"
+                            .formatted(path.namespace()));
+        }
+    }
+
+    /**
+     * Recreates the VolumeSnapshot and VolumeSnapshotContent for an existing storage snapshot.
+     *
+     * @param name the VolumeSnapshot name that the PVC references
+     */
+    private void makeSnapshot(JsonNode record, String namespace, String name) {
+        ObjectPath snapshot = VolumeSnapshots.snapshot(namespace, name);
+        ObjectPath content = VolumeSnapshots.content(name);
+        ObjectNode known = labelled("VolumeSnapshotContent", content);
+        ObjectNode spec = known.withObject("/spec");
+        spec.put("deletionPolicy", "Retain").put("driver", record.path("driver").asText());
+        spec.put("volumeSnapshotClassName", record.path("class").asText());
+        if (record.has("mode")) {
+            spec.put("sourceVolumeMode", record.path("mode").asText());
+        }
+        spec.putObject("source").put("snapshotHandle", record.path("handle").asText());
+        spec.putObject("volumeSnapshotRef").put("namespace", namespace).put("name", snapshot.name());
+        create(content, known);
+        ObjectNode wanted = labelled("VolumeSnapshot", snapshot);
+        wanted.withObject("/spec")
+                .put("volumeSnapshotClassName", record.path("class").asText())
+                .putObject("source")
+                .put("volumeSnapshotContentName", content.name());
+        create(snapshot, wanted);
+    }
+
+    private static ObjectNode labelled(String kind, ObjectPath path) {
+        ObjectNode object = ObjectJson.object();
+        object.put("apiVersion", VolumeSnapshots.API_VERSION).put("kind", kind);
+        object.withObject("/metadata")
+                .put("name", path.name())
+                .putObject("labels")
+                .put(VolumeSnapshots.LABEL, "true");
+        return object;
+    }
+
+    private void create(ObjectPath path, ObjectNode object) {
+        try {
+            api.send("POST", path.listUrl(), "application/json", object, JsonNode.class);
+        } catch (KubernetesClientException e) {
+            if (e.getCode() != ClusterObjects.CONFLICT) {
+                throw e;
+            }
+        }
+    }
+
+    /** Returns whether the volume was backed up as a snapshot. */
+    boolean isSnapshot(DataPath path) {
+        return how(path, JsonNode.class).has("snapshot");
+    }
+
+    private void command(DataPath path, Instant began) throws IOException {
+        Command how = how(path, Command.class);
+        String namespace = restoreFilter.mapped(path.namespace());
+        List<String> command = how.restore();
+        if (command == null || command.isEmpty()) {
+            restoreProgress.add(path.toString(), Outcome.Skipped, "its Backup has no restore command");
+            return;
+        }
+        ConflictPolicy policy = restoreFilter.policyOfData(path.kind());
+        boolean overwrite = policy == ConflictPolicy.Update || policy == ConflictPolicy.Recreate;
+        if (how.podSelector() == null && !overwrite) {
+            skip(path, "live data would be overwritten");
+        } else if (dryRun) {
+            restoreProgress.add(
+                    path.toString(), Outcome.Restored, overwrite ? "" : "only if its pod is created after the Restore");
+        } else if (how.podSelector() != null) {
+            Pod pod = pods.ready(namespace, how.podSelector(), PATIENCE);
+            if (!overwrite
+                    && Instant.parse(pod.getMetadata().getCreationTimestamp()).isBefore(began)) {
+                skip(path, "its pod existed before the restore");
+                return;
+            }
+            feed(ExecPods.container(pod, how.container()), command, path);
+            restoreProgress.add(path.toString(), Outcome.Restored, "");
+        } else {
+            Pod wanted = HelperPodSpecs.withImage(
+                    namespace, Objects.requireNonNull(how.image()), Objects.requireNonNullElse(how.env(), List.of()));
+            try (HelperPod pod = pods.start(wanted, PodUser.NOBODY, PATIENCE)) {
+                feed(pod.container(), command, path);
+            }
+            restoreProgress.add(path.toString(), Outcome.Restored, "");
+        }
+    }
+
+    private void skip(DataPath path, String why) {
+        restoreProgress.add(
+                path.toString(),
+                Outcome.Skipped,
+                why + ": to restore it anyway, set conflictPolicies: {commands: Update}");
+    }
+
+    private <T> T how(DataPath path, Class<T> type) {
+        Entry entry = entry(path.description());
+        return api.value(ObjectJson.read(entry.path(), run.read(entry)), type);
+    }
+
+    private Entry entry(String path) {
+        Entry entry = entries.get(path);
+        if (entry == null) {
+            throw new BackupException("Missing", "the run has no " + path);
+        }
+        return entry;
+    }
+
+    private void feed(PodContainer place, List<String> command, DataPath path) throws IOException {
+        try (InputStream data = run.open(entry(path.data()));
+                RunningCommand running = RunningCommand.start(client, place, command, true)) {
+            running.feed(data);
+        }
+    }
+}

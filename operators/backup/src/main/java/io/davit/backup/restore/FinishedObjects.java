@@ -1,0 +1,55 @@
+package io.davit.backup.restore;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.util.Set;
+
+/** Identifies finished and terminating objects, which would run again if they were restored. */
+final class FinishedObjects {
+
+    private static final Set<String> PHASES = Set.of("Succeeded", "Failed");
+    private static final Set<String> OUTCOMES = Set.of("Complete", "Failed", "SuccessCriteriaMet", "FailureTarget");
+    private static final String RAN = "it had finished, and would run again";
+
+    private FinishedObjects() {}
+
+    /** Returns the reason to skip the object; empty if it is restored. */
+    static String why(String resource, JsonNode copy) {
+        if (!copy.path("metadata").path("deletionTimestamp").isMissingNode()) {
+            return "it was being deleted";
+        }
+        return switch (resource) {
+            case "pods" -> {
+                for (JsonNode owner : copy.path("metadata").path("ownerReferences")) {
+                    if (owner.path("kind").asText().equals("Job")) {
+                        yield "its Job recreates it";
+                    }
+                }
+                boolean ended =
+                        PHASES.contains(copy.path("status").path("phase").asText());
+                yield ended ? RAN : "";
+            }
+            case "jobs.batch" -> {
+                for (JsonNode condition : copy.path("status").path("conditions")) {
+                    if (OUTCOMES.contains(condition.path("type").asText())
+                            && condition.path("status").asText().equals("True")) {
+                        yield RAN;
+                    }
+                }
+                yield "";
+            }
+            // Even if it was still running, it has probably finished since.
+            case "restores.davit.io", "backupruns.davit.io", "etcdrestores.davit.io", "etcdsnapshots.davit.io" ->
+                "it runs once, and would run again";
+            case "pipelineruns.tekton.dev", "taskruns.tekton.dev" -> ifSet(copy, "completionTime");
+            case "backups.velero.io", "restores.velero.io" -> ifSet(copy, "completionTimestamp");
+            case "workflows.argoproj.io" -> ifSet(copy, "finishedAt");
+            case "persistentvolumes" ->
+                VolumeBinding.isReleased(copy) && !VolumeBinding.isRetained(copy) ? "it was being reclaimed" : "";
+            default -> "";
+        };
+    }
+
+    private static String ifSet(JsonNode copy, String statusField) {
+        return copy.path("status").hasNonNull(statusField) ? RAN : "";
+    }
+}

@@ -1,0 +1,124 @@
+package io.davit.backup.restore;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.davit.backup.content.FieldDiff;
+import io.davit.backup.content.ObjectJson;
+import io.davit.backup.content.ObjectPath;
+import io.davit.copies.BackupException;
+import io.davit.repository.index.Entry;
+import io.davit.repository.run.RunReader;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+
+/** Prepares the objects of a run for writing to the cluster and for comparison with live objects. */
+final class ObjectPreparer {
+
+    private static final int NAMED = 5;
+
+    private final RunReader run;
+    private final RestoreFilter restoreFilter;
+    private final ClusterObjects cluster;
+    private final NamespaceMapping mapping;
+
+    ObjectPreparer(RunReader run, RestoreFilter restoreFilter, ClusterObjects cluster) {
+        this.run = run;
+        this.restoreFilter = restoreFilter;
+        this.cluster = cluster;
+        this.mapping = new NamespaceMapping(restoreFilter.mapping());
+    }
+
+    /** Returns the object as it was backed up. */
+    ObjectNode read(Entry entry) {
+        return ObjectJson.read(entry.path(), run.read(entry));
+    }
+
+    /**
+     * Returns the object in its target namespace, without server-populated fields. A Service keeps its addresses, which
+     * may still be free.
+     *
+     * @param warnings receives warnings about references from a mapped object to the original
+     */
+    ObjectNode wanted(PlannedAction planned, Consumer<String> warnings) {
+        ObjectNode object = read(planned.entry());
+        String resource = planned.from().resource();
+        // A Released PV keeps the UID in its claimRef: without it, the next PVC of that name would get its data.
+        boolean released = resource.equals(VolumeBinding.VOLUMES) && VolumeBinding.isReleased(object);
+        tidy(resource, object);
+        if (released || resource.equals("services")) {
+            object.set("spec", read(planned.entry()).withObject("/spec"));
+        }
+        List<String> shared = move(planned.from(), object);
+        if (!shared.isEmpty()) {
+            warnings.accept("the copy of the Helm release omits what belongs to the original: " + first(shared));
+        }
+        List<String> references =
+                restoreFilter.mapping().isEmpty() ? List.of() : mapping.remainingReferences(resource, object);
+        if (!references.isEmpty()) {
+            warnings.accept("still refers to the original namespace in " + first(references));
+        }
+        return object;
+    }
+
+    private static String first(List<String> names) {
+        return names.size() <= NAMED
+                ? String.join(", ", names)
+                : "%s and %d more".formatted(String.join(", ", names.subList(0, NAMED)), names.size() - NAMED);
+    }
+
+    /**
+     * Returns the fields that differ between the backup and a live object. Owner references and a PV's claimRef are
+     * ignored.
+     */
+    List<String> differences(ObjectPath from, JsonNode copy, JsonNode present) {
+        ObjectNode one = copy.deepCopy();
+        ObjectNode other = present.deepCopy();
+        tidy(from.resource(), one);
+        try {
+            move(from, one);
+        } catch (BackupException e) {
+            return List.of(String.valueOf(e.getMessage()));
+        }
+        tidy(from.resource(), other);
+        other.set("apiVersion", one.get("apiVersion"));
+        if (from.resource().equals(VolumeBinding.VOLUMES)) {
+            one.withObject("/spec").remove("claimRef");
+            other.withObject("/spec").remove("claimRef");
+        }
+        return FieldDiff.between(one, other, from.resource().equals("secrets"));
+    }
+
+    private void tidy(String resource, ObjectNode object) {
+        ServerPopulatedFields.removeCommon(object);
+        ServerPopulatedFields.removeSpecial(resource, object);
+        if (!restoreFilter.statusOf().contains(resource)) {
+            object.remove(ServerPopulatedFields.STATUS);
+        }
+    }
+
+    /**
+     * Applies the namespace mapping. Objects outside the mapped namespaces are shared with the original and stay
+     * unchanged, except that a PV follows its PVC.
+     *
+     * @return the objects that were removed from a Helm release
+     */
+    private List<String> move(ObjectPath from, ObjectNode object) {
+        List<String> removed = new ArrayList<>();
+        ObjectPath to = restoreFilter.target(from);
+        if (!to.equals(from)
+                || mapping.moves(object.at("/spec/claimRef/namespace").asText())) {
+            mapping.apply(from.resource(), object);
+        }
+        ObjectNode metadata = object.withObject("/metadata");
+        if (to.namespace() != null) {
+            metadata.put("namespace", to.namespace());
+        }
+        metadata.put("name", to.name());
+        if (!to.equals(from) && HelmRelease.isRecord(from.resource(), object)) {
+            HelmRelease.move(
+                    from.resource(), object, mapping, new HelmManifest(mapping, cluster::resource, removed::add));
+        }
+        return removed.stream().distinct().toList();
+    }
+}

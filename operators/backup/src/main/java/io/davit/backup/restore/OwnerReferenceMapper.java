@@ -1,0 +1,83 @@
+package io.davit.backup.restore;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.davit.backup.content.ObjectJson;
+import io.davit.backup.content.ObjectPath;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiPredicate;
+
+/**
+ * Maps owner references to the UIDs of the restored owners.
+ *
+ * <p>A reference to an owner that is not restored is dropped, unless the original owner still exists. Otherwise the
+ * garbage collector would delete the dependent.
+ */
+final class OwnerReferenceMapper {
+
+    private final Map<String, String> restored = new ConcurrentHashMap<>();
+    private final Set<String> inRun;
+    private final BiPredicate<JsonNode, ObjectPath> isThere;
+
+    /**
+     * @param inRun the UIDs of all objects being restored
+     * @param isThere tests whether an object's original owner still exists in the cluster
+     */
+    OwnerReferenceMapper(Set<String> inRun, BiPredicate<JsonNode, ObjectPath> isThere) {
+        this.inRun = inRun;
+        this.isThere = isThere;
+    }
+
+    /**
+     * @param now the UID of the restored object
+     */
+    void put(String before, String now) {
+        restored.put(before, now);
+    }
+
+    /** Returns the owner references that can be restored now. */
+    ArrayNode references(JsonNode owners, ObjectPath dependent) {
+        ArrayNode mapped = ObjectJson.object().arrayNode();
+        for (JsonNode owner : owners) {
+            String before = owner.path("uid").asText();
+            if (!inRun.contains(before) && !restored.containsKey(before) && isThere.test(owner, dependent)) {
+                restored.put(before, before);
+            }
+            String now = restored.get(before);
+            if (now != null) {
+                mapped.add(((ObjectNode) owner.deepCopy()).put("uid", now));
+            }
+        }
+        return mapped;
+    }
+
+    /** Merges the restored owner references into the existing ones. */
+    static ArrayNode together(JsonNode present, ArrayNode restored) {
+        ArrayNode all = ObjectJson.object().arrayNode();
+        Set<String> uids = new HashSet<>();
+        present.forEach(owner -> {
+            all.add(owner);
+            uids.add(owner.path("uid").asText());
+        });
+        restored.forEach(owner -> {
+            if (!uids.contains(owner.path("uid").asText())) {
+                all.add(owner);
+            }
+        });
+        return all;
+    }
+
+    /** Replaces owner UIDs in a string. Managed fields contain them in their keys. */
+    String mapped(String text, JsonNode owners) {
+        String mapped = text;
+        for (JsonNode owner : owners) {
+            String before = owner.path("uid").asText();
+            mapped = mapped.replace(before, restored.getOrDefault(before, before));
+        }
+        return mapped;
+    }
+}

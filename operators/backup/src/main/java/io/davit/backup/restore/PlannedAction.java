@@ -1,0 +1,55 @@
+package io.davit.backup.restore;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.davit.backup.content.ObjectPath;
+import io.davit.repository.index.Entry;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The planned action for one object of a run.
+ *
+ * @param from the object's path in the run
+ * @param to the path it is restored to
+ * @param uid its UID in the backup
+ * @param owners its owner references in the backup
+ * @param detail the fields that differ, or the reason it is skipped
+ * @param present the live object, or null; if the action is still to create, the live object is terminating
+ */
+record PlannedAction(
+        Entry entry,
+        ObjectPath from,
+        ObjectPath to,
+        String uid,
+        JsonNode owners,
+        Action action,
+        String detail,
+        @Nullable Present present) {
+
+    enum Action {
+        CREATE,
+        UPDATE,
+        RECREATE,
+        /** The object exists and matches the backup. */
+        KEEP,
+        /** The object exists and differs, and is left unchanged. */
+        SKIP,
+        /** The object exists and differs, which fails the restore. */
+        REFUSE,
+        /** The object is never restored, whether or not it exists. */
+        LEAVE_OUT,
+        /** Its resource is unavailable, so it is compared with the cluster later. */
+        UNDECIDED
+    }
+
+    PlannedAction with(Action other, String why) {
+        return new PlannedAction(entry, from, to, uid, owners, other, why, present);
+    }
+
+    /** Returns whether the object is restored into another namespace. */
+    boolean isMapped() {
+        return !from.equals(to);
+    }
+
+    /** The live object of the same name. */
+    record Present(String uid, JsonNode owners) {}
+}

@@ -1,0 +1,26 @@
+package io.davit.backup.restore;
+
+import com.fasterxml.jackson.databind.JsonNode;
+
+/** Finds the PVCs that the pods of a workload mount. */
+final class PvcReferences {
+
+    private PvcReferences() {}
+
+    /** Returns whether the object is a pod, or contains a pod template at any depth, that mounts the PVC. */
+    static boolean mounts(JsonNode object, String claim) {
+        for (JsonNode volume : object.findValues("persistentVolumeClaim")) {
+            if (volume.path("claimName").asText().equals(claim)) {
+                return true;
+            }
+        }
+        String suffix = "-" + object.path("metadata").path("name").asText() + "-";
+        for (JsonNode template : object.path("spec").path("volumeClaimTemplates")) {
+            String prefix = template.path("metadata").path("name").asText() + suffix;
+            if (claim.startsWith(prefix) && claim.substring(prefix.length()).matches("[0-9]+")) {
+                return true;
+            }
+        }
+        return false;
+    }
+}

@@ -1,0 +1,78 @@
+package io.davit.backup.restore;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.davit.backup.content.DataPath;
+import io.davit.backup.content.ObjectPath;
+import io.davit.backup.content.VolumeSnapshots;
+import io.davit.backup.restore.PlannedAction.Action;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Set;
+import java.util.UUID;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The volume data available for the PVCs of a restore.
+ *
+ * @param withData the PVCs whose files or snapshots are restored, as {@code namespace/name} in the backup
+ * @param withSnapshot the PVCs that are created from a snapshot
+ * @param run the name of the run
+ * @param restore unique to each restore, so that restores do not share VolumeSnapshots
+ */
+record RestorableVolumes(Set<String> withData, Set<String> withSnapshot, String run, String restore) {
+
+    static RestorableVolumes of(List<DataPath> data, Predicate<DataPath> isSnapshot, String run, String restore) {
+        List<DataPath> ofVolumes = data.stream()
+                .filter(each -> each.kind().equals(DataPath.VOLUMES))
+                .toList();
+        return new RestorableVolumes(
+                names(ofVolumes.stream()), names(ofVolumes.stream().filter(isSnapshot)), run, restore);
+    }
+
+    private static Set<String> names(Stream<DataPath> claims) {
+        return claims.map(each -> each.namespace() + "/" + each.name()).collect(Collectors.toSet());
+    }
+
+    boolean hasData(ObjectPath claim) {
+        return withData.contains(claim.namespace() + "/" + claim.name());
+    }
+
+    boolean hasSnapshot(ObjectPath claim) {
+        return withSnapshot.contains(claim.namespace() + "/" + claim.name());
+    }
+
+    /** Omits a PV whose data is restored into a new volume: its storage may be lost, or in use by the original. */
+    PlannedAction withoutReplaced(PlannedAction planned, ObjectPreparer objectPreparer) {
+        if (planned.action() != Action.CREATE || !planned.from().resource().equals(VolumeBinding.VOLUMES)) {
+            return planned;
+        }
+        JsonNode volume = objectPreparer.read(planned.entry());
+        String claim = volume.at("/spec/claimRef/namespace").asText() + "/"
+                + volume.at("/spec/claimRef/name").asText();
+        return withSnapshot.contains(claim) || (withData.contains(claim) && VolumeBinding.isProvisioned(volume))
+                ? planned.with(Action.LEAVE_OUT, "its data is restored into a new volume")
+                : planned;
+    }
+
+    /** Marks a new PVC as awaiting its data. */
+    void awaitData(PlannedAction planned, ObjectNode claim) {
+        if (hasData(planned.from())) {
+            claim.withObject("/metadata").withObject("/annotations").put(ServerPopulatedFields.AWAITS_FILES, run);
+        }
+        if (hasSnapshot(planned.from())) {
+            claim.withObject("/spec")
+                    .putObject("dataSource")
+                    .put("apiGroup", VolumeSnapshots.GROUP)
+                    .put("kind", "VolumeSnapshot")
+                    .put("name", snapshotOf(planned.to()));
+        }
+    }
+
+    /** Returns the name of the VolumeSnapshot, and of its content, that a PVC is created from. */
+    private String snapshotOf(ObjectPath claim) {
+        return "davit-" + UUID.nameUUIDFromBytes((restore + "/" + claim).getBytes(StandardCharsets.UTF_8));
+    }
+}

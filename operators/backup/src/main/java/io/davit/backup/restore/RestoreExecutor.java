@@ -1,0 +1,220 @@
+package io.davit.backup.restore;
+
+import io.davit.backup.content.ObjectPath;
+import io.davit.backup.restore.ObjectWriter.Result;
+import io.davit.backup.restore.PlannedAction.Action;
+import io.davit.backup.restore.RestoreProgress.Outcome;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Gatherers;
+
+/** Restores the planned objects step by step, concurrently within each step. */
+final class RestoreExecutor {
+
+    private static final int AT_ONCE = 16;
+
+    /**
+     * Retry delays in milliseconds, for objects rejected by a webhook or extension API server that is itself being
+     * restored.
+     */
+    private static final List<Integer> LATER = List.of(500, 1_000, 2_000, 4_000, 8_000);
+
+    private final List<PlannedAction> planned;
+    private final ClusterObjects cluster;
+    private final ObjectWriter writer;
+    private final RestoreProgress restoreProgress;
+
+    private final boolean dryRun;
+
+    /** Returns the reason an object must not be written, if any. */
+    private final Function<PlannedAction, Optional<String>> obstacles;
+
+    /**
+     * Resources, and groups written as {@code *.example.com}, that become available once other objects are restored.
+     */
+    private final Set<String> coming = new HashSet<>();
+
+    private final Set<String> newNamespaces = new HashSet<>();
+    private final List<Result> results = new ArrayList<>();
+
+    RestoreExecutor(
+            List<PlannedAction> planned,
+            ClusterObjects cluster,
+            ObjectWriter writer,
+            RestoreProgress restoreProgress,
+            boolean dryRun,
+            Function<PlannedAction, Optional<String>> obstacles) {
+        this.obstacles = obstacles;
+        this.planned = planned;
+        this.cluster = cluster;
+        this.writer = writer;
+        this.restoreProgress = restoreProgress;
+
+        this.dryRun = dryRun;
+        for (PlannedAction each : planned) {
+            switch (each.to().resource()) {
+                case "customresourcedefinitions.apiextensions.k8s.io" ->
+                    coming.add(each.to().name());
+                case "apiservices.apiregistration.k8s.io" ->
+                    coming.add(each.to().name().replaceFirst("^[^.]+", "*"));
+                default -> {
+                    // defines no resources
+                }
+            }
+        }
+    }
+
+    /**
+     * @param files restores volume files, before any workload uses them
+     */
+    void all(Runnable files) {
+        Map<Integer, List<PlannedAction>> steps = planned.stream()
+                .collect(Collectors.groupingBy(
+                        each -> RestoreOrder.of(each.from().resource()), TreeMap::new, Collectors.toList()));
+        steps.putIfAbsent(RestoreOrder.NAMESPACES, List.of());
+        steps.putIfAbsent(RestoreOrder.BEFORE_PODS, List.of());
+        List<PlannedAction> later = new ArrayList<>();
+        steps.forEach((step, objects) -> {
+            if (!objects.isEmpty()) {
+                restoreProgress.begin("restoring " + objects.getFirst().to().resource());
+            }
+            later.addAll(restore(objects, !dryRun));
+            switch (step) {
+                case RestoreOrder.DEFINITIONS -> awaitDefinitions(objects);
+                case RestoreOrder.NAMESPACES -> addNamespaces();
+                case RestoreOrder.BEFORE_PODS -> files.run();
+                default -> {
+                    // needs no follow-up
+                }
+            }
+        });
+        again(later);
+        if (!dryRun) {
+            finish();
+        }
+    }
+
+    /**
+     * @return the objects to retry later
+     */
+    private List<PlannedAction> restore(List<PlannedAction> objects, boolean later) {
+        List<PlannedAction> postponed = new ArrayList<>();
+        Queue<PlannedAction> reassigned = new ConcurrentLinkedQueue<>();
+        List<Result> all = new ArrayList<>(objects.stream()
+                .gather(Gatherers.mapConcurrent(AT_ONCE, object -> restoreOrDefer(object, reassigned)))
+                .flatMap(Optional::stream)
+                .toList());
+        reassigned.stream()
+                .gather(Gatherers.mapConcurrent(AT_ONCE, service -> restore(service, true)))
+                .forEach(all::add);
+        for (Result result : all) {
+            if (later && result.again() && mayCome(result.planned().to())) {
+                postponed.add(result.planned());
+            } else {
+                results.add(result);
+                restoreProgress.add(result.planned().to(), result.done(), result.detail());
+            }
+        }
+        return postponed;
+    }
+
+    private boolean mayCome(ObjectPath object) {
+        return cluster.serves(object.resource())
+                || coming.contains(object.resource())
+                || coming.contains("*." + object.group());
+    }
+
+    private Optional<Result> restoreOrDefer(PlannedAction object, Queue<PlannedAction> deferred) {
+        try {
+            return Optional.of(restore(object, false));
+        } catch (ObjectWriter.NodePortTaken e) {
+            deferred.add(object);
+            return Optional.empty();
+        }
+    }
+
+    private Result restore(PlannedAction object, boolean reassign) {
+        Optional<String> obstacle = obstacles.apply(object);
+        if (obstacle.isPresent()) {
+            return Result.without(object, Outcome.Failed, obstacle.get(), false);
+        }
+        if (dryRun) {
+            boolean known = cluster.serves(object.to().resource())
+                    && !newNamespaces.contains(String.valueOf(object.to().namespace()));
+            if (object.action() == Action.CREATE && (!known || object.present() != null)) {
+                return Result.without(object, Outcome.Created, "", false);
+            }
+            if (object.action() == Action.RECREATE) {
+                return Result.without(object, Outcome.Recreated, object.detail(), false);
+            }
+        }
+        return InFlightBytes.with(object.entry(), () -> writer.restore(object, reassign));
+    }
+
+    private void again(List<PlannedAction> postponed) {
+        List<PlannedAction> left = postponed;
+        for (int i = 0; i < LATER.size() && !left.isEmpty(); i++) {
+            restoreProgress.begin("retrying %d objects".formatted(left.size()));
+            ClusterObjects.pause(LATER.get(i));
+            cluster.discover();
+            left = restore(left, i < LATER.size() - 1);
+        }
+    }
+
+    private void awaitDefinitions(List<PlannedAction> definitions) {
+        if (dryRun) {
+            return;
+        }
+        definitions.forEach(definition -> cluster.awaitEstablished(definition.to()));
+        cluster.discover();
+    }
+
+    /** Creates the target namespaces that are not in the run. */
+    private void addNamespaces() {
+        Set<String> all = planned.stream()
+                .map(each -> each.to().namespace())
+                .filter(namespace -> namespace != null)
+                .collect(Collectors.toSet());
+        for (String name : all) {
+            ObjectPath path = new ObjectPath("", "v1", "namespaces", null, name);
+            if (cluster.get(path).isEmpty()) {
+                newNamespaces.add(name);
+                if (!dryRun) {
+                    create(path);
+                }
+            }
+        }
+    }
+
+    private void create(ObjectPath namespace) {
+        try {
+            cluster.create(namespace, RestorePlan.namespace(namespace.name()));
+            restoreProgress.addUnplanned(namespace, Outcome.Created, "it is not in the backup");
+        } catch (KubernetesClientException e) {
+            if (e.getCode() != ClusterObjects.CONFLICT) {
+                restoreProgress.addUnplanned(namespace, Outcome.Failed, String.valueOf(e.getMessage()));
+            }
+        }
+    }
+
+    private void finish() {
+        restoreProgress.begin("restoring owner references and managed fields");
+        results.stream()
+                .filter(result -> !result.uid().isEmpty())
+                .gather(Gatherers.mapConcurrent(
+                        AT_ONCE, result -> InFlightBytes.with(result.planned().entry(), () -> writer.finish(result))))
+                .flatMap(Optional::stream)
+                .forEach(failed ->
+                        restoreProgress.add(failed.planned().to().toString(), failed.done(), failed.detail()));
+    }
+}

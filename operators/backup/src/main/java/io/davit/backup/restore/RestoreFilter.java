@@ -1,0 +1,128 @@
+package io.davit.backup.restore;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.davit.backup.content.DataPath;
+import io.davit.backup.content.ObjectPath;
+import io.davit.backup.content.ResourceFilter;
+import io.davit.crds.backup.Restore;
+import io.davit.crds.backup.Restore.ConflictPolicy;
+import io.davit.operator.runtime.match.Selectors;
+import io.fabric8.kubernetes.api.model.LabelSelector;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Applies the filters, namespace mapping and conflict policies of a Restore to objects.
+ *
+ * @param namespaces empty for all
+ * @param statusOf the resources whose status is restored
+ */
+record RestoreFilter(
+        Set<String> namespaces,
+        Map<String, String> mapping,
+        @Nullable LabelSelector selector,
+        ResourceFilter names,
+        ConflictPolicy usual,
+        Map<String, ConflictPolicy> policies,
+        Set<String> statusOf) {
+
+    private static final String NAMESPACES = "namespaces";
+    private static final String OWN_GROUP = "davit.io";
+    private static final Set<String> NEVER_DELETED = Set.of(
+            NAMESPACES,
+            "persistentvolumes",
+            "persistentvolumeclaims",
+            "customresourcedefinitions.apiextensions.k8s.io",
+            // Deleting these would invalidate pods' tokens and could revoke the restore's own permissions.
+            "serviceaccounts",
+            "roles.rbac.authorization.k8s.io",
+            "rolebindings.rbac.authorization.k8s.io",
+            "clusterroles.rbac.authorization.k8s.io",
+            "clusterrolebindings.rbac.authorization.k8s.io");
+
+    static RestoreFilter of(Restore.Spec spec) {
+        return new RestoreFilter(
+                Set.copyOf(Objects.requireNonNullElse(spec.namespaces(), List.of())),
+                Objects.requireNonNullElse(spec.namespaceMapping(), Map.of()),
+                spec.selector(),
+                ResourceFilter.of(spec.resources(), spec.excludedResources()),
+                Objects.requireNonNullElse(spec.conflictPolicy(), ConflictPolicy.Skip),
+                Objects.requireNonNullElse(spec.conflictPolicies(), Map.of()),
+                Set.copyOf(Objects.requireNonNullElse(spec.statusOf(), List.of())));
+    }
+
+    /**
+     * Returns whether the object's path matches the filters.
+     *
+     * <p>Backups and similar resources are excluded if namespaces are specified, because the admission policies would
+     * check the operator's permissions instead of the user's.
+     */
+    boolean wants(ObjectPath object) {
+        return names.contain(object.resource())
+                && (namespaces.isEmpty()
+                        || (namespaces.contains(namespaceOf(object))
+                                && !object.group().equals(OWN_GROUP)));
+    }
+
+    /**
+     * Returns whether application data is restored. With a selector, only the data of matching PVCs is.
+     *
+     * @param objects the display names of all objects being restored
+     */
+    boolean wants(DataPath data, Set<String> objects) {
+        String claim = "persistentvolumeclaims/" + data.namespace() + "/" + data.name();
+        return names.contain(data.kind())
+                && (namespaces.isEmpty() || namespaces.contains(data.namespace()))
+                && (selector == null || (data.kind().equals(DataPath.VOLUMES) && objects.contains(claim)));
+    }
+
+    boolean wantsLabels(JsonNode object) {
+        Map<String, String> labels = new HashMap<>();
+        object.path("metadata")
+                .path("labels")
+                .properties()
+                .forEach(label -> labels.put(label.getKey(), label.getValue().asText()));
+        return selector == null || Selectors.match(selector, labels);
+    }
+
+    /** Returns the namespace of an object, or the name of a Namespace; empty for other cluster-scoped objects. */
+    static String namespaceOf(ObjectPath object) {
+        return object.resource().equals(NAMESPACES)
+                ? object.name()
+                : Objects.requireNonNullElse(object.namespace(), "");
+    }
+
+    /** Returns the path that an object is restored to. */
+    ObjectPath target(ObjectPath object) {
+        return object.resource().equals(NAMESPACES)
+                ? object.named(mapped(object.name()))
+                : object.namespace() == null ? object : object.in(mapped(object.namespace()));
+    }
+
+    String mapped(String namespace) {
+        return mapping.getOrDefault(namespace, namespace);
+    }
+
+    /**
+     * Returns the policy for application data. Data in use is overwritten only if a policy names it explicitly.
+     *
+     * @param kind {@code volumes} or {@code commands}
+     */
+    ConflictPolicy policyOfData(String kind) {
+        return policies.getOrDefault(kind, ConflictPolicy.Skip);
+    }
+
+    /**
+     * Returns the policy for a resource. Objects whose deletion would cascade are updated instead of recreated.
+     *
+     * @param resource such as {@code deployments.apps}
+     */
+    ConflictPolicy policyOfObject(String resource) {
+        ConflictPolicy policy = policies.getOrDefault(resource, usual);
+        return policy == ConflictPolicy.Recreate && NEVER_DELETED.contains(resource) ? ConflictPolicy.Update : policy;
+    }
+}

@@ -1,0 +1,90 @@
+package io.davit.backup.restore;
+
+import io.davit.backup.content.ExtensionResources;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Defines the restore order, in which resources follow their dependencies.
+ *
+ * <p>Pods precede the ReplicaSets that adopt them, which precede Deployments. Resources that reject or mutate requests
+ * come last.
+ */
+final class RestoreOrder {
+
+    static final int DEFINITIONS = 0;
+    static final int NAMESPACES = 1;
+
+    /**
+     * The last step before pods, which includes all built-in resources that no other step lists. Afterwards, pods lack
+     * only their volume data.
+     */
+    static final int BEFORE_PODS = 12;
+
+    private static final List<Set<String>> STEPS = List.of(
+            Set.of("customresourcedefinitions.apiextensions.k8s.io"),
+            Set.of("namespaces"),
+            Set.of(
+                    "storageclasses.storage.k8s.io",
+                    "csidrivers.storage.k8s.io",
+                    "volumeattributesclasses.storage.k8s.io",
+                    "volumesnapshotclasses.snapshot.storage.k8s.io",
+                    "priorityclasses.scheduling.k8s.io",
+                    "runtimeclasses.node.k8s.io",
+                    "ingressclasses.networking.k8s.io",
+                    "deviceclasses.resource.k8s.io"),
+            Set.of("volumesnapshotcontents.snapshot.storage.k8s.io"),
+            Set.of("persistentvolumes", "volumesnapshots.snapshot.storage.k8s.io"),
+            Set.of("persistentvolumeclaims"),
+            Set.of("roles.rbac.authorization.k8s.io", "clusterroles.rbac.authorization.k8s.io"),
+            Set.of("serviceaccounts"),
+            Set.of("rolebindings.rbac.authorization.k8s.io", "clusterrolebindings.rbac.authorization.k8s.io"),
+            Set.of("secrets"),
+            Set.of("configmaps"),
+            Set.of("limitranges"),
+            Set.of(),
+            Set.of("pods"),
+            Set.of("replicasets.apps", "controllerrevisions.apps"),
+            Set.of("services", "endpoints", "endpointslices.discovery.k8s.io"),
+            Set.of(
+                    "deployments.apps",
+                    "statefulsets.apps",
+                    "daemonsets.apps",
+                    "replicationcontrollers",
+                    "jobs.batch",
+                    "cronjobs.batch"),
+            // Custom resources.
+            Set.of(),
+            Set.of("horizontalpodautoscalers.autoscaling"),
+            Set.of(
+                    "resourcequotas",
+                    "apiservices.apiregistration.k8s.io",
+                    "mutatingadmissionpolicies.admissionregistration.k8s.io",
+                    "mutatingadmissionpolicybindings.admissionregistration.k8s.io",
+                    "validatingadmissionpolicies.admissionregistration.k8s.io",
+                    "validatingadmissionpolicybindings.admissionregistration.k8s.io"),
+            Set.of(
+                    "mutatingwebhookconfigurations.admissionregistration.k8s.io",
+                    "validatingwebhookconfigurations.admissionregistration.k8s.io"));
+
+    private static final int CUSTOM = 17;
+
+    private static final Map<String, Integer> NAMED = new HashMap<>();
+
+    static {
+        for (int step = 0; step < STEPS.size(); step++) {
+            for (String resource : STEPS.get(step)) {
+                NAMED.put(resource, step);
+            }
+        }
+    }
+
+    private RestoreOrder() {}
+
+    /** @param resource such as {@code deployments.apps} */
+    static int of(String resource) {
+        return NAMED.getOrDefault(resource, ExtensionResources.isExtension(resource) ? CUSTOM : BEFORE_PODS);
+    }
+}

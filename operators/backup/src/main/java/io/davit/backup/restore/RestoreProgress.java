@@ -1,0 +1,165 @@
+package io.davit.backup.restore;
+
+import io.davit.backup.content.ObjectPath;
+import io.davit.crds.backup.Restore;
+import io.davit.crds.backup.Restore.Change;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.EnumMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+
+/** Counts the outcomes of a restore and reports progress periodically. */
+final class RestoreProgress {
+
+    private static final int MOST = 100;
+    private static final long PAUSE = Duration.ofSeconds(1).toNanos();
+
+    private final String run;
+    private long total;
+    private final Consumer<Restore.Status> listener;
+    private final Map<Outcome, Long> counts = new EnumMap<>(Outcome.class);
+    private final Map<Outcome, List<Change>> changes = new EnumMap<>(Outcome.class);
+    private final Map<Outcome, Long> objects = new EnumMap<>(Outcome.class);
+    private final Set<String> warnings = new LinkedHashSet<>();
+    private boolean moreWarnings;
+    private String progress = "";
+    private long told = System.nanoTime();
+
+    /** The outcome for an object, in descending order of importance. */
+    enum Outcome {
+        Failed,
+        /** Application data was restored. */
+        Restored,
+        Recreated,
+        Updated,
+        Skipped,
+        /** The object is never restored. The status lists it as skipped. */
+        Omitted,
+        Created,
+        /** The object already matched the backup. The status does not list it. */
+        Kept
+    }
+
+    RestoreProgress(String run, long total, Consumer<Restore.Status> listener) {
+        this.run = run;
+        this.total = total;
+        this.listener = listener;
+    }
+
+    synchronized void begin(String step) {
+        progress = step;
+        tell();
+    }
+
+    synchronized void warn(String warning) {
+        if (warnings.size() < MOST) {
+            warnings.add(warning);
+        } else {
+            moreWarnings |= !warnings.contains(warning);
+        }
+    }
+
+    void warn(ObjectPath object, String warning) {
+        warn(object + ": " + warning);
+    }
+
+    /** Counts an object that is not in the backup. */
+    synchronized void addUnplanned(ObjectPath object, Outcome outcome, String detail) {
+        total++;
+        add(object, outcome, detail);
+    }
+
+    /** Counts an object that is part of the total. */
+    synchronized void add(ObjectPath object, Outcome outcome, String detail) {
+        objects.merge(outcome, 1L, Long::sum);
+        add(object.toString(), outcome, detail);
+    }
+
+    /** Counts a result that is not part of the total, such as that of application data. */
+    synchronized void add(String object, Outcome outcome, String detail) {
+        counts.merge(outcome, 1L, Long::sum);
+        List<Change> same = changes.computeIfAbsent(outcome, any -> new ArrayList<>());
+        Change change = new Change(object, action(outcome), detail.isEmpty() ? null : detail);
+        if (!detail.isEmpty() && same.size() == MOST) {
+            same.stream().filter(each -> each.detail() == null).findFirst().ifPresent(same::remove);
+        }
+        if ((outcome != Outcome.Kept || !detail.isEmpty()) && same.size() < MOST) {
+            same.add(change);
+        }
+        if (System.nanoTime() - told > PAUSE) {
+            tell();
+        }
+    }
+
+    private static String action(Outcome outcome) {
+        return (outcome == Outcome.Omitted || outcome == Outcome.Kept ? Outcome.Skipped : outcome).name();
+    }
+
+    private void tell() {
+        told = System.nanoTime();
+        listener.accept(status());
+    }
+
+    private long count(Outcome... which) {
+        return sum(counts, which);
+    }
+
+    private static long sum(Map<Outcome, Long> counts, Outcome... which) {
+        long sum = 0;
+        for (Outcome each : which) {
+            sum += counts.getOrDefault(each, 0L);
+        }
+        return sum;
+    }
+
+    synchronized Restore.Status status() {
+        List<Change> first = changes.entrySet().stream()
+                .sorted(Map.Entry.comparingByKey())
+                .flatMap(each -> each.getValue().stream()
+                        .sorted(Comparator.comparing((Change change) -> change.detail() == null)
+                                .thenComparing(Change::object)))
+                .limit(MOST)
+                .toList();
+        return new Restore.Status(
+                        progress,
+                        run,
+                        total,
+                        count(Outcome.Created),
+                        count(Outcome.Updated, Outcome.Recreated),
+                        count(Outcome.Kept, Outcome.Skipped, Outcome.Omitted),
+                        count(Outcome.Failed),
+                        first)
+                .withWarnings(List.copyOf(warnings));
+    }
+
+    /**
+     * Returns the final status. An object that already matched the backup counts as restored; one that is never
+     * restored is not counted.
+     */
+    synchronized Restore.Status end(boolean dryRun) {
+        List<String> parts = new ArrayList<>();
+        long restored = sum(objects, Outcome.Created, Outcome.Updated, Outcome.Recreated, Outcome.Kept);
+        parts.add("%s %d of %d objects"
+                .formatted(dryRun ? "would restore" : "restored", restored, total - count(Outcome.Omitted)));
+        BiConsumer<Long, String> part = (count, what) -> {
+            if (count > 0) {
+                parts.add(count + " " + what);
+            }
+        };
+        part.accept(count(Outcome.Kept), "of them unchanged");
+        part.accept(count(Outcome.Skipped), "skipped");
+        part.accept(count(Outcome.Omitted), "not to be restored");
+        part.accept(count(Outcome.Failed), "failed");
+        part.accept(
+                (long) warnings.size(),
+                warnings.size() == 1 ? "warning" : moreWarnings ? "warnings and more" : "warnings");
+        progress = String.join(", ", parts);
+        return status();
+    }
+}

@@ -1,0 +1,159 @@
+package io.davit.backup.restore;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.davit.backup.content.ObjectJson;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * Removes the fields that the cluster populates: UID, resource version, timestamps, managed fields and status, and for
+ * some kinds the assigned addresses, ports, nodes, volumes and tokens.
+ */
+final class ServerPopulatedFields {
+
+    /** Marks a PVC until its files are restored, so that an interrupted restore can resume. */
+    static final String AWAITS_FILES = "davit.io/awaits-files";
+
+    static final String STATUS = "status";
+
+    private static final String METADATA = "metadata";
+    private static final String SPEC = "spec";
+    private static final String ANNOTATIONS = "annotations";
+    private static final String LABELS = "labels";
+    private static final String TOKEN = "kubernetes.io/service-account-token";
+
+    private static final Set<String> OF_DELETION = Set.of("foregroundDeletion", "orphan");
+    private static final List<String> OF_CLAIMS = List.of(
+            AWAITS_FILES,
+            "pv.kubernetes.io/bind-completed",
+            "pv.kubernetes.io/bound-by-controller",
+            "volume.kubernetes.io/selected-node",
+            "volume.kubernetes.io/storage-provisioner",
+            "volume.beta.kubernetes.io/storage-provisioner");
+    private static final List<String> OF_JOBS = List.of("controller-uid", "batch.kubernetes.io/controller-uid");
+
+    private ServerPopulatedFields() {}
+
+    /** Removes the fields common to all objects. Owner references are restored separately. */
+    static void removeCommon(ObjectNode object) {
+        if (object.path(METADATA) instanceof ObjectNode metadata) {
+            metadata.remove(ObjectJson.BOOKKEEPING);
+            metadata.remove("ownerReferences");
+            if (metadata.path("finalizers") instanceof ArrayNode finalizers) {
+                removeIf(finalizers, finalizer -> OF_DELETION.contains(finalizer.asText()));
+                removeIfEmpty(metadata, "finalizers");
+            }
+        }
+    }
+
+    /** Removes the fields specific to the resource. */
+    static void removeSpecial(String resource, ObjectNode object) {
+        ObjectNode spec = object.path(SPEC) instanceof ObjectNode found ? found : object.objectNode();
+        switch (resource) {
+            case "pods" -> {
+                spec.remove("ephemeralContainers");
+                if (!ClusterOwnedObjects.isMirrorPod(object)) {
+                    spec.remove("nodeName");
+                }
+                removeMergedLabelKeys(spec);
+            }
+            case "services" -> removeAddresses(spec);
+            case "persistentvolumeclaims" -> {
+                spec.remove(List.of("volumeName", "dataSource", "dataSourceRef"));
+                remove(object, ANNOTATIONS, OF_CLAIMS);
+            }
+            case "persistentvolumes" -> {
+                remove(object, ANNOTATIONS, OF_CLAIMS);
+                if (spec.path("claimRef") instanceof ObjectNode claim) {
+                    claim.remove(List.of("uid", "resourceVersion"));
+                }
+            }
+            case "jobs.batch" -> {
+                if (!spec.path("manualSelector").asBoolean()) {
+                    spec.remove("selector");
+                    if (spec.path("template") instanceof ObjectNode template) {
+                        remove(template, LABELS, OF_JOBS);
+                    }
+                }
+            }
+            case "secrets" -> {
+                if (object.path("type").asText().equals(TOKEN)) {
+                    object.remove("data");
+                    remove(object, ANNOTATIONS, List.of("kubernetes.io/service-account.uid"));
+                }
+            }
+            default -> {
+                // no resource-specific fields
+            }
+        }
+    }
+
+    /**
+     * Removes the selector requirements that the API server derives from {@code matchLabelKeys} and {@code
+     * mismatchLabelKeys}, because it rejects a new pod that already has them.
+     *
+     * @see <a
+     *     href="https://kubernetes.io/docs/concepts/scheduling-eviction/assign-pod-node/#matchlabelkeys">matchLabelKeys</a>
+     */
+    private static void removeMergedLabelKeys(ObjectNode spec) {
+        for (String field : List.of("affinity", "topologySpreadConstraints")) {
+            for (JsonNode term : spec.path(field).findParents("labelSelector")) {
+                if (term.get("labelSelector") instanceof ObjectNode selector
+                        && selector.get("matchExpressions") instanceof ArrayNode requirements) {
+                    term.path("matchLabelKeys").forEach(key -> removeLast(requirements, key, "In"));
+                    term.path("mismatchLabelKeys").forEach(key -> removeLast(requirements, key, "NotIn"));
+                    removeIfEmpty(selector, "matchExpressions");
+                }
+            }
+        }
+    }
+
+    private static void removeLast(ArrayNode requirements, JsonNode key, String operator) {
+        for (int i = requirements.size() - 1; i >= 0; i--) {
+            JsonNode each = requirements.get(i);
+            if (each.path("key").equals(key)
+                    && each.path("operator").asText().equals(operator)
+                    && each.path("values").size() == 1) {
+                requirements.remove(i);
+                return;
+            }
+        }
+    }
+
+    /** Removes the addresses and ports assigned to a Service. */
+    static void removeAddresses(ObjectNode spec) {
+        removeClusterIps(spec);
+        spec.remove("healthCheckNodePort");
+        spec.path("ports").forEach(port -> ((ObjectNode) port).remove("nodePort"));
+    }
+
+    static void removeClusterIps(ObjectNode spec) {
+        if (!spec.path("clusterIP").asText().equals("None")) {
+            spec.remove(List.of("clusterIP", "clusterIPs"));
+        }
+    }
+
+    private static void remove(ObjectNode object, String map, List<String> keys) {
+        if (object.path(METADATA) instanceof ObjectNode metadata && metadata.path(map) instanceof ObjectNode values) {
+            values.remove(keys);
+            removeIfEmpty(metadata, map);
+        }
+    }
+
+    private static void removeIfEmpty(ObjectNode object, String field) {
+        if (object.path(field).isEmpty()) {
+            object.remove(field);
+        }
+    }
+
+    private static void removeIf(ArrayNode all, java.util.function.Predicate<JsonNode> unwanted) {
+        for (Iterator<JsonNode> each = all.iterator(); each.hasNext(); ) {
+            if (unwanted.test(each.next())) {
+                each.remove();
+            }
+        }
+    }
+}

@@ -1,0 +1,45 @@
+package io.davit.backup.restore;
+
+import io.davit.backup.content.DataPath;
+import io.davit.backup.content.ResourceFilter;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/** Finds the filters of a Restore that match nothing in the backup, which are usually misspelled. */
+final class UnmatchedFilters {
+
+    private UnmatchedFilters() {}
+
+    static List<String> warnings(RestoreFilter restoreFilter, List<PlannedAction> objects, List<DataPath> data) {
+        Set<String> namespaces = new HashSet<>();
+        Set<String> resources = new HashSet<>();
+        for (PlannedAction each : objects) {
+            resources.add(each.from().resource());
+            namespaces.add(RestoreFilter.namespaceOf(each.from()));
+        }
+        for (DataPath each : data) {
+            resources.add(each.kind());
+            namespaces.add(each.namespace());
+        }
+        List<String> warnings = new ArrayList<>();
+        if (resources.isEmpty()) {
+            warnings.add("nothing in the backup matches the namespaces, resources and selector");
+        }
+        restoreFilter.namespaces().stream()
+                .filter(name -> !namespaces.contains(name))
+                .sorted()
+                .forEach(name -> warnings.add("namespaces: %s matches nothing".formatted(name)));
+        restoreFilter.mapping().keySet().stream()
+                .filter(name -> !namespaces.contains(name))
+                .sorted()
+                .forEach(name -> warnings.add("namespaceMapping: %s matches nothing".formatted(name)));
+        restoreFilter.names().only().stream()
+                .filter(name -> resources.stream().noneMatch(resource -> ResourceFilter.matches(name, resource)))
+                .forEach(name -> warnings.add(
+                        "resources: %s matches nothing; names are plural and include the group, such as deployments.apps"
+                                .formatted(name)));
+        return warnings;
+    }
+}

@@ -1,0 +1,62 @@
+package io.davit.backup.restore;
+
+import io.davit.backup.restore.PlannedAction.Action;
+import io.davit.copies.AccessChecker;
+import io.fabric8.kubernetes.api.model.authorization.v1.ResourceAttributes;
+import io.fabric8.kubernetes.api.model.authorization.v1.ResourceAttributesBuilder;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import java.util.EnumMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+
+/** Checks the permissions for all planned writes before the first one. */
+final class WriteAccessCheck {
+
+    private static final Map<Action, String> VERBS = new EnumMap<>(Map.of(
+            Action.CREATE, "create", Action.UNDECIDED, "create", Action.UPDATE, "update", Action.RECREATE, "delete"));
+
+    private final AccessChecker accessChecker;
+
+    WriteAccessCheck(KubernetesClient client) {
+        this.accessChecker = new AccessChecker(client);
+    }
+
+    /** Throws an exception that lists the missing permissions, if any. */
+    void require(List<PlannedAction> planned) {
+        Set<ResourceAttributes> needed = new LinkedHashSet<>();
+        for (PlannedAction each : planned) {
+            String verb = VERBS.get(each.action());
+            if (verb != null) {
+                needed.add(new ResourceAttributesBuilder()
+                        .withNamespace(each.to().namespace())
+                        .withVerb(verb)
+                        .withGroup(each.to().group())
+                        .withResource(each.to().plural())
+                        .build());
+            }
+        }
+        if (needed.isEmpty() || accessChecker.hasAll(null)) {
+            return;
+        }
+        Set<String> open = new LinkedHashSet<>();
+        for (ResourceAttributes request : needed) {
+            String namespace = request.getNamespace();
+            boolean allowed = namespace != null && (open.contains(namespace) || accessChecker.hasAll(namespace));
+            if (allowed) {
+                open.add(Objects.requireNonNull(namespace));
+            } else if (!accessChecker.has(request)) {
+                throw accessChecker.forbidden(
+                        "%s %s%s"
+                                .formatted(
+                                        request.getVerb(),
+                                        request.getResource(),
+                                        namespace == null ? "" : " in namespace " + namespace),
+                        AccessChecker.ALL,
+                        namespace);
+            }
+        }
+    }
+}

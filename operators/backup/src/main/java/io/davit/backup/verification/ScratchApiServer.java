@@ -1,0 +1,88 @@
+package io.davit.backup.verification;
+
+import io.davit.apiserver.DavitServer;
+import io.davit.apiserver.DavitServerOptions;
+import io.davit.apiserver.security.StaticToken;
+import io.davit.operator.runtime.api.ApiClient;
+import io.davit.operator.runtime.api.KubernetesJson;
+import io.davit.operator.runtime.connection.Connections;
+import io.davit.pki.HostNames;
+import io.davit.pki.Keyring;
+import io.davit.pki.Pem;
+import io.davit.registry.request.Caller;
+import io.davit.storage.Store;
+import io.davit.storage.memory.MemoryStore;
+import io.fabric8.kubernetes.client.Config;
+import io.fabric8.kubernetes.client.ConfigBuilder;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import java.nio.charset.StandardCharsets;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+
+/**
+ * A temporary in-process API server with in-memory storage, on a loopback port.
+ *
+ * <p>It skips admission that depends on a live cluster: webhooks, policies, quotas, limit ranges and mutating plugins.
+ */
+final class ScratchApiServer implements AutoCloseable {
+
+    private static final Duration PATIENCE = Duration.ofMinutes(1);
+    private static final List<String> OFF = List.of(
+            "DefaultIngressClass",
+            "DefaultStorageClass",
+            "DefaultTolerationSeconds",
+            "LimitRanger",
+            "MutatingAdmissionPolicy",
+            "MutatingAdmissionWebhook",
+            "NodeRestriction",
+            "PersistentVolumeClaimResize",
+            "PodSecurity",
+            "PodTopologyLabels",
+            "Priority",
+            "ResourceQuota",
+            "RuntimeClass",
+            "StorageObjectInUseProtection",
+            "TaintNodesByCondition",
+            "ValidatingAdmissionPolicy",
+            "ValidatingAdmissionWebhook");
+
+    private final Store store = MemoryStore.create();
+    private final DavitServer server;
+    private final KubernetesClient client;
+    private final ApiClient api;
+
+    ScratchApiServer() {
+        Keyring keyring = Keyring.inMemory(HostNames.ofApiServer("10.96.0.1"), Clock.systemUTC());
+        String token = UUID.randomUUID().toString();
+        server = DavitServer.start(DavitServerOptions.of(store, keyring)
+                .withTokens(List.of(
+                        new StaticToken(token, new Caller("verifier", "", List.of(Keyring.ADMINISTRATORS), Map.of()))))
+                .withAdmissionPlugins(List.of(), OFF));
+        String authority = Pem.certificates(List.of(keyring.authority()));
+        Config config = new ConfigBuilder(Config.empty())
+                .withMasterUrl(server.url().toString())
+                .withCaCertData(Base64.getEncoder().encodeToString(authority.getBytes(StandardCharsets.US_ASCII)))
+                .withOauthToken(token)
+                .withConnectionTimeout((int) PATIENCE.toMillis())
+                .withRequestTimeout((int) PATIENCE.toMillis())
+                .build();
+        KubernetesJson json = new KubernetesJson();
+        client = Connections.to(config, json).build();
+        api = new ApiClient(client, json, PATIENCE);
+    }
+
+    ApiClient api() {
+        return api;
+    }
+
+    @Override
+    public void close() {
+        client.close();
+        server.close();
+        store.close();
+    }
+}

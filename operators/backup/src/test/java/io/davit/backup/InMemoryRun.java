@@ -1,0 +1,99 @@
+package io.davit.backup;
+
+import io.davit.repository.index.Entry;
+import io.davit.repository.run.Run;
+import io.davit.repository.run.RunId;
+import io.davit.repository.run.RunReader;
+import io.davit.repository.run.RunWriter;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.time.Instant;
+import java.util.Arrays;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.stream.Stream;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
+
+/** A run in memory, which is written and then read. */
+public final class InMemoryRun implements RunWriter, RunReader {
+
+    private final Map<String, byte[]> contents = new ConcurrentSkipListMap<>();
+    private ObjectNode facts = JsonNodeFactory.instance.objectNode();
+
+    @Override
+    public RunId id() {
+        return new RunId("shop/nightly", "nightly-1");
+    }
+
+    @Override
+    public void add(String path, byte[] content) {
+        if (contents.putIfAbsent(path, content) != null) {
+            throw new IllegalArgumentException(path + " is there already");
+        }
+    }
+
+    @Override
+    public void add(String path, InputStream content) throws IOException {
+        add(path, content.readAllBytes());
+    }
+
+    /** Damages or adds a content. */
+    public void put(String path, byte[] content) {
+        contents.put(path, content);
+    }
+
+    public byte[] get(String path) {
+        return Objects.requireNonNull(contents.get(path), path);
+    }
+
+    public Stream<String> paths() {
+        return contents.keySet().stream();
+    }
+
+    @Override
+    public long bytes() {
+        return contents.values().stream().mapToLong(each -> each.length).sum();
+    }
+
+    @Override
+    public long storedBytes() {
+        return bytes();
+    }
+
+    @Override
+    public Run commit(ObjectNode known) {
+        facts = known;
+        return run();
+    }
+
+    @Override
+    public Run run() {
+        return new Run(id(), Instant.EPOCH, Instant.EPOCH, contents.size(), bytes(), bytes(), facts, Optional.empty());
+    }
+
+    @Override
+    public Stream<Entry> entries() {
+        return contents.entrySet().stream()
+                .map(each -> new Entry(
+                        each.getKey(), each.getValue().length, Integer.toHexString(Arrays.hashCode(each.getValue()))));
+    }
+
+    @Override
+    public byte[] read(Entry entry) {
+        return get(entry.path());
+    }
+
+    @Override
+    public InputStream open(Entry entry) {
+        return new ByteArrayInputStream(read(entry));
+    }
+
+    @Override
+    public void close() {
+        // stays readable
+    }
+}

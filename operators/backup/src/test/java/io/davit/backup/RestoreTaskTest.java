@@ -1,0 +1,63 @@
+package io.davit.backup;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.davit.crds.backup.Restore;
+import io.davit.crds.backup.Restore.Change;
+import io.davit.operator.runtime.api.KubernetesJson;
+import io.davit.repository.run.RunId;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class RestoreTaskTest {
+
+    private static final Change DATABASE = new Change("commands/shop/database", "Restored", null);
+
+    private static Restore.Status status(@Nullable List<Change> changes) {
+        return new Restore.Status("works", "nightly-1", null, null, null, null, null, changes);
+    }
+
+    private static Restore restore(String spec, String status) {
+        return new KubernetesJson().serialization().unmarshal("""
+                apiVersion: davit.io/v1
+                kind: Restore
+                metadata: {name: back, namespace: shop}
+                spec: {%s}
+                status: {%s}
+                """.formatted(spec, status), Restore.class);
+    }
+
+    @Test
+    void neverForgetsWhichCommandsHaveRun() {
+        Restore.Status before = status(List.of(new Change("secrets/shop/a", "Created", null), DATABASE));
+        Change skipped = new Change(DATABASE.object(), "Skipped", "it is in use");
+        Change failed = new Change(DATABASE.object(), "Failed", "no disk");
+        Change other = new Change("secrets/shop/b", "Created", null);
+
+        assertThat(RestoreTask.keeping(before, status(null)).changes()).containsExactly(DATABASE);
+        assertThat(RestoreTask.keeping(before, status(List.of(skipped, other))).changes())
+                .containsExactly(DATABASE, other);
+        assertThat(RestoreTask.keeping(before, status(List.of(failed))).changes())
+                .containsExactly(failed);
+        assertThat(RestoreTask.keeping(null, status(null)).changes()).isNull();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            backup: nightly, run: monday |              | shop/nightly | monday
+            backup: nightly              | run: tuesday | shop/nightly | tuesday
+            backup: farm/daily, run: one |              | farm/daily   | one
+            """)
+    void knowsWhichCopyARestoreReads(String spec, String status, String series, String run) {
+        assertThat(RestoreTask.chosen(restore(spec, status == null ? "" : status)))
+                .contains(new RunId(series, run));
+    }
+
+    @Test
+    void aRestoreThatHasNotChosenReadsNone() {
+        assertThat(RestoreTask.chosen(restore("backup: nightly", ""))).isEmpty();
+    }
+}

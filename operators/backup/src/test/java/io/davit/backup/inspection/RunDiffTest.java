@@ -1,0 +1,30 @@
+package io.davit.backup.inspection;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.davit.backup.InMemoryRun;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class RunDiffTest {
+
+    private static InMemoryRun run(int revision, int replicas) {
+        InMemoryRun run = new InMemoryRun();
+        run.add("objects/apps/v1/deployments/shop/web", """
+                {"metadata":{"generation":%1$d,"resourceVersion":"%1$d","managedFields":[%1$d]},"spec":{"replicas":%2$d}}""".formatted(revision, replicas)
+                .getBytes(StandardCharsets.UTF_8));
+        return run;
+    }
+
+    @Test
+    void tellsWhatUsersHaveChangedAlone() {
+        List<String> lines = new ArrayList<>();
+
+        RunDiff.between(run(1, 2), run(2, 2), lines::add);
+        RunDiff.between(run(2, 2), run(3, 4), lines::add);
+
+        assertThat(lines).containsExactly("~ deployments.apps/shop/web: spec.replicas (4, was 2)");
+    }
+}

@@ -1,0 +1,94 @@
+package io.davit.backup.restore;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import io.davit.backup.content.ObjectJson;
+import io.davit.backup.content.ObjectPath;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Random;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class OwnerReferenceMapperTest {
+
+    private static final ObjectPath DEPENDENT = new ObjectPath("", "v1", "configmaps", "shop", "any");
+
+    private static ArrayNode references(Iterable<String> uids) {
+        ArrayNode references = ObjectJson.object().arrayNode();
+        uids.forEach(uid ->
+                references.addObject().put("kind", "Any").put("name", "n" + uid).put("uid", uid));
+        return references;
+    }
+
+    private static List<String> uids(JsonNode references) {
+        List<String> uids = new ArrayList<>();
+        references.forEach(each -> uids.add(each.path("uid").asText()));
+        return uids;
+    }
+
+    /** Objects are restored in any order, so that owners may come after those that they own, in circles as well. */
+    @ParameterizedTest
+    @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8, 9, 10})
+    void everyRestoredOwnerIsFoundAgainAndNoOther(long seed) {
+        Random random = new Random(seed);
+        int objects = 1 + random.nextInt(60);
+        Set<String> inRun = new HashSet<>();
+        for (int i = 0; i < objects; i++) {
+            inRun.add("old" + i);
+        }
+        Set<String> alive = Set.of("elsewhere0");
+        OwnerReferenceMapper owners = new OwnerReferenceMapper(
+                inRun, (reference, of) -> alive.contains(reference.path("uid").asText()));
+        Map<String, List<String>> graph = new HashMap<>();
+        for (String uid : inRun) {
+            List<String> of = new ArrayList<>();
+            for (int i = random.nextInt(4); i > 0; i--) {
+                String owner =
+                        random.nextInt(4) == 0 ? "elsewhere" + random.nextInt(2) : "old" + random.nextInt(objects);
+                if (!of.contains(owner)) {
+                    of.add(owner);
+                }
+            }
+            graph.put(uid, of);
+        }
+
+        Map<String, ArrayNode> created = new HashMap<>();
+        graph.forEach((uid, of) -> {
+            created.put(uid, owners.references(references(of), DEPENDENT));
+            owners.put(uid, uid.replace("old", "new"));
+        });
+
+        graph.forEach((uid, of) -> {
+            ArrayNode all = OwnerReferenceMapper.together(
+                    Objects.requireNonNull(created.get(uid)), owners.references(references(of), DEPENDENT));
+            List<String> wanted = of.stream()
+                    .filter(owner -> inRun.contains(owner) || alive.contains(owner))
+                    .map(owner -> owner.replace("old", "new"))
+                    .toList();
+            assertThat(uids(all)).containsExactlyInAnyOrderElementsOf(wanted);
+        });
+    }
+
+    @Test
+    void aReferenceKeepsItsOtherFields() {
+        OwnerReferenceMapper owners = new OwnerReferenceMapper(Set.of("a"), (reference, of) -> false);
+        owners.put("a", "b");
+        ArrayNode reference = references(List.of("a"));
+        ((com.fasterxml.jackson.databind.node.ObjectNode) reference.get(0)).put("controller", true);
+
+        JsonNode mapped = owners.references(reference, DEPENDENT).get(0);
+
+        assertThat(mapped.path("controller").asBoolean()).isTrue();
+        assertThat(mapped.path("name").asText()).isEqualTo("na");
+        assertThat(owners.mapped("k:{\"uid\":\"a\"}", reference)).isEqualTo("k:{\"uid\":\"b\"}");
+    }
+}

@@ -1,0 +1,46 @@
+package io.davit.backup.restore;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+class RestoreOrderTest {
+
+    @Test
+    void eachKindComesAfterThoseThatItNeeds() {
+        List<String> inOrder = List.of(
+                "customresourcedefinitions.apiextensions.k8s.io",
+                "namespaces",
+                "storageclasses.storage.k8s.io",
+                "persistentvolumes",
+                "persistentvolumeclaims",
+                "roles.rbac.authorization.k8s.io",
+                "serviceaccounts",
+                "rolebindings.rbac.authorization.k8s.io",
+                "secrets",
+                "configmaps",
+                "limitranges",
+                "networkpolicies.networking.k8s.io",
+                "pods",
+                "replicasets.apps",
+                "services",
+                "deployments.apps",
+                "certificates.cert-manager.io",
+                "horizontalpodautoscalers.autoscaling",
+                "resourcequotas",
+                "validatingwebhookconfigurations.admissionregistration.k8s.io");
+
+        assertThat(inOrder.stream().map(RestoreOrder::of)).isSorted().doesNotHaveDuplicates();
+    }
+
+    @Test
+    void customResourcesOfKubernetesGroupsAreKnownAsSuch() {
+        int custom = RestoreOrder.of("boats.example.com");
+
+        assertThat(Stream.of("gateways.gateway.networking.k8s.io", "verticalpodautoscalers.autoscaling.k8s.io")
+                        .map(RestoreOrder::of))
+                .containsOnly(custom);
+    }
+}

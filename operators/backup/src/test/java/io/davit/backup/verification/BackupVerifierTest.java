@@ -1,0 +1,263 @@
+package io.davit.backup.verification;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.davit.backup.BackupFixtures;
+import io.davit.backup.InMemoryRun;
+import io.davit.backup.capture.Capture;
+import io.davit.backup.content.ObjectJson;
+import io.davit.backup.content.ObjectPath;
+import io.davit.operator.runtime.api.ApiClient;
+import io.davit.operator.runtime.api.KubernetesJson;
+import io.davit.operator.runtime.connection.Connections;
+import io.davit.repository.Repository;
+import io.davit.repository.blobstore.FileBlobStore;
+import io.davit.repository.crypto.KeyEncryptionKey;
+import io.davit.repository.run.RunId;
+import io.davit.repository.run.RunReader;
+import io.davit.repository.run.RunWriter;
+import io.davit.repository.run.Verification;
+import io.davit.test.DavitExtension;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.Comparator;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
+
+class BackupVerifierTest {
+
+    private static final String OBJECTS = """
+            {"apiVersion":"v1","kind":"Namespace","metadata":{"name":"shop"}}
+            {"apiVersion":"v1","kind":"ServiceAccount","metadata":{"name":"web","namespace":"shop"}}
+            {"apiVersion":"v1","kind":"LimitRange","metadata":{"name":"small","namespace":"shop"},
+             "spec":{"limits":[{"type":"Container","default":{"cpu":"100m"}}]}}
+            {"apiVersion":"v1","kind":"Service","metadata":{"name":"web","namespace":"shop"},
+             "spec":{"type":"NodePort","selector":{"app":"web"},"ports":[{"port":80}]}}
+            {"apiVersion":"v1","kind":"PersistentVolumeClaim","metadata":{"name":"files","namespace":"shop"},
+             "spec":{"accessModes":["ReadWriteOnce"],"resources":{"requests":{"storage":"1Gi"}}}}
+            {"apiVersion":"v1","kind":"Pod","metadata":{"name":"one","namespace":"shop"},
+             "spec":{"containers":[{"name":"web","image":"nginx"}]}}
+            {"apiVersion":"apps/v1","kind":"Deployment","metadata":{"name":"web","namespace":"shop"},
+             "spec":{"selector":{"matchLabels":{"app":"web"}},"template":{"metadata":{"labels":{"app":"web"}},
+              "spec":{"containers":[{"name":"web","image":"nginx"}]}}}}
+            {"apiVersion":"batch/v1","kind":"Job","metadata":{"name":"once","namespace":"shop"},
+             "spec":{"template":{"spec":{"restartPolicy":"Never","containers":[{"name":"web","image":"nginx"}]}}}}
+            {"apiVersion":"apiextensions.k8s.io/v1","kind":"CustomResourceDefinition",
+             "metadata":{"name":"boats.example.com"},
+             "spec":{"group":"example.com","scope":"Namespaced","names":{"plural":"boats","kind":"Boat"},
+              "conversion":{"strategy":"Webhook","webhook":{"conversionReviewVersions":["v1"],
+               "clientConfig":{"service":{"namespace":"shop","name":"web"}}}},
+              "versions":[{"name":"v1","served":true,"storage":true,"schema":{"openAPIV3Schema":{"type":"object",
+               "properties":{"spec":{"type":"object","properties":{"length":{"type":"number"}}}}}}}]}}
+            {"apiVersion":"example.com/v1","kind":"Boat","metadata":{"name":"anna","namespace":"shop"},
+             "spec":{"length":12.50}}
+            {"apiVersion":"admissionregistration.k8s.io/v1","kind":"ValidatingWebhookConfiguration",
+             "metadata":{"name":"strict"},"webhooks":[{"name":"strict.example.com","sideEffects":"None",
+              "admissionReviewVersions":["v1"],"clientConfig":{"service":{"namespace":"shop","name":"web"}},
+              "rules":[{"apiGroups":["*"],"apiVersions":["*"],"operations":["*"],"resources":["boats"]}]}]}
+            """;
+
+    @RegisterExtension
+    static final DavitExtension davit = DavitExtension.builder().build();
+
+    private static InMemoryRun run = new InMemoryRun();
+
+    @BeforeAll
+    static void copy() {
+        KubernetesJson json = new KubernetesJson();
+        try (KubernetesClient client =
+                Connections.to(davit.running().config("admin"), json).build()) {
+            ApiClient api = new ApiClient(client, json, Duration.ofMinutes(1));
+            for (String object : OBJECTS.split("\n(?=\\{)")) {
+                create(api, ObjectJson.readAny(object));
+            }
+            run.commit(new Capture(client, api)
+                    .copy(BackupFixtures.of(BackupFixtures.cluster()), run, any -> {})
+                    .facts());
+        }
+    }
+
+    private static void create(ApiClient api, JsonNode object) {
+        String version = object.path("apiVersion").asText();
+        JsonNode namespace = object.path("metadata").path("namespace");
+        String plural = switch (object.path("kind").asText()) {
+            case "Boat" -> "boats";
+            default -> object.path("kind").asText().toLowerCase(java.util.Locale.ROOT) + "s";
+        };
+        String url = (version.contains("/") ? "/apis/" : "/api/") + version
+                + (namespace.isMissingNode() ? "" : "/namespaces/" + namespace.asText()) + "/" + plural;
+        for (int attempt = 1; ; attempt++) {
+            try {
+                api.send("POST", url, "application/json", object, JsonNode.class);
+                return;
+            } catch (KubernetesClientException e) {
+                // A new definition is served a moment later.
+                if (e.getCode() != 404 || attempt == 100) {
+                    throw e;
+                }
+            }
+        }
+    }
+
+    @Test
+    void aWholeClusterIsProven() {
+        Verification verification = new BackupVerifier().verify(run);
+
+        assertThat(verification.message()).endsWith("objects were restored unchanged");
+        assertThat(verification.passed()).isTrue();
+        assertThat(verification.compared()).isEqualTo(run.entries().count());
+    }
+
+    @Test
+    void invalidJsonFailsTheRunAndAnInvalidObjectIsNamed() {
+        InMemoryRun damaged = new InMemoryRun();
+        damaged.commit(run.run().facts());
+        run.paths().filter(path -> path.contains("/shop")).forEach(path -> damaged.add(path, run.get(path)));
+        String deployment = "objects/apps/v1/deployments/shop/web";
+        damaged.put(
+                deployment,
+                new String(run.get(deployment), StandardCharsets.UTF_8)
+                        .replace("\"containers\"", "\"kontainers\"")
+                        .getBytes(StandardCharsets.UTF_8));
+        damaged.put("objects/core/v1/secrets/shop/half", "{\"apiVersion\":\"v1\"".getBytes(StandardCharsets.UTF_8));
+
+        Verification verification = new BackupVerifier().verify(damaged);
+
+        assertThat(verification.passed()).isFalse();
+        assertThat(verification.message()).contains("secrets/shop/half");
+
+        damaged.put("objects/core/v1/secrets/shop/half", run.get("objects/core/v1/serviceaccounts/shop/web"));
+        assertThat(new BackupVerifier().verify(damaged).message()).contains("deployments.apps/shop/web");
+    }
+
+    /** As Kubernetes stores them, in a dual-stack cluster with other ranges than the verifier's. */
+    private static final String OF_ANOTHER_CLUSTER = """
+            networking.k8s.io/v1/servicecidrs/kubernetes {"kind":"ServiceCIDR","spec":{"cidrs":["10.96.0.0/12","fd00:10:96::/112"]}}
+            core/v1/services/default/kubernetes {"kind":"Service","spec":{"clusterIP":"10.96.0.1","clusterIPs":["10.96.0.1"],
+             "ipFamilies":["IPv4"],"ipFamilyPolicy":"SingleStack","ports":[{"name":"https","port":443,"targetPort":6443}]}}
+            core/v1/services/shop/both {"kind":"Service","spec":{"type":"LoadBalancer","externalTrafficPolicy":"Local",
+             "clusterIP":"fd00:10:96::5","clusterIPs":["fd00:10:96::5","10.96.0.5"],"ipFamilies":["IPv6","IPv4"],
+             "ipFamilyPolicy":"RequireDualStack","healthCheckNodePort":20001,"ports":[{"port":80,"nodePort":20000}]}}
+            core/v1/services/shop/headless {"kind":"Service","spec":{"clusterIP":"None","clusterIPs":["None"],
+             "ipFamilies":["IPv6"],"ipFamilyPolicy":"SingleStack","selector":{"app":"web"}}}
+            core/v1/pods/kube-system/etcd-first {"kind":"Pod","metadata":{"annotations":{"kubernetes.io/config.mirror":"abc"},
+             "ownerReferences":[{"apiVersion":"v1","kind":"Node","name":"first","uid":"1","controller":true}]},
+             "spec":{"nodeName":"first","containers":[{"name":"etcd","image":"etcd"}]}}
+            core/v1/pods/shop/spread {"kind":"Pod","metadata":{"labels":{"app":"web","hash":"1"}},"spec":{
+             "containers":[{"name":"web","image":"nginx"}],
+             "topologySpreadConstraints":[{"maxSkew":1,"topologyKey":"zone","whenUnsatisfiable":"ScheduleAnyway",
+              "matchLabelKeys":["hash"],"labelSelector":{"matchExpressions":[{"key":"hash","operator":"In","values":["1"]}]}}],
+             "affinity":{"podAntiAffinity":{"preferredDuringSchedulingIgnoredDuringExecution":[{"weight":1,"podAffinityTerm":{
+              "topologyKey":"zone","mismatchLabelKeys":["hash"],"labelSelector":{"matchExpressions":[
+               {"key":"app","operator":"In","values":["web"]},{"key":"hash","operator":"NotIn","values":["1"]}]}}}]}}}}
+            apps/v1/deployments/shop/old {"kind":"Deployment","spec":{"selector":{"matchLabels":{"app":"web"}},"template":{
+             "metadata":{"creationTimestamp":null,"labels":{"app":"web"}},"spec":{"containers":[{"name":"web","image":"nginx"}]}}}}
+            """;
+
+    private static final String STRICTER_SCHEMA = """
+            apiextensions.k8s.io/v1/customresourcedefinitions/pools.example.org {"kind":"CustomResourceDefinition","spec":{
+             "group":"example.org","scope":"Namespaced","names":{"plural":"pools","kind":"Pool"},"versions":[{"name":"v1",
+              "served":true,"storage":true,"schema":{"openAPIV3Schema":{"type":"object",
+               "properties":{"size":{"type":"integer","minimum":1}}}}}]}}
+            example.org/v1/pools/shop/new {"kind":"Pool","size":1}
+            example.org/v1/pools/shop/old {"kind":"Pool","size":0}
+            example.org/v1/pools/shop/pruned {"kind":"Pool","size":1,"depth":2}
+            example.org/v1/ships/shop/lost {"kind":"Ship"}
+            """;
+
+    /** @param objects for each its path and its JSON, without what the path says */
+    private static InMemoryRun runOf(String objects) {
+        InMemoryRun made = new InMemoryRun();
+        for (String object : objects.split("\n(?=[a-z])", -1)) {
+            String[] parts = object.split(" ", 2);
+            ObjectPath path = ObjectPath.parse(ObjectPath.ROOT + parts[0]).orElseThrow();
+            ObjectNode json = (ObjectNode) ObjectJson.readAny(parts[1]);
+            json.put("apiVersion", path.apiVersion()).withObject("/metadata").put("name", path.name());
+            made.add(path.path(), ObjectJson.write(json));
+        }
+        return made;
+    }
+
+    @Test
+    void ignoresWhatTheSourceClusterAddedAndItsNetwork() {
+        Verification verification = new BackupVerifier().verify(runOf(OF_ANOTHER_CLUSTER));
+
+        assertThat(verification.unrestorableObjects()).isEmpty();
+        assertThat(verification.message()).isEqualTo("7 objects were restored unchanged");
+    }
+
+    @Test
+    void namesUnrestorableObjectsAndKeepsTheRunUsable(@TempDir Path directory) {
+        InMemoryRun objects = runOf(STRICTER_SCHEMA);
+        Verification verification = new BackupVerifier().verify(objects);
+
+        assertThat(verification.passed()).isTrue();
+        assertThat(verification.unrestorable()).isEqualTo(3);
+        assertThat(verification.message()).startsWith("2 of 5 objects were restored unchanged; 3 cannot be recreated");
+        assertThat(verification.unrestorableObjects())
+                .map(each -> each.object() + ": " + each.cause())
+                .satisfiesExactly(
+                        old -> assertThat(old)
+                                .startsWith("pools.example.org/shop/old")
+                                .contains("greater than or equal to 1"),
+                        pruned -> assertThat(pruned)
+                                .isEqualTo("pools.example.org/shop/pruned: differs: depth (nothing, was 2)"),
+                        lost -> assertThat(lost).startsWith("ships.example.org/shop/lost: not verified"));
+
+        try (Repository repository = Repository.open(
+                new FileBlobStore(directory), KeyEncryptionKey.of(KeyEncryptionKey.random()), InstantSource.system())) {
+            try (RunWriter writer = repository.begin(objects.id())) {
+                writer.commit(objects.run().facts());
+            }
+            repository.add(objects.id(), verification);
+            assertThat(repository.run(objects.id()).orElseThrow().verification())
+                    .contains(verification);
+        }
+    }
+
+    @Test
+    void aFlippedBitInTheRepositoryFailsTheRun(@TempDir Path directory) throws IOException {
+        RunId id = new RunId("shop/nightly", "nightly-1");
+        KeyEncryptionKey key = KeyEncryptionKey.of(KeyEncryptionKey.random());
+        try (Repository repository = Repository.open(new FileBlobStore(directory), key, InstantSource.system())) {
+            try (RunWriter writer = repository.begin(id)) {
+                run.paths().forEach(path -> writer.add(path, run.get(path)));
+                writer.commit(run.run().facts());
+            }
+            try (RunReader reader = repository.read(id)) {
+                assertThat(new BackupVerifier().verify(reader).message()).endsWith("objects were restored unchanged");
+            }
+        }
+        Path largest = largest(directory);
+        byte[] bytes = Files.readAllBytes(largest);
+        bytes[bytes.length / 2] ^= 1;
+        Files.write(largest, bytes);
+
+        try (Repository repository =
+                        Repository.openExisting(new FileBlobStore(directory), key, InstantSource.system());
+                RunReader reader = repository.read(id)) {
+            Verification verification = new BackupVerifier().verify(reader);
+            assertThat(verification.passed()).isFalse();
+            assertThat(verification.message()).contains(largest.getFileName().toString());
+        }
+    }
+
+    private static Path largest(Path directory) throws IOException {
+        try (Stream<Path> files = Files.walk(directory)) {
+            return files.filter(Files::isRegularFile)
+                    .max(Comparator.comparing(file -> file.toFile().length()))
+                    .orElseThrow();
+        }
+    }
+}

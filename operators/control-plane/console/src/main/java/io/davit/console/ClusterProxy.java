@@ -1,0 +1,154 @@
+package io.davit.console;
+
+import io.davit.apiserver.security.Frontend.Visit;
+import io.davit.apiserver.status.Statuses;
+import io.davit.console.LocalConsole.Cluster;
+import io.davit.model.error.ApiException;
+import io.davit.model.error.Reason;
+import io.netty.handler.codec.http.HttpHeaderNames;
+import io.netty.handler.codec.http.HttpHeaders;
+import io.netty.handler.codec.http.HttpMethod;
+import io.netty.handler.codec.http.websocketx.BinaryWebSocketFrame;
+import io.netty.handler.ssl.ClientAuth;
+import io.netty.handler.ssl.IdentityCipherSuiteFilter;
+import io.netty.handler.ssl.JdkSslContext;
+import java.time.Duration;
+import java.util.List;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLParameters;
+import reactor.core.publisher.Mono;
+import reactor.core.publisher.Sinks;
+import reactor.netty.http.client.HttpClient;
+import reactor.netty.http.client.WebsocketClientSpec;
+import reactor.netty.http.server.HttpServerRequest;
+import reactor.netty.http.server.WebsocketServerSpec;
+import reactor.netty.http.websocket.WebsocketInbound;
+import reactor.netty.http.websocket.WebsocketOutbound;
+import reactor.netty.resources.ConnectionProvider;
+
+/**
+ * Proxies the console's requests to a cluster and streams the responses back. Only the headers that the console needs
+ * are forwarded, in either direction.
+ */
+final class ClusterProxy implements AutoCloseable {
+
+    private static final List<String> THERE = List.of("Accept", "Content-Type", "Content-Length");
+    private static final List<String> BACK = List.of("Content-Type", "Warning", "Retry-After");
+    private static final int LARGEST_FRAME = 1 << 20;
+
+    private final Cluster cluster;
+    private final HttpClient base;
+    private final ConnectionProvider connections = ConnectionProvider.builder("davit-console")
+            .maxConnections(200)
+            .maxIdleTime(Duration.ofSeconds(30))
+            .build();
+
+    ClusterProxy(Cluster cluster) {
+        this.cluster = cluster;
+        HttpClient plain = HttpClient.create(connections);
+        SSLContext tls = cluster.tls();
+        this.base = tls == null ? plain : secured(plain, tls);
+    }
+
+    private static HttpClient secured(HttpClient plain, SSLContext tls) {
+        JdkSslContext context = new JdkSslContext(
+                tls, true, null, IdentityCipherSuiteFilter.INSTANCE, null, ClientAuth.NONE, null, false);
+        return plain.secure(spec -> spec.sslContext(context).handlerConfigurator(handler -> {
+            SSLParameters parameters = handler.engine().getSSLParameters();
+            parameters.setEndpointIdentificationAlgorithm("HTTPS");
+            handler.engine().setSSLParameters(parameters);
+        }));
+    }
+
+    Mono<Void> forward(Visit visit) {
+        // any other target could extend the cluster's host name
+        if (!visit.target().startsWith("/")) {
+            return Responses.refuse(visit, Statuses.noSuchPath());
+        }
+        String url = cluster.server() + visit.target();
+        boolean isSocket = visit.request().requestHeaders().contains(HttpHeaderNames.UPGRADE, "websocket", true);
+        return ConsoleRoutes.blocking(this::authorized)
+                .flatMap(client -> isSocket ? socket(client, visit, url) : request(client, visit, url))
+                .onErrorResume(failure -> unreachable(visit, failure));
+    }
+
+    private HttpClient authorized() {
+        String token = cluster.token().get();
+        return base.headers(headers -> {
+            headers.set(HttpHeaderNames.USER_AGENT, "davit-console");
+            if (!token.isEmpty()) {
+                headers.set(HttpHeaderNames.AUTHORIZATION, "Bearer " + token);
+            }
+        });
+    }
+
+    private static Mono<Void> request(HttpClient client, Visit visit, String url) {
+        HttpServerRequest request = visit.request();
+        HttpClient.RequestSender sender = client.headers(headers -> copy(THERE, request.requestHeaders(), headers))
+                .request(request.method())
+                .uri(url);
+        return (request.method().equals(HttpMethod.GET)
+                        ? sender
+                        : sender.send(request.receive().retain()))
+                .response((answer, body) -> {
+                    copy(BACK, answer.responseHeaders(), visit.response().responseHeaders());
+                    return visit.response()
+                            .status(answer.status())
+                            .header(HttpHeaderNames.CACHE_CONTROL, "no-store")
+                            .sendHeaders()
+                            .send(body.retain(), _ -> true)
+                            .then();
+                })
+                .then();
+    }
+
+    private static Mono<Void> socket(HttpClient client, Visit visit, String url) {
+        String protocol = visit.request().requestHeaders().get(HttpHeaderNames.SEC_WEBSOCKET_PROTOCOL, "");
+        return client.websocket(WebsocketClientSpec.builder()
+                        .protocols(protocol)
+                        .maxFramePayloadLength(LARGEST_FRAME)
+                        .build())
+                .uri("ws" + url.substring("http".length()))
+                .handle((fromCluster, toCluster) -> bridge(visit, protocol, fromCluster, toCluster))
+                .then();
+    }
+
+    /**
+     * Relays WebSocket frames until either side closes. {@code sendWebsocket} alone would complete after the handshake.
+     */
+    private static Mono<Void> bridge(
+            Visit visit, String protocol, WebsocketInbound fromCluster, WebsocketOutbound toCluster) {
+        Sinks.Empty<Void> closed = Sinks.empty();
+        return visit.response()
+                .sendWebsocket(
+                        (fromPage, toPage) -> Mono.firstWithSignal(pipe(fromCluster, toPage), pipe(fromPage, toCluster))
+                                .doFinally(_ -> closed.tryEmitEmpty()),
+                        WebsocketServerSpec.builder().protocols(protocol).build())
+                .then(closed.asMono());
+    }
+
+    private static Mono<Void> pipe(WebsocketInbound from, WebsocketOutbound to) {
+        return to.sendObject(
+                        from.aggregateFrames(LARGEST_FRAME).receive().retain().map(BinaryWebSocketFrame::new))
+                .then();
+    }
+
+    private Mono<Void> unreachable(Visit visit, Throwable failure) {
+        if (visit.response().hasSentHeaders()) {
+            return Mono.empty();
+        }
+        return Responses.refuse(
+                visit,
+                new ApiException(
+                        Reason.SERVICE_UNAVAILABLE, "cannot reach " + cluster.server() + ": " + failure.getMessage()));
+    }
+
+    private static void copy(List<String> names, HttpHeaders from, HttpHeaders to) {
+        names.stream().filter(from::contains).forEach(name -> to.set(name, from.getAll(name)));
+    }
+
+    @Override
+    public void close() {
+        connections.dispose();
+    }
+}

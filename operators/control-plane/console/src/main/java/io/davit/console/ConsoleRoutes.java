@@ -1,0 +1,204 @@
+package io.davit.console;
+
+import io.davit.apiserver.request.Query;
+import io.davit.apiserver.security.Frontend.Visit;
+import io.davit.apiserver.security.Frontend.Visitor;
+import io.davit.apiserver.status.Statuses;
+import io.davit.model.error.ApiException;
+import io.davit.model.error.Reason;
+import io.davit.model.json.Json;
+import io.netty.handler.codec.http.HttpHeaderNames;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.concurrent.Semaphore;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import reactor.core.publisher.Mono;
+import reactor.core.scheduler.Schedulers;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/** Routes the requests under {@code /console/}, both on the API server's port and on a standalone port. */
+final class ConsoleRoutes {
+
+    static final String ROOT = "/console/";
+
+    private static final Logger LOG = LoggerFactory.getLogger(ConsoleRoutes.class);
+    private static final String CODE_HEADER = "Davit-Console-Code";
+    private static final String ASK = "ask/";
+
+    /** Console queries bypass API Priority and Fairness, so they have their own concurrency limit. */
+    private static final int ANSWERS_AT_ONCE = 8;
+
+    private final Assets assets = new Assets();
+    private final Semaphore answering = new Semaphore(ANSWERS_AT_ONCE);
+    private final Sessions sessions;
+    private final ExpiringSecretStore codes;
+    private final Host host;
+
+    /** The behavior that differs between the embedded and the standalone console. */
+    interface Host extends QueryHandler {
+
+        /** Returns the information that the page needs before sign-in. */
+        ObjectNode describe();
+
+        /** Returns the user of the request's valid session. */
+        Mono<Visitor> visitor(Visit visit);
+
+        default void codeUsed() {}
+    }
+
+    ConsoleRoutes(Host host, boolean secure, Duration codeLifetime, Clock clock) {
+        this.host = host;
+        this.sessions = new Sessions(secure, clock);
+        this.codes = new ExpiringSecretStore(codeLifetime, clock);
+    }
+
+    Sessions sessions() {
+        return sessions;
+    }
+
+    /** Returns a one-time code that signs a browser in as this user. */
+    String newCode(Visitor visitor) {
+        String code = RandomSecrets.code();
+        codes.add(RandomSecrets.normalize(code), visitor);
+        return code;
+    }
+
+    /** Handles console requests and rejects cross-site requests. Returns null for a request to the Kubernetes API. */
+    @Nullable
+    Mono<Void> answer(Visit visit) {
+        String target = visit.target();
+        if (CsrfCheck.isForbidden(visit.request())) {
+            return Responses.refuse(visit, new ApiException(Reason.FORBIDDEN, "cross-site requests are forbidden"));
+        }
+        if (!target.startsWith(ROOT)) {
+            return target.equals("/console") ? Responses.redirect(visit, ROOT) : null;
+        }
+        return Mono.defer(() -> route(visit)).onErrorResume(failure -> refuse(visit, failure));
+    }
+
+    /**
+     * Sets the bearer token of a console request: the user's own token, so that its expiry and revocation apply, or
+     * otherwise the session secret.
+     *
+     * @return false if the session does not exist
+     */
+    boolean authorize(Visit visit, String secret) {
+        Optional<Visitor> visitor = sessions.find(secret);
+        visitor.ifPresent(known -> visit.request()
+                .requestHeaders()
+                .set(HttpHeaderNames.AUTHORIZATION, "Bearer " + (known.token().isEmpty() ? secret : known.token())));
+        return visitor.isPresent();
+    }
+
+    boolean authorize(Visit visit) {
+        return sessions.extract(visit)
+                .filter(secret -> authorize(visit, secret))
+                .isPresent();
+    }
+
+    private Mono<Void> route(Visit visit) {
+        String[] parts = visit.target().substring(ROOT.length()).split("\\?", 2);
+        String name = parts[0];
+        String method = visit.request().method().name();
+        if (method.equals("GET") && name.startsWith(ASK)) {
+            return ask(visit, name.substring(ASK.length()), Query.parse(parts.length > 1 ? parts[1] : ""));
+        }
+        return switch (method + " " + name) {
+            case "GET session" ->
+                visitor(visit)
+                        .hasElement()
+                        .flatMap(known -> Responses.json(visit, host.describe().put("signedIn", known)));
+            case "POST session" -> signIn(visit);
+            case "DELETE session" -> signOut(visit);
+            case "POST code" -> issueCode(visit);
+            default -> {
+                if (!method.equals("GET") && !method.equals("HEAD")) {
+                    throw Statuses.noSuchMethod();
+                }
+                yield blocking(() -> assets.find(name.isEmpty() ? "index.html" : name)
+                                .orElseThrow(Statuses::noSuchPath))
+                        .flatMap(asset -> Responses.asset(visit, asset));
+            }
+        };
+    }
+
+    private Mono<Void> signIn(Visit visit) {
+        String code = visit.request().requestHeaders().get(CODE_HEADER);
+        return (code == null ? authenticated(visit) : Mono.just(redeem(code))).flatMap(visitor -> {
+            LOG.info("signed in to the console user={}", visitor.caller().name());
+            return Responses.json(visit, Json.object().put("key", sessions.begin(visit, visitor)));
+        });
+    }
+
+    private Visitor redeem(String code) {
+        Visitor visitor = codes.take(RandomSecrets.normalize(code))
+                .orElseThrow(
+                        () -> new ApiException(Reason.UNAUTHORIZED, "the code is invalid, already used or expired"));
+        host.codeUsed();
+        return visitor;
+    }
+
+    private Mono<Void> signOut(Visit visit) {
+        sessions.extract(visit).ifPresent(secret -> sessions.end(visit, secret));
+        return Responses.json(visit, Statuses.success(null));
+    }
+
+    private Mono<Void> issueCode(Visit visit) {
+        return authenticated(visit)
+                .flatMap(visitor -> Responses.json(visit, Json.object().put("code", newCode(visitor))));
+    }
+
+    /**
+     * Authenticates the request by its own credentials, not by a session: a session that could create another would
+     * never expire.
+     */
+    private Mono<Visitor> authenticated(Visit visit) {
+        return visit.visitor()
+                .filter(visitor -> sessions.find(visitor.token()).isEmpty())
+                .switchIfEmpty(Mono.error(Statuses::unauthorized));
+    }
+
+    /** Returns the session's user; empty if there is no session or the token that created it is no longer valid. */
+    private Mono<Visitor> visitor(Visit visit) {
+        return authorize(visit) ? host.visitor(visit) : Mono.empty();
+    }
+
+    private Mono<Void> ask(Visit visit, String topic, Query query) {
+        return visitor(visit)
+                .switchIfEmpty(Mono.error(Statuses::unauthorized))
+                .flatMap(visitor -> blocking(() -> limited(topic, query, visitor)))
+                .flatMap(answer -> Responses.json(visit, answer));
+    }
+
+    private JsonNode limited(String topic, Query query, Visitor visitor) {
+        if (!answering.tryAcquire()) {
+            throw new ApiException(Reason.TOO_MANY_REQUESTS, "Too many requests, please try again later.");
+        }
+        try {
+            return host.answer(topic, query, visitor);
+        } finally {
+            answering.release();
+        }
+    }
+
+    static <T> Mono<T> blocking(Callable<T> work) {
+        return Mono.fromCallable(work)
+                .subscribeOn(Schedulers.fromExecutor(
+                        task -> Thread.ofVirtual().name("console").start(task)));
+    }
+
+    private static Mono<Void> refuse(Visit visit, Throwable failure) {
+        if (visit.response().hasSentHeaders()) {
+            return Mono.empty();
+        }
+        if (!(failure instanceof ApiException)) {
+            LOG.error("console request failed", failure);
+        }
+        return Responses.refuse(visit, Statuses.refusal(failure));
+    }
+}

@@ -1,0 +1,58 @@
+package io.davit.console;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.security.SecureRandom;
+import java.util.HexFormat;
+import java.util.Locale;
+
+/** Generates random secrets and the digests under which they are stored. */
+final class RandomSecrets {
+
+    /** Crockford's Base32, which has no letters that look like digits. */
+    private static final String ALPHABET = "0123456789ABCDEFGHJKMNPQRSTVWXYZ";
+
+    private static final SecureRandom RANDOM = new SecureRandom();
+
+    private RandomSecrets() {}
+
+    /** Returns a random 200-bit token. */
+    static String token() {
+        return random(40);
+    }
+
+    /** Returns a random 80-bit code, grouped for readability. */
+    static String code() {
+        return String.join("-", random(4), random(4), random(4), random(4));
+    }
+
+    /** Normalizes a code as typed by a user. */
+    static String normalize(String code) {
+        return code.toUpperCase(Locale.ROOT)
+                .replace("-", "")
+                .replace(" ", "")
+                .replace('O', '0')
+                .replace('I', '1')
+                .replace('L', '1');
+    }
+
+    static String digest(String secret) {
+        return digest(secret.getBytes(UTF_8));
+    }
+
+    static String digest(byte[] content) {
+        try {
+            return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(content));
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+
+    private static String random(int length) {
+        StringBuilder text = new StringBuilder(length);
+        RANDOM.ints(length, 0, ALPHABET.length()).forEach(at -> text.append(ALPHABET.charAt(at)));
+        return text.toString();
+    }
+}

@@ -1,0 +1,75 @@
+package io.davit.console;
+
+import io.davit.apiserver.security.Frontend.Visit;
+import io.davit.apiserver.status.Statuses;
+import io.davit.console.Assets.Asset;
+import io.davit.model.error.ApiException;
+import io.davit.model.json.Json;
+import io.netty.buffer.Unpooled;
+import io.netty.handler.codec.http.HttpHeaderNames;
+import io.netty.handler.codec.http.HttpHeaders;
+import io.netty.handler.codec.http.HttpResponseStatus;
+import reactor.core.publisher.Mono;
+import reactor.netty.http.server.HttpServerResponse;
+import tools.jackson.databind.JsonNode;
+
+/** Sends the console's own responses, with security headers. */
+final class Responses {
+
+    private static final String POLICY = "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self';"
+            + " connect-src 'self'; base-uri 'none'; form-action 'none'; frame-ancestors 'none';"
+            + " require-trusted-types-for 'script'; trusted-types 'none'";
+
+    private Responses() {}
+
+    static Mono<Void> json(Visit visit, JsonNode body) {
+        return json(visit, HttpResponseStatus.OK.code(), body);
+    }
+
+    static Mono<Void> refuse(Visit visit, ApiException refusal) {
+        return json(visit, refusal.code(), Statuses.of(refusal));
+    }
+
+    static Mono<Void> redirect(Visit visit, String location) {
+        return confined(visit)
+                .status(HttpResponseStatus.FOUND)
+                .header(HttpHeaderNames.LOCATION, location)
+                .send();
+    }
+
+    static Mono<Void> asset(Visit visit, Asset asset) {
+        HttpHeaders asked = visit.request().requestHeaders();
+        HttpServerResponse response = confined(visit)
+                .header(HttpHeaderNames.CACHE_CONTROL, "no-cache")
+                .header(HttpHeaderNames.ETAG, asset.tag)
+                .header(HttpHeaderNames.VARY, HttpHeaderNames.ACCEPT_ENCODING);
+        if (asset.tag.equals(asked.get(HttpHeaderNames.IF_NONE_MATCH))) {
+            return response.status(HttpResponseStatus.NOT_MODIFIED).send();
+        }
+        return asked.get(HttpHeaderNames.ACCEPT_ENCODING, "").contains("gzip")
+                ? send(response.header(HttpHeaderNames.CONTENT_ENCODING, "gzip"), asset.type, asset.gzipped)
+                : send(response, asset.type, asset.plain);
+    }
+
+    private static Mono<Void> json(Visit visit, int code, JsonNode body) {
+        HttpServerResponse response = confined(visit).status(code).header(HttpHeaderNames.CACHE_CONTROL, "no-store");
+        return send(response, "application/json", Json.bytes(body));
+    }
+
+    private static Mono<Void> send(HttpServerResponse response, String type, byte[] body) {
+        return response.header(HttpHeaderNames.CONTENT_TYPE, type)
+                .header(HttpHeaderNames.CONTENT_LENGTH, Integer.toString(body.length))
+                .sendObject(Unpooled.wrappedBuffer(body))
+                .then();
+    }
+
+    private static HttpServerResponse confined(Visit visit) {
+        return visit.response()
+                .header(HttpHeaderNames.CONTENT_SECURITY_POLICY, POLICY)
+                .header(HttpHeaderNames.X_FRAME_OPTIONS, "DENY")
+                .header("X-Content-Type-Options", "nosniff")
+                .header("Referrer-Policy", "no-referrer")
+                .header("Cross-Origin-Opener-Policy", "same-origin")
+                .header("Cross-Origin-Resource-Policy", "same-origin");
+    }
+}

@@ -1,0 +1,98 @@
+package io.davit.controllers.accounts;
+
+import io.davit.operator.runtime.controller.Cluster;
+import io.davit.operator.runtime.controller.Controller;
+import io.davit.operator.runtime.informer.InformerCache;
+import io.davit.operator.runtime.watch.Key;
+import io.fabric8.kubernetes.api.model.ConfigMap;
+import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
+import io.fabric8.kubernetes.api.model.Namespace;
+import io.fabric8.kubernetes.client.Config;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Base64;
+import java.util.Map;
+import java.util.Optional;
+
+/** Publishes the API server's CA certificate in each active namespace, as the ConfigMap {@code kube-root-ca.crt}. */
+public final class RootCaPublisher implements Controller {
+
+    private static final String NAME = "kube-root-ca.crt";
+    private static final String DESCRIPTION = "kubernetes.io/description";
+    private static final String TEXT =
+            "Contains a CA bundle that can be used to verify the kube-apiserver when using internal endpoints such as the"
+                    + " internal service IP or kubernetes.default.svc. No other usage is guaranteed across distributions of"
+                    + " Kubernetes clusters.";
+
+    @Override
+    public String name() {
+        return "root-ca-certificate-publisher-controller";
+    }
+
+    @Override
+    public Reconcile start(Cluster cluster) {
+        InformerCache<Namespace> namespaces = cluster.watch(Namespace.class, Key::of);
+        InformerCache<ConfigMap> maps =
+                cluster.watchSelected(ConfigMap.class, "metadata.name=" + NAME, ActiveNamespaces::keyOf);
+        Optional<String> authority = authority(cluster.client().getConfiguration());
+        if (authority.isPresent()) {
+            ActiveNamespaces.requireAtStartup(cluster, maps, "ConfigMap", NAME);
+        }
+        return namespace -> {
+            if (authority.isPresent() && ActiveNamespaces.contain(namespaces, namespace)) {
+                publish(cluster, namespace.name(), authority.get(), maps.get(new Key(namespace.name(), NAME)));
+            }
+            return Next.change();
+        };
+    }
+
+    private static void publish(Cluster cluster, String namespace, String authority, Optional<ConfigMap> present) {
+        if (present.isEmpty()) {
+            ActiveNamespaces.create(
+                    cluster,
+                    new ConfigMapBuilder()
+                            .withNewMetadata()
+                            .withNamespace(namespace)
+                            .withName(NAME)
+                            .addToAnnotations(DESCRIPTION, TEXT)
+                            .endMetadata()
+                            .withData(Map.of("ca.crt", authority))
+                            .build());
+        } else if (!isRight(present.get(), authority)) {
+            cluster.client()
+                    .resource(new ConfigMapBuilder(present.get())
+                            .editMetadata()
+                            .addToAnnotations(DESCRIPTION, TEXT)
+                            .endMetadata()
+                            .withData(Map.of("ca.crt", authority))
+                            .withBinaryData(null)
+                            .build())
+                    .update();
+        }
+    }
+
+    /** Returns the CA that this controller's client trusts; empty if it skips TLS verification. */
+    static Optional<String> authority(Config config) {
+        if (config.getCaCertData() != null) {
+            return Optional.of(new String(Base64.getDecoder().decode(config.getCaCertData()), StandardCharsets.UTF_8));
+        }
+        if (config.getCaCertFile() == null) {
+            return Optional.empty();
+        }
+        try {
+            return Optional.of(Files.readString(Path.of(config.getCaCertFile())));
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot read the certificate authority", e);
+        }
+    }
+
+    private static boolean isRight(ConfigMap map, String authority) {
+        Map<String, String> annotations = map.getMetadata().getAnnotations();
+        return Map.of("ca.crt", authority).equals(map.getData())
+                && annotations != null
+                && TEXT.equals(annotations.get(DESCRIPTION));
+    }
+}

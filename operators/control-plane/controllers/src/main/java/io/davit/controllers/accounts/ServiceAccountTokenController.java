@@ -1,0 +1,118 @@
+package io.davit.controllers.accounts;
+
+import io.davit.operator.runtime.controller.Cluster;
+import io.davit.operator.runtime.controller.Controller;
+import io.davit.operator.runtime.informer.InformerCache;
+import io.davit.operator.runtime.watch.Key;
+import io.fabric8.kubernetes.api.model.DeletionPropagation;
+import io.fabric8.kubernetes.api.model.Secret;
+import io.fabric8.kubernetes.api.model.SecretBuilder;
+import io.fabric8.kubernetes.api.model.ServiceAccount;
+import io.fabric8.kubernetes.api.model.authentication.TokenRequestBuilder;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Populates Secrets of type {@code kubernetes.io/service-account-token} with a token for their service account, and
+ * deletes those whose account no longer exists.
+ *
+ * <p>The token is valid only while its Secret exists. Kubernetes' tokens never expire; this one expires after 136
+ * years, the maximum that can be requested.
+ *
+ * @see <a href="https://kubernetes.io/docs/concepts/configuration/secret/#serviceaccount-token-secrets">ServiceAccount
+ *     token Secrets</a>
+ */
+public final class ServiceAccountTokenController implements Controller {
+
+    static final String SELECTOR = "type=kubernetes.io/service-account-token";
+    private static final String ACCOUNT = "kubernetes.io/service-account.name";
+    private static final String UID = "kubernetes.io/service-account.uid";
+    private static final String TOKEN = "token";
+    private static final long LONGEST = 1L << 32;
+
+    @Override
+    public String name() {
+        return "serviceaccount-token-controller";
+    }
+
+    @Override
+    public Reconcile start(Cluster cluster) {
+        InformerCache<Secret> secrets = cluster.watchSelected(Secret.class, SELECTOR, Key::of);
+        InformerCache<ServiceAccount> accounts = cluster.watchAll(
+                ServiceAccount.class,
+                account -> secrets.all().stream()
+                        .filter(secret -> accountOf(secret).equals(Key.of(account)))
+                        .map(Key::of)
+                        .toList());
+        String authority =
+                RootCaPublisher.authority(cluster.client().getConfiguration()).orElse("");
+        return key -> {
+            Secret secret = secrets.get(key).orElse(null);
+            if (secret != null && !secret.isMarkedForDeletion()) {
+                keep(cluster, secret, accounts.get(accountOf(secret)).orElse(null), authority);
+            }
+            return Next.change();
+        };
+    }
+
+    static Key accountOf(Secret secret) {
+        return new Key(
+                secret.getMetadata().getNamespace(),
+                secret.getMetadata().getAnnotations().getOrDefault(ACCOUNT, ""));
+    }
+
+    private static void keep(Cluster cluster, Secret secret, @Nullable ServiceAccount watched, String authority) {
+        KubernetesClient client = cluster.client();
+        String uid = secret.getMetadata().getAnnotations().getOrDefault(UID, "");
+        // The cache may see the Secret before its account, including an account that replaces another.
+        ServiceAccount account = watched == null
+                        || (!uid.isEmpty() && !uid.equals(watched.getMetadata().getUid()))
+                ? client.serviceAccounts()
+                        .inNamespace(accountOf(secret).namespace())
+                        .withName(accountOf(secret).name())
+                        .get()
+                : watched;
+        if (account == null
+                || (!uid.isEmpty() && !uid.equals(account.getMetadata().getUid()))) {
+            cluster.api().deleteUnchanged(secret, DeletionPropagation.BACKGROUND);
+            return;
+        }
+        Map<String, String> data = secret.getData() == null ? Map.of() : secret.getData();
+        Secret filled = new SecretBuilder(secret)
+                .editMetadata()
+                .addToAnnotations(UID, account.getMetadata().getUid())
+                .endMetadata()
+                .addToData("ca.crt", encoded(authority))
+                .addToData("namespace", encoded(secret.getMetadata().getNamespace()))
+                .addToData(TOKEN, data.containsKey(TOKEN) ? data.get(TOKEN) : encoded(token(client, secret, account)))
+                .build();
+        if (!filled.equals(secret)) {
+            client.resource(filled).update();
+        }
+    }
+
+    private static String token(KubernetesClient client, Secret secret, ServiceAccount account) {
+        return client.serviceAccounts()
+                .resource(account)
+                .tokenRequest(new TokenRequestBuilder()
+                        .withNewSpec()
+                        .withExpirationSeconds(LONGEST)
+                        .withNewBoundObjectRef()
+                        .withApiVersion("v1")
+                        .withKind("Secret")
+                        .withName(secret.getMetadata().getName())
+                        .withUid(secret.getMetadata().getUid())
+                        .endBoundObjectRef()
+                        .endSpec()
+                        .build())
+                .getStatus()
+                .getToken();
+    }
+
+    private static String encoded(String text) {
+        return Base64.getEncoder().encodeToString(text.getBytes(StandardCharsets.UTF_8));
+    }
+}

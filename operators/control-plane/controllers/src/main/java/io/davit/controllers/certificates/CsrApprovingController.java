@@ -1,0 +1,106 @@
+package io.davit.controllers.certificates;
+
+import io.davit.operator.runtime.controller.Cluster;
+import io.davit.operator.runtime.controller.Controller;
+import io.davit.operator.runtime.informer.InformerCache;
+import io.davit.operator.runtime.watch.Key;
+import io.davit.pki.PkiException;
+import io.davit.pki.SigningRequest;
+import io.fabric8.kubernetes.api.model.authorization.v1.SubjectAccessReview;
+import io.fabric8.kubernetes.api.model.authorization.v1.SubjectAccessReviewBuilder;
+import io.fabric8.kubernetes.api.model.certificates.v1.CertificateSigningRequest;
+import io.fabric8.kubernetes.api.model.certificates.v1.CertificateSigningRequestConditionBuilder;
+import io.fabric8.kubernetes.api.model.certificates.v1.CertificateSigningRequestSpec;
+import io.fabric8.kubernetes.client.KubernetesClient;
+
+/**
+ * Approves CSRs for kubelet client certificates if the requester is allowed to {@code create} {@code
+ * certificatesigningrequests/nodeclient}, or {@code …/selfnodeclient} for its own certificate.
+ *
+ * @see <a href="https://kubernetes.io/docs/reference/access-authn-authz/kubelet-tls-bootstrapping/#approval">TLS
+ *     bootstrapping</a>
+ */
+public final class CsrApprovingController implements Controller {
+
+    @Override
+    public String name() {
+        return "certificatesigningrequest-approving-controller";
+    }
+
+    @Override
+    public Reconcile start(Cluster cluster) {
+        InformerCache<CertificateSigningRequest> requests = cluster.watch(CertificateSigningRequest.class, Key::of);
+        return key -> {
+            requests.get(key)
+                    .filter(CsrApprovingController::isOpen)
+                    .filter(CsrApprovingController::isKubelets)
+                    .ifPresent(request -> decide(cluster.client(), request));
+            return Next.change();
+        };
+    }
+
+    private static boolean isOpen(CertificateSigningRequest request) {
+        return !request.isMarkedForDeletion()
+                && Csrs.condition(request, Csrs.APPROVED).isEmpty()
+                && Csrs.condition(request, Csrs.DENIED).isEmpty();
+    }
+
+    private static boolean isKubelets(CertificateSigningRequest request) {
+        CertificateSigningRequestSpec spec = request.getSpec();
+        if (!spec.getSignerName().equals(SignerRules.KUBELET_CLIENT)) {
+            return false;
+        }
+        try {
+            return SignerRules.problem(spec.getSignerName(), Csrs.content(request), spec.getUsages())
+                    .isEmpty();
+        } catch (PkiException unreadable) {
+            return false;
+        }
+    }
+
+    private static void decide(KubernetesClient client, CertificateSigningRequest request) {
+        SigningRequest content = Csrs.content(request);
+        boolean own = content.commonName().equals(request.getSpec().getUsername());
+        if (own && may(client, request, "selfnodeclient")) {
+            approve(client, request, "Auto approving self kubelet client certificate after SubjectAccessReview.");
+        } else if (may(client, request, "nodeclient")) {
+            approve(client, request, "Auto approving kubelet client certificate after SubjectAccessReview.");
+        }
+    }
+
+    private static boolean may(KubernetesClient client, CertificateSigningRequest request, String subresource) {
+        CertificateSigningRequestSpec spec = request.getSpec();
+        SubjectAccessReview review = client.authorization()
+                .v1()
+                .subjectAccessReview()
+                .create(new SubjectAccessReviewBuilder()
+                        .withNewSpec()
+                        .withUser(spec.getUsername())
+                        .withUid(spec.getUid())
+                        .withGroups(spec.getGroups())
+                        .withExtra(spec.getExtra())
+                        .withNewResourceAttributes()
+                        .withGroup("certificates.k8s.io")
+                        .withVersion("*")
+                        .withResource("certificatesigningrequests")
+                        .withSubresource(subresource)
+                        .withVerb("create")
+                        .endResourceAttributes()
+                        .endSpec()
+                        .build());
+        return Boolean.TRUE.equals(review.getStatus().getAllowed());
+    }
+
+    private static void approve(KubernetesClient client, CertificateSigningRequest request, String message) {
+        client.certificates()
+                .v1()
+                .certificateSigningRequests()
+                .withName(request.getMetadata().getName())
+                .approve(new CertificateSigningRequestConditionBuilder()
+                        .withType(Csrs.APPROVED)
+                        .withStatus("True")
+                        .withReason("AutoApproved")
+                        .withMessage(message)
+                        .build());
+    }
+}

@@ -1,0 +1,80 @@
+package io.davit.controllers.certificates;
+
+import io.davit.operator.runtime.controller.Cluster;
+import io.davit.operator.runtime.controller.Controller;
+import io.davit.operator.runtime.informer.InformerCache;
+import io.davit.operator.runtime.watch.Key;
+import io.davit.pki.Pem;
+import io.fabric8.kubernetes.api.model.DeletionPropagation;
+import io.fabric8.kubernetes.api.model.certificates.v1.CertificateSigningRequest;
+import io.fabric8.kubernetes.api.model.certificates.v1.CertificateSigningRequestCondition;
+import java.security.GeneralSecurityException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Deletes CSRs that were issued, denied or failed an hour ago, that have been pending for a day, or whose certificate
+ * has expired.
+ */
+public final class CsrCleanerController implements Controller {
+
+    private static final Duration ANSWERED = Duration.ofHours(1);
+    private static final Duration PENDING = Duration.ofHours(24);
+
+    @Override
+    public String name() {
+        return "certificatesigningrequest-cleaner-controller";
+    }
+
+    @Override
+    public Reconcile start(Cluster cluster) {
+        InformerCache<CertificateSigningRequest> requests = cluster.watch(CertificateSigningRequest.class, Key::of);
+        return key -> {
+            Optional<CertificateSigningRequest> request =
+                    requests.get(key).filter(found -> !found.isMarkedForDeletion());
+            Optional<Instant> end = request.flatMap(CsrCleanerController::end);
+            if (request.isEmpty() || end.isEmpty()) {
+                return Next.change();
+            }
+            Duration left = Duration.between(cluster.now(), end.get());
+            if (left.isPositive()) {
+                return Next.after(left);
+            }
+            cluster.api().deleteUnchanged(request.get(), DeletionPropagation.BACKGROUND);
+            return Next.change();
+        };
+    }
+
+    /**
+     * Returns when to delete a CSR; empty if it is approved but not signed, because another signer may still sign it.
+     */
+    static Optional<Instant> end(CertificateSigningRequest request) {
+        if (Csrs.conditions(request).isEmpty()) {
+            return Optional.of(
+                    Instant.parse(request.getMetadata().getCreationTimestamp()).plus(PENDING));
+        }
+        String answer = Csrs.isIssued(request) ? Csrs.APPROVED : Csrs.DENIED;
+        Optional<Instant> answered = Csrs.condition(request, answer)
+                .map(CertificateSigningRequestCondition::getLastUpdateTime)
+                .map(time -> Instant.parse(time).plus(ANSWERED));
+        return Stream.of(answered, certificateEnd(request))
+                .flatMap(Optional::stream)
+                .min(Instant::compareTo);
+    }
+
+    private static Optional<Instant> certificateEnd(CertificateSigningRequest request) {
+        if (!Csrs.isIssued(request)) {
+            return Optional.empty();
+        }
+        try {
+            return Optional.of(Pem.certificates(Csrs.certificate(request))
+                    .getFirst()
+                    .getNotAfter()
+                    .toInstant());
+        } catch (GeneralSecurityException unreadable) {
+            return Optional.empty();
+        }
+    }
+}

@@ -1,0 +1,107 @@
+package io.davit.controllers.devices;
+
+import io.davit.controllers.workloads.ControllerClient;
+import io.davit.controllers.workloads.ControllerRefs;
+import io.davit.operator.runtime.controller.Cluster;
+import io.davit.operator.runtime.controller.Controller;
+import io.davit.operator.runtime.informer.InformerCache;
+import io.davit.operator.runtime.watch.Key;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.OwnerReference;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.resource.v1.ResourceClaim;
+import io.fabric8.kubernetes.api.model.resource.v1.ResourceClaimConsumerReference;
+import io.fabric8.kubernetes.api.model.resource.v1.ResourceClaimTemplate;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * Creates, reserves and releases the ResourceClaims of pods.
+ *
+ * @see <a href="https://kubernetes.io/docs/concepts/scheduling-eviction/dynamic-resource-allocation/">Dynamic resource
+ *     allocation</a>
+ */
+public final class ResourceClaimController implements Controller {
+
+    /**
+     * The prefix that distinguishes the queue keys of ResourceClaims from those of pods. No object name starts with it.
+     */
+    private static final String CLAIM = "claim/";
+
+    private static final String OWNER = "owner";
+
+    @Override
+    public String name() {
+        return "resourceclaim-controller";
+    }
+
+    @Override
+    public Reconcile start(Cluster cluster) {
+        InformerCache<Pod> pods = cluster.watchAll(Pod.class, ResourceClaimController::concernedBy);
+        InformerCache<ResourceClaim> claims =
+                cluster.indexed(ResourceClaim.class, OWNER, ResourceClaimController::owners);
+        cluster.watchAll(ResourceClaim.class, ResourceClaimController::concernedBy);
+        InformerCache<ResourceClaimTemplate> templates = cluster.watchAll(
+                ResourceClaimTemplate.class,
+                template -> pods.all().stream()
+                        .filter(pod -> uses(pod, template))
+                        .map(Key::of)
+                        .toList());
+        ResourceClaimCreator maker = new ResourceClaimCreator(cluster, templates, pod -> claims.find(OWNER, uid(pod)));
+        ResourceClaimReleaser release = new ResourceClaimReleaser(cluster, pods);
+        return ControllerClient.retrying(key -> {
+            if (key.name().startsWith(CLAIM)) {
+                Key claim = new Key(key.namespace(), key.name().substring(CLAIM.length()));
+                claims.get(claim).ifPresent(release::sync);
+            } else {
+                pods.get(key)
+                        .filter(pod -> pod.getMetadata().getDeletionTimestamp() == null)
+                        .ifPresent(pod -> maker.createFor(pod, claims));
+            }
+            return Next.change();
+        });
+    }
+
+    private static boolean uses(Pod pod, ResourceClaimTemplate template) {
+        return template.getMetadata().getNamespace().equals(pod.getMetadata().getNamespace())
+                && pod.getSpec().getResourceClaims().stream()
+                        .anyMatch(use -> template.getMetadata().getName().equals(use.getResourceClaimTemplateName()));
+    }
+
+    private static Collection<Key> concernedBy(Pod pod) {
+        if (pod.getSpec().getResourceClaims().isEmpty()) {
+            return List.of();
+        }
+        List<Key> keys = new ArrayList<>(List.of(Key.of(pod)));
+        ResourceClaimCreator.names(pod).forEach(name -> keys.add(claim(pod, name)));
+        return keys;
+    }
+
+    private static Collection<Key> concernedBy(ResourceClaim claim) {
+        Stream<String> users = claim.getStatus() == null
+                ? Stream.of()
+                : claim.getStatus().getReservedFor().stream().map(ResourceClaimConsumerReference::getName);
+        Stream<String> owner = ControllerRefs.controllerOf(claim).map(OwnerReference::getName).stream();
+        return Stream.concat(
+                        Stream.of(claim(claim, claim.getMetadata().getName())),
+                        Stream.concat(users, owner)
+                                .distinct()
+                                .map(name -> new Key(claim.getMetadata().getNamespace(), name)))
+                .toList();
+    }
+
+    private static Key claim(HasMetadata near, String name) {
+        return new Key(near.getMetadata().getNamespace(), CLAIM + name);
+    }
+
+    private static List<String> owners(ResourceClaim claim) {
+        return ControllerRefs.controllerOf(claim).map(OwnerReference::getUid).stream()
+                .toList();
+    }
+
+    private static String uid(HasMetadata object) {
+        return object.getMetadata().getUid();
+    }
+}

@@ -1,0 +1,214 @@
+package io.davit.controllers.devices;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.davit.controllers.workloads.ControllerClient;
+import io.davit.controllers.workloads.ControllerRefs;
+import io.davit.model.name.GeneratedName;
+import io.davit.operator.runtime.api.Kind;
+import io.davit.operator.runtime.controller.Cluster;
+import io.davit.operator.runtime.event.EventRecorder;
+import io.davit.operator.runtime.informer.InformerCache;
+import io.davit.operator.runtime.watch.Key;
+import io.fabric8.kubernetes.api.model.ObjectMeta;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.PodResourceClaim;
+import io.fabric8.kubernetes.api.model.PodResourceClaimStatus;
+import io.fabric8.kubernetes.api.model.resource.v1.ResourceClaim;
+import io.fabric8.kubernetes.api.model.resource.v1.ResourceClaimBuilder;
+import io.fabric8.kubernetes.api.model.resource.v1.ResourceClaimTemplate;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Random;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/** Creates a pod's ResourceClaims from templates, and records their names in the pod's status. */
+final class ResourceClaimCreator {
+
+    private static final String MANAGER = "ResourceClaimController";
+    private static final String SOURCE = "resource_claim";
+
+    /** The annotation that links a ResourceClaim to its entry in the pod's {@code spec.resourceClaims}. */
+    private static final String ENTRY = "resource.kubernetes.io/pod-claim-name";
+
+    /** The maximum prefix length, which leaves space for a hyphen and five random characters. */
+    private static final int LONGEST = 57;
+
+    private static final int MOST_PODS = 256;
+
+    private final Cluster cluster;
+    private final ControllerClient controllerClient;
+    private final InformerCache<ResourceClaimTemplate> templates;
+    private final Function<Pod, List<ResourceClaim>> owned;
+
+    ResourceClaimCreator(
+            Cluster cluster, InformerCache<ResourceClaimTemplate> templates, Function<Pod, List<ResourceClaim>> owned) {
+        this.cluster = cluster;
+        this.controllerClient = new ControllerClient(cluster.api());
+        this.templates = templates;
+        this.owned = owned;
+    }
+
+    /** Returns the names of the pod's ResourceClaims, as far as they are known. */
+    static Stream<String> names(Pod pod) {
+        return Stream.concat(
+                        pod.getSpec().getResourceClaims().stream().map(PodResourceClaim::getResourceClaimName),
+                        made(pod).values().stream())
+                .filter(Objects::nonNull);
+    }
+
+    /** Returns the names of the generated ResourceClaims by pod entry; the name is empty for one that is not needed. */
+    private static Map<String, String> made(Pod pod) {
+        Map<String, String> made = new LinkedHashMap<>();
+        if (pod.getStatus() != null) {
+            for (PodResourceClaimStatus each : pod.getStatus().getResourceClaimStatuses()) {
+                made.put(each.getName(), Objects.requireNonNullElse(each.getResourceClaimName(), ""));
+            }
+        }
+        return made;
+    }
+
+    void createFor(Pod pod, InformerCache<ResourceClaim> claims) {
+        Map<String, String> made = made(pod);
+        boolean changed = false;
+        for (PodResourceClaim entry : pod.getSpec().getResourceClaims()) {
+            String name = made.get(entry.getName());
+            boolean isThere = name != null
+                    && (name.isEmpty()
+                            || owned.apply(pod).stream()
+                                    .anyMatch(claim ->
+                                            claim.getMetadata().getName().equals(name)));
+            if (entry.getResourceClaimTemplateName() != null && !isThere) {
+                Optional<ResourceClaim> claim = claimFor(pod, entry);
+                if (claim.isEmpty()) {
+                    return; // Creating the template triggers another reconcile.
+                }
+                made.put(entry.getName(), claim.get().getMetadata().getName());
+                changed = true;
+            }
+        }
+        if (changed) {
+            tell(pod, made);
+        }
+        if (pod.getSpec().getNodeName() != null && !pod.getSpec().getNodeName().isEmpty()) {
+            names(pod)
+                    .flatMap(name -> claims.get(new Key(pod.getMetadata().getNamespace(), name)).stream())
+                    .filter(claim -> canReserve(pod, claim))
+                    .forEach(claim -> reserve(pod, claim));
+        }
+    }
+
+    /** Returns a ResourceClaim that was created earlier but not recorded in the status, or else creates one. */
+    private Optional<ResourceClaim> claimFor(Pod pod, PodResourceClaim entry) {
+        Optional<ResourceClaim> present = owned.apply(pod).stream()
+                .filter(claim -> claim.getMetadata().getAnnotations() != null
+                        && entry.getName()
+                                .equals(claim.getMetadata().getAnnotations().get(ENTRY)))
+                .findFirst();
+        if (present.isPresent()) {
+            return present;
+        }
+        String name = entry.getResourceClaimTemplateName();
+        Optional<ResourceClaimTemplate> template =
+                templates.get(new Key(pod.getMetadata().getNamespace(), name));
+        if (template.isEmpty()) {
+            fail(
+                    pod,
+                    entry,
+                    "resource claim template \"%s\": resourceclaimtemplate.resource.k8s.io \"%s\" not found"
+                            .formatted(name, name));
+            return Optional.empty();
+        }
+        try {
+            return Optional.of(controllerClient.create(claim(pod, entry, template.get())));
+        } catch (KubernetesClientException e) {
+            if (!ControllerClient.isNamespaceEnding(e) && !ControllerClient.isTaken(e)) {
+                fail(pod, entry, "create ResourceClaim : " + e.getMessage());
+            }
+            throw e;
+        }
+    }
+
+    private void fail(Pod pod, PodResourceClaim entry, String problem) {
+        cluster.events()
+                .record(
+                        pod,
+                        SOURCE,
+                        EventRecorder.Type.Warning,
+                        "FailedResourceClaimCreation",
+                        "PodResourceClaim %s: %s".formatted(entry.getName(), problem));
+    }
+
+    private static ResourceClaim claim(Pod pod, PodResourceClaim entry, ResourceClaimTemplate template) {
+        ObjectMeta given = Objects.requireNonNullElseGet(template.getSpec().getMetadata(), ObjectMeta::new);
+        String prefix = prefix(pod.getMetadata().getName(), entry.getName());
+        // Use the same name on every attempt, so that a lost response does not cause a duplicate.
+        Random suffix = new Random(Objects.hash(pod.getMetadata().getUid(), entry.getName()));
+        return new ResourceClaimBuilder()
+                .withNewMetadata()
+                .withNamespace(pod.getMetadata().getNamespace())
+                .withGenerateName(prefix)
+                .withName(GeneratedName.from(prefix, suffix))
+                .withLabels(given.getLabels())
+                .withAnnotations(given.getAnnotations())
+                .addToAnnotations(ENTRY, entry.getName())
+                .withOwnerReferences(ControllerRefs.reference(pod))
+                .endMetadata()
+                .withSpec(template.getSpec().getSpec())
+                .build();
+    }
+
+    /** Joins both names, truncating them proportionally if they are too long. */
+    static String prefix(String pod, String entry) {
+        String whole = pod + "-" + entry + "-";
+        return whole.length() <= LONGEST
+                ? whole
+                : pod.substring(0, pod.length() * LONGEST / whole.length())
+                        + "-"
+                        + entry.substring(0, entry.length() * LONGEST / whole.length());
+    }
+
+    private void tell(Pod pod, Map<String, String> made) {
+        ObjectNode applied =
+                JsonNodeFactory.instance.objectNode().put("apiVersion", "v1").put("kind", "Pod");
+        applied.putObject("metadata")
+                .put("namespace", pod.getMetadata().getNamespace())
+                .put("name", pod.getMetadata().getName())
+                .put("uid", pod.getMetadata().getUid());
+        ArrayNode statuses = applied.putObject("status").putArray("resourceClaimStatuses");
+        made.forEach((entry, name) -> {
+            ObjectNode status = statuses.addObject().put("name", entry);
+            if (!name.isEmpty()) {
+                status.put("resourceClaimName", name);
+            }
+        });
+        cluster.api().applyStatus(Kind.of(Pod.class), applied, MANAGER);
+    }
+
+    /** Returns whether the ResourceClaim still has to be reserved for a pod that was bound without the scheduler. */
+    private static boolean canReserve(Pod pod, ResourceClaim claim) {
+        return claim.getStatus() != null
+                && claim.getStatus().getAllocation() != null
+                && claim.getStatus().getReservedFor().size() < MOST_PODS
+                && claim.getStatus().getReservedFor().stream()
+                        .noneMatch(user -> pod.getMetadata().getUid().equals(user.getUid()));
+    }
+
+    private void reserve(Pod pod, ResourceClaim claim) {
+        controllerClient.replaceStatus(new ResourceClaimBuilder(claim)
+                .editStatus()
+                .addNewReservedFor()
+                .withResource("pods")
+                .withName(pod.getMetadata().getName())
+                .withUid(pod.getMetadata().getUid())
+                .endReservedFor()
+                .endStatus()
+                .build());
+    }
+}

@@ -1,0 +1,73 @@
+package io.davit.controllers.diagnosis;
+
+import static java.util.stream.Collectors.joining;
+
+import io.davit.controllers.volumes.PersistentVolumeController;
+import io.davit.operator.runtime.api.ObjectSource;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
+import io.fabric8.kubernetes.api.model.storage.StorageClass;
+import java.util.List;
+import java.util.Optional;
+
+/** Explains why a PVC is not bound. */
+final class PvcCauses {
+
+    private static final String BY_HAND = "kubernetes.io/no-provisioner";
+
+    private PvcCauses() {}
+
+    /** Returns the cause, or empty if the PVC is bound. */
+    static Optional<String> of(PersistentVolumeClaim claim, ObjectSource cluster) {
+        String phase = claim.getStatus() == null ? null : claim.getStatus().getPhase();
+        if ("Bound".equals(phase)) {
+            return Optional.empty();
+        }
+        if ("Lost".equals(phase)) {
+            return Optional.of("its volume " + claim.getSpec().getVolumeName() + " is gone");
+        }
+        List<StorageClass> classes = cluster.list(StorageClass.class);
+        String name = claim.getSpec().getStorageClassName();
+        if (name == null) {
+            return Optional.of("it names no storage class, and "
+                    + (classes.stream().anyMatch(PersistentVolumeController::isDefault)
+                            ? "the default one has not been set yet"
+                            : "none is the default"));
+        }
+        if (name.isEmpty()) {
+            return Optional.of("it wants a volume that somebody has made by hand, and none fits");
+        }
+        return Optional.of(classes.stream()
+                .filter(each -> each.getMetadata().getName().equals(name))
+                .findFirst()
+                .map(PvcCauses::waits)
+                .orElseGet(() -> "there is no storage class " + name + others(classes)));
+    }
+
+    /** Returns whether the PVC only waits for its pod to be scheduled. */
+    static boolean waitsForPod(PersistentVolumeClaim claim, ObjectSource cluster) {
+        return claim.getSpec().getVolumeName() == null
+                && cluster.list(StorageClass.class).stream()
+                        .anyMatch(each -> each.getMetadata()
+                                        .getName()
+                                        .equals(claim.getSpec().getStorageClassName())
+                                && "WaitForFirstConsumer".equals(each.getVolumeBindingMode()));
+    }
+
+    private static String waits(StorageClass found) {
+        if (BY_HAND.equals(found.getProvisioner())) {
+            return "its storage class makes no volumes: somebody has to make one that fits";
+        }
+        return "WaitForFirstConsumer".equals(found.getVolumeBindingMode())
+                ? "it gets its volume from %s when a pod that uses it has a node".formatted(found.getProvisioner())
+                : "the provisioner %s has not made its volume: is it running?".formatted(found.getProvisioner());
+    }
+
+    private static String others(List<StorageClass> classes) {
+        return classes.isEmpty()
+                ? ""
+                : ", only "
+                        + classes.stream()
+                                .map(each -> each.getMetadata().getName())
+                                .collect(joining(", "));
+    }
+}

@@ -1,0 +1,213 @@
+package io.davit.controllers.disruption;
+
+import io.davit.controllers.workloads.ControllerClient;
+import io.davit.controllers.workloads.ControllerRefs;
+import io.davit.controllers.workloads.PodStates;
+import io.davit.operator.runtime.controller.Cluster;
+import io.davit.operator.runtime.controller.Controller;
+import io.davit.operator.runtime.event.EventRecorder;
+import io.davit.operator.runtime.informer.InformerCache;
+import io.davit.operator.runtime.match.SelectorKeys;
+import io.davit.operator.runtime.match.Selectors;
+import io.davit.operator.runtime.watch.Key;
+import io.fabric8.kubernetes.api.model.Condition;
+import io.fabric8.kubernetes.api.model.ConditionBuilder;
+import io.fabric8.kubernetes.api.model.LabelSelector;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
+import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudgetBuilder;
+import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudgetStatus;
+import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudgetStatusBuilder;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+
+/**
+ * Updates the status of PodDisruptionBudgets with the number of healthy pods, from which the API server decides whether
+ * to allow an eviction.
+ *
+ * @see <a href="https://kubernetes.io/docs/concepts/workloads/pods/disruptions/#pod-disruption-budgets">Pod disruption
+ *     budgets</a>
+ */
+public final class DisruptionController implements Controller {
+
+    private static final String SOURCE = "controllermanager";
+    private static final String SELECTOR = "selector";
+    private static final String LABELS = "labels";
+    private static final String ALLOWED = "DisruptionAllowed";
+
+    /** How long an evicted pod may remain undeleted before it counts as healthy again. */
+    private static final Duration LAPSE = Duration.ofMinutes(2);
+
+    @Override
+    public String name() {
+        return "disruption-controller";
+    }
+
+    @Override
+    public Reconcile start(Cluster cluster) {
+        InformerCache<PodDisruptionBudget> budgets =
+                cluster.indexed(PodDisruptionBudget.class, SELECTOR, budget -> List.of(key(budget)));
+        cluster.watch(PodDisruptionBudget.class, Key::of);
+        InformerCache<Pod> pods = cluster.indexed(Pod.class, LABELS, SelectorKeys::ofObject);
+        cluster.watchAll(
+                Pod.class,
+                pod -> SelectorKeys.ofObject(pod).stream()
+                        .flatMap(key -> budgets.find(SELECTOR, key).stream())
+                        .filter(budget -> isAbout(budget, pod))
+                        .map(Key::of)
+                        .toList());
+        ExpectedScale expectedScale = new ExpectedScale(cluster);
+        cluster.watch(Pod.class, pod -> null).onChange(change -> {
+            if (change.before() == null && budgets.size() > 1) {
+                warnOfSeveral(cluster, change.object(), budgets);
+            }
+        });
+        return ControllerClient.retrying(key -> budgets.get(key)
+                .map(budget -> count(
+                        cluster,
+                        budget,
+                        pods.find(LABELS, key(budget)).stream()
+                                .filter(pod -> isAbout(budget, pod) && !PodStates.hasEnded(pod))
+                                .toList(),
+                        expectedScale))
+                .orElse(Next.change()));
+    }
+
+    /** Warns about a pod that matches several budgets, because it cannot be evicted. */
+    private static void warnOfSeveral(Cluster cluster, Pod pod, InformerCache<PodDisruptionBudget> budgets) {
+        List<String> names = SelectorKeys.ofObject(pod).stream()
+                .flatMap(key -> budgets.find(SELECTOR, key).stream())
+                .filter(budget -> isAbout(budget, pod))
+                .map(budget -> budget.getMetadata().getName())
+                .toList();
+        if (names.size() > 1) {
+            String message = "Pod \"%s\"/\"%s\" matches multiple PodDisruptionBudgets.  Chose \"%s\" arbitrarily."
+                    .formatted(
+                            pod.getMetadata().getNamespace(), pod.getMetadata().getName(), names.getFirst());
+            cluster.events().record(pod, SOURCE, EventRecorder.Type.Warning, "MultiplePodDisruptionBudgets", message);
+        }
+    }
+
+    private static String key(PodDisruptionBudget budget) {
+        LabelSelector selector = budget.getSpec().getSelector();
+        return SelectorKeys.ofSelector(
+                budget.getMetadata().getNamespace(), selector == null ? null : selector.getMatchLabels());
+    }
+
+    private static boolean isAbout(PodDisruptionBudget budget, Pod pod) {
+        return Selectors.match(budget.getSpec().getSelector(), pod.getMetadata().getLabels());
+    }
+
+    private static Next count(
+            Cluster cluster, PodDisruptionBudget budget, List<Pod> pods, ExpectedScale expectedScale) {
+        Instant now = cluster.now();
+        PodDisruptionBudgetStatus before =
+                Objects.requireNonNullElseGet(budget.getStatus(), PodDisruptionBudgetStatus::new);
+        if (pods.isEmpty()) {
+            record(cluster, budget, EventRecorder.Type.Normal, "NoPods", "No matching pods found");
+        }
+        Map<String, String> disrupted = new TreeMap<>();
+        pods.stream()
+                .filter(pod -> pod.getMetadata().getDeletionTimestamp() == null)
+                .forEach(pod -> {
+                    String since = before.getDisruptedPods() == null
+                            ? null
+                            : before.getDisruptedPods().get(pod.getMetadata().getName());
+                    if (since != null && Instant.parse(since).plus(LAPSE).isAfter(now)) {
+                        disrupted.put(pod.getMetadata().getName(), since);
+                    } else if (since != null) {
+                        notDeleted(cluster, pod);
+                    }
+                });
+        int healthy = (int) pods.stream()
+                .filter(pod -> pod.getMetadata().getDeletionTimestamp() == null
+                        && PodStates.isReady(pod)
+                        && !disrupted.containsKey(pod.getMetadata().getName()))
+                .count();
+        PodDisruptionBudgetStatusBuilder status = new PodDisruptionBudgetStatusBuilder(before)
+                .withObservedGeneration(budget.getMetadata().getGeneration())
+                .withDisruptedPods(disrupted);
+        try {
+            boolean counts = BudgetCounts.countsReplicas(budget.getSpec());
+            if (counts
+                    && pods.stream()
+                            .anyMatch(pod -> ControllerRefs.controllerOf(pod).isEmpty())) {
+                record(cluster, budget, EventRecorder.Type.Warning, "UnmanagedPods", unmanaged(budget));
+            }
+            int wanted = counts ? expectedScale.of(pods) : pods.size();
+            BudgetCounts numbers = BudgetCounts.of(budget.getSpec(), pods.size(), wanted);
+            int allowed = numbers.allowed(healthy);
+            status.withExpectedPods(numbers.expected())
+                    .withDesiredHealthy(numbers.desired())
+                    .withCurrentHealthy(healthy)
+                    .withDisruptionsAllowed(allowed)
+                    .withConditions(condition(
+                            budget, before, allowed > 0, allowed > 0 ? "SufficientPods" : "InsufficientPods", "", now));
+        } catch (ExpectedScale.UnknownScaleException e) {
+            String message = "Failed to calculate the number of expected pods: " + e.getMessage();
+            record(cluster, budget, EventRecorder.Type.Warning, "CalculateExpectedPodCountFailed", message);
+            status.withDisruptionsAllowed(0)
+                    .withConditions(
+                            condition(budget, before, false, "SyncFailed", String.valueOf(e.getMessage()), now));
+        }
+        PodDisruptionBudgetStatus after = status.build();
+        if (!after.equals(budget.getStatus())) {
+            new ControllerClient(cluster.api())
+                    .replaceStatus(new PodDisruptionBudgetBuilder(budget)
+                            .withStatus(after)
+                            .build());
+        }
+        return disrupted.values().stream()
+                .map(Instant::parse)
+                .min(Comparator.naturalOrder())
+                .map(first -> Next.after(Duration.between(now, first.plus(LAPSE))))
+                .orElse(Next.change());
+    }
+
+    private static String unmanaged(PodDisruptionBudget budget) {
+        return "Pods selected by this PodDisruptionBudget (selector: %s) were found to be unmanaged. As a result, the status of the PDB cannot be calculated correctly, which may result in undefined behavior. To account for these pods please set \".spec.minAvailable\" field of the PDB to an integer value."
+                .formatted(Selectors.format(budget.getSpec().getSelector()));
+    }
+
+    /** Records the {@code NotDeleted} Event. The namespace appears twice, as in kube-controller-manager's message. */
+    private static void notDeleted(Cluster cluster, Pod pod) {
+        String namespace = pod.getMetadata().getNamespace();
+        String message = "Pod was expected by PDB %s/%s to be deleted but it wasn't".formatted(namespace, namespace);
+        cluster.events().record(pod, SOURCE, EventRecorder.Type.Warning, "NotDeleted", message);
+    }
+
+    private static Condition condition(
+            PodDisruptionBudget budget,
+            PodDisruptionBudgetStatus before,
+            boolean holds,
+            String reason,
+            String message,
+            Instant now) {
+        String status = holds ? "True" : "False";
+        String since = before.getConditions().stream()
+                .filter(each ->
+                        each.getType().equals(ALLOWED) && each.getStatus().equals(status))
+                .map(Condition::getLastTransitionTime)
+                .findFirst()
+                .orElseGet(() -> now.truncatedTo(ChronoUnit.SECONDS).toString());
+        return new ConditionBuilder()
+                .withType(ALLOWED)
+                .withStatus(status)
+                .withObservedGeneration(budget.getMetadata().getGeneration())
+                .withLastTransitionTime(since)
+                .withReason(reason)
+                .withMessage(message)
+                .build();
+    }
+
+    private static void record(
+            Cluster cluster, PodDisruptionBudget budget, EventRecorder.Type type, String reason, String message) {
+        cluster.events().record(budget, SOURCE, type, reason, message);
+    }
+}

@@ -1,0 +1,92 @@
+package io.davit.controllers.disruption;
+
+import io.davit.controllers.workloads.ControllerRefs;
+import io.davit.operator.runtime.controller.Cluster;
+import io.davit.operator.runtime.informer.InformerCache;
+import io.davit.operator.runtime.watch.Key;
+import io.fabric8.kubernetes.api.model.OwnerReference;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.ReplicationController;
+import io.fabric8.kubernetes.api.model.apps.Deployment;
+import io.fabric8.kubernetes.api.model.apps.ReplicaSet;
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Sums the desired replicas of the controllers of a set of pods. */
+final class ExpectedScale {
+
+    private final InformerCache<Deployment> deployments;
+    private final InformerCache<ReplicaSet> sets;
+    private final InformerCache<StatefulSet> statefulSets;
+    private final InformerCache<ReplicationController> controllers;
+    private final CustomScales others;
+
+    ExpectedScale(Cluster cluster) {
+        deployments = cluster.watch(Deployment.class, any -> null);
+        sets = cluster.watch(ReplicaSet.class, any -> null);
+        statefulSets = cluster.watch(StatefulSet.class, any -> null);
+        controllers = cluster.watch(ReplicationController.class, any -> null);
+        others = new CustomScales(cluster.api());
+    }
+
+    /** Thrown when the scale of a pod's controller cannot be determined. */
+    static final class UnknownScaleException extends Exception {
+
+        private static final long serialVersionUID = 1;
+
+        UnknownScaleException(String message) {
+            super(message);
+        }
+    }
+
+    private record Size(String uid, int replicas) {}
+
+    /** Returns the total scale. Pods without a controller are ignored. */
+    int of(List<Pod> pods) throws UnknownScaleException {
+        Map<String, Integer> sizes = new HashMap<>();
+        for (Pod pod : pods) {
+            Optional<OwnerReference> owner = ControllerRefs.controllerOf(pod);
+            if (owner.isEmpty() || sizes.containsKey(owner.get().getUid())) {
+                continue;
+            }
+            Size size = size(pod.getMetadata().getNamespace(), owner.get())
+                    .orElseThrow(() -> new UnknownScaleException("found no controllers for pod \"%s\""
+                            .formatted(pod.getMetadata().getName())));
+            sizes.put(size.uid(), size.replicas());
+        }
+        return sizes.values().stream().mapToInt(Integer::intValue).sum();
+    }
+
+    private Optional<Size> size(String namespace, OwnerReference owner) throws UnknownScaleException {
+        Key key = new Key(namespace, owner.getName());
+        return switch (owner.getKind()) {
+            case "ReplicaSet" -> sizeOfSet(key, owner);
+            case "Deployment" ->
+                deployments
+                        .get(key)
+                        .map(found -> new Size(owner.getUid(), found.getSpec().getReplicas()));
+            case "StatefulSet" ->
+                statefulSets
+                        .get(key)
+                        .map(found -> new Size(owner.getUid(), found.getSpec().getReplicas()));
+            case "ReplicationController" ->
+                controllers
+                        .get(key)
+                        .map(found -> new Size(owner.getUid(), found.getSpec().getReplicas()));
+            default -> others.replicas(namespace, owner).map(replicas -> new Size(owner.getUid(), replicas));
+        };
+    }
+
+    /** Returns the scale of a ReplicaSet, or of the Deployment that owns it. */
+    private Optional<Size> sizeOfSet(Key key, OwnerReference owner) throws UnknownScaleException {
+        Optional<ReplicaSet> set = sets.get(key);
+        Optional<OwnerReference> deployment = set.flatMap(ControllerRefs::controllerOf)
+                .filter(above -> above.getKind().equals("Deployment"));
+        return deployment.isPresent()
+                ? size(String.valueOf(key.namespace()), deployment.get())
+                : set.map(found -> new Size(owner.getUid(), found.getSpec().getReplicas()));
+    }
+}

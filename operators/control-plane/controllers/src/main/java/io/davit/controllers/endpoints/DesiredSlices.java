@@ -1,0 +1,128 @@
+package io.davit.controllers.endpoints;
+
+import io.davit.controllers.workloads.ControllerRefs;
+import io.davit.operator.runtime.informer.InformerCache;
+import io.davit.operator.runtime.watch.Key;
+import io.fabric8.kubernetes.api.model.Node;
+import io.fabric8.kubernetes.api.model.Service;
+import io.fabric8.kubernetes.api.model.discovery.v1.Endpoint;
+import io.fabric8.kubernetes.api.model.discovery.v1.EndpointBuilder;
+import io.fabric8.kubernetes.api.model.discovery.v1.EndpointPort;
+import io.fabric8.kubernetes.api.model.discovery.v1.EndpointPortBuilder;
+import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSlice;
+import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSliceBuilder;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The desired EndpointSlices of a Service.
+ *
+ * @param news the Events to record for the Service
+ */
+record DesiredSlices(List<EndpointSlice> slices, List<TopologyHints.HintEvent> news) {
+
+    private static final int SIZE = 100;
+    private static final String HEADLESS = "service.kubernetes.io/headless";
+
+    static DesiredSlices of(
+            Service service, List<PodEndpoint> backends, List<EndpointSlice> present, InformerCache<Node> nodes) {
+        List<EndpointSlice> slices = new ArrayList<>();
+        List<TopologyHints.HintEvent> news = new ArrayList<>();
+        for (String family : families(service)) {
+            Map<List<PodEndpoint.Port>, List<Endpoint>> groups = new LinkedHashMap<>();
+            for (PodEndpoint podEndpoint : backends) {
+                podEndpoint
+                        .address(family.equals("IPv6"))
+                        .ifPresent(address -> groups.computeIfAbsent(podEndpoint.ports(), any -> new ArrayList<>())
+                                .add(endpoint(service, podEndpoint, address, nodes)));
+            }
+            List<Endpoint> all = groups.values().stream().flatMap(List::stream).toList();
+            TopologyHints.add(service, family, all, () -> ZoneCpuRatios.of(nodes.all()), areShared(present, family))
+                    .ifPresent(news::add);
+            if (groups.isEmpty()) {
+                slices.add(slice(service, family, List.of(), List.of()));
+            }
+            groups.forEach((ports, endpoints) -> {
+                for (int i = 0; i < endpoints.size(); i += SIZE) {
+                    List<Endpoint> part = endpoints.subList(i, Math.min(endpoints.size(), i + SIZE));
+                    slices.add(slice(service, family, ports, part));
+                }
+            });
+        }
+        return new DesiredSlices(slices, news);
+    }
+
+    private static boolean areShared(List<EndpointSlice> slices, String family) {
+        return slices.stream()
+                .filter(slice -> slice.getAddressType().equals(family))
+                .flatMap(slice -> slice.getEndpoints().stream())
+                .anyMatch(endpoint -> endpoint.getHints() != null);
+    }
+
+    private static List<String> families(Service service) {
+        List<String> families = service.getSpec().getIpFamilies();
+        return families == null || families.isEmpty() ? List.of("IPv4") : families;
+    }
+
+    private static Endpoint endpoint(
+            Service service, PodEndpoint podEndpoint, String address, InformerCache<Node> nodes) {
+        String node = podEndpoint.pod().getSpec().getNodeName();
+        return new EndpointBuilder()
+                .withAddresses(address)
+                .withNewConditions()
+                .withReady(podEndpoint.ready())
+                .withServing(podEndpoint.serving())
+                .withTerminating(podEndpoint.terminating())
+                .endConditions()
+                .withHostname(podEndpoint.hostname(service))
+                .withTargetRef(podEndpoint.reference())
+                .withNodeName(node)
+                .withZone(zone(nodes, node))
+                .build();
+    }
+
+    private static @Nullable String zone(InformerCache<Node> nodes, @Nullable String node) {
+        return node == null
+                ? null
+                : nodes.get(new Key(null, node))
+                        .map(found -> found.getMetadata().getLabels())
+                        .map(labels -> labels.get(ZoneCpuRatios.ZONE))
+                        .orElse(null);
+    }
+
+    private static EndpointSlice slice(
+            Service service, String family, List<PodEndpoint.Port> ports, List<Endpoint> endpoints) {
+        Map<String, String> labels =
+                new TreeMap<>(Objects.requireNonNullElse(service.getMetadata().getLabels(), Map.of()));
+        labels.put(EndpointSliceController.SERVICE, service.getMetadata().getName());
+        labels.put(EndpointSliceController.MANAGER, EndpointSliceController.OWN);
+        if (ServicePods.isHeadless(service)) {
+            labels.put(HEADLESS, "");
+        }
+        return new EndpointSliceBuilder()
+                .withNewMetadata()
+                .withNamespace(service.getMetadata().getNamespace())
+                .withGenerateName(service.getMetadata().getName() + "-")
+                .withLabels(labels)
+                .withOwnerReferences(ControllerRefs.reference(service))
+                .endMetadata()
+                .withAddressType(family)
+                .withPorts(ports.stream().map(DesiredSlices::port).toList())
+                .withEndpoints(endpoints)
+                .build();
+    }
+
+    private static EndpointPort port(PodEndpoint.Port port) {
+        return new EndpointPortBuilder()
+                .withName(port.name())
+                .withProtocol(port.protocol())
+                .withPort(port.number())
+                .withAppProtocol(port.appProtocol())
+                .build();
+    }
+}

@@ -1,0 +1,115 @@
+package io.davit.controllers.endpoints;
+
+import io.davit.controllers.workloads.ControllerClient;
+import io.davit.operator.runtime.controller.Cluster;
+import io.davit.operator.runtime.controller.Controller;
+import io.davit.operator.runtime.event.EventRecorder.Type;
+import io.davit.operator.runtime.informer.InformerCache;
+import io.davit.operator.runtime.watch.Key;
+import io.fabric8.kubernetes.api.model.Node;
+import io.fabric8.kubernetes.api.model.Service;
+import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSlice;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Maintains the EndpointSlices of Services: up to 100 pods each, grouped by address family and ports.
+ *
+ * @see <a href="https://kubernetes.io/docs/concepts/services-networking/endpoint-slices/">EndpointSlices</a>
+ */
+public final class EndpointSliceController implements Controller {
+
+    static final String SERVICE = "kubernetes.io/service-name";
+    static final String MANAGER = "endpointslice.kubernetes.io/managed-by";
+    static final String OWN = "endpointslice-controller.k8s.io";
+
+    private static final String INDEX = "service";
+    private static final String NAME = "endpointslice-controller";
+    private static final Duration PAUSE = Duration.ofSeconds(1);
+
+    @Override
+    public String name() {
+        return NAME;
+    }
+
+    @Override
+    public Reconcile start(Cluster cluster) {
+        ServicePods pods = new ServicePods(cluster);
+        InformerCache<EndpointSlice> slices =
+                cluster.indexed(EndpointSlice.class, INDEX, EndpointSliceController::places);
+        cluster.watch(
+                EndpointSlice.class,
+                slice -> places(slice).stream().findFirst().map(Key::parse).orElse(null));
+        InformerCache<Node> nodes = cluster.watch(Node.class, node -> null);
+        nodes.onChange(change -> {
+            if (!supply(change.before()).equals(supply(change.after()))) {
+                pods.services().filter(TopologyHints::areShared).forEach(service -> cluster.wake(Key.of(service)));
+            }
+        });
+        ControllerClient controllerClient = new ControllerClient(cluster.api());
+        return ControllerClient.retrying(key -> {
+            Service service = pods.service(key).orElse(null);
+            if (service == null
+                    || service.getMetadata().getDeletionTimestamp() != null
+                    || !ServicePods.isManaged(service)) {
+                return Next.change();
+            }
+            List<PodEndpoint> backends = new ArrayList<>(pods.of(service));
+            Optional<PodEndpoint> lost = backends.stream()
+                    .filter(podEndpoint -> isLost(podEndpoint, nodes))
+                    .findFirst();
+            backends.removeIf(podEndpoint -> isLost(podEndpoint, nodes));
+            List<EndpointSlice> present = slices.find(INDEX, key.toString());
+            DesiredSlices plan = DesiredSlices.of(service, backends, present, nodes);
+            EndpointSliceReconciler.apply(controllerClient, present, plan.slices());
+            plan.news()
+                    .forEach(hintEvent -> cluster.events()
+                            .record(service, NAME, hintEvent.type(), hintEvent.reason(), hintEvent.message()));
+            if (lost.isEmpty()) {
+                return Next.change();
+            }
+            String message = skipping(service, lost.get());
+            cluster.events().record(service, NAME, Type.Warning, "FailedToUpdateEndpointSlices", message);
+            return Next.after(PAUSE);
+        });
+    }
+
+    private static Optional<ZoneCpuRatios.NodeCapacity> supply(@Nullable Node node) {
+        return Optional.ofNullable(node).flatMap(ZoneCpuRatios.NodeCapacity::of);
+    }
+
+    /** Returns whether the pod's node does not exist and the Service does not publish not-ready addresses. */
+    private static boolean isLost(PodEndpoint podEndpoint, InformerCache<Node> nodes) {
+        return !podEndpoint.published()
+                && nodes.get(new Key(null, podEndpoint.pod().getSpec().getNodeName()))
+                        .isEmpty();
+    }
+
+    private static List<String> places(EndpointSlice slice) {
+        Map<String, String> labels =
+                Objects.requireNonNullElse(slice.getMetadata().getLabels(), Map.of());
+        String service = labels.get(SERVICE);
+        return service == null || !OWN.equals(labels.get(MANAGER))
+                ? List.of()
+                : List.of(new Key(slice.getMetadata().getNamespace(), service).toString());
+    }
+
+    /** Returns kube-controller-manager's message for a skipped pod. */
+    private static String skipping(Service service, PodEndpoint podEndpoint) {
+        String namespace = service.getMetadata().getNamespace();
+        String name = service.getMetadata().getName();
+        return "Error updating Endpoint Slices for Service %s/%s: skipping Pod %s for Service %s/%s: Node %s Not Found"
+                .formatted(
+                        namespace,
+                        name,
+                        podEndpoint.pod().getMetadata().getName(),
+                        namespace,
+                        name,
+                        podEndpoint.pod().getSpec().getNodeName());
+    }
+}

@@ -1,0 +1,194 @@
+package io.davit.controllers.endpoints;
+
+import io.davit.controllers.workloads.ControllerClient;
+import io.davit.operator.runtime.controller.Cluster;
+import io.davit.operator.runtime.controller.Controller;
+import io.davit.operator.runtime.event.EventRecorder.Type;
+import io.davit.operator.runtime.informer.InformerCache;
+import io.davit.operator.runtime.watch.Key;
+import io.fabric8.kubernetes.api.model.EndpointAddress;
+import io.fabric8.kubernetes.api.model.EndpointAddressBuilder;
+import io.fabric8.kubernetes.api.model.EndpointPort;
+import io.fabric8.kubernetes.api.model.EndpointPortBuilder;
+import io.fabric8.kubernetes.api.model.EndpointSubset;
+import io.fabric8.kubernetes.api.model.Endpoints;
+import io.fabric8.kubernetes.api.model.EndpointsBuilder;
+import io.fabric8.kubernetes.api.model.Service;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * Maintains the Endpoints of Services, the predecessor of EndpointSlices.
+ *
+ * @see <a href="https://kubernetes.io/docs/concepts/services-networking/service/#endpoints">Endpoints</a>
+ */
+public final class EndpointsController implements Controller {
+
+    private static final int MOST = 1000;
+    private static final String MANAGER = "endpoints.kubernetes.io/managed-by";
+    private static final String OWN = "endpoint-controller";
+    private static final String TIME = "endpoints.kubernetes.io/last-change-trigger-time";
+    private static final String CAPACITY = "endpoints.kubernetes.io/over-capacity";
+    private static final String HEADLESS = "service.kubernetes.io/headless";
+
+    @Override
+    public String name() {
+        return "endpoints-controller";
+    }
+
+    @Override
+    public Reconcile start(Cluster cluster) {
+        ServicePods pods = new ServicePods(cluster);
+        InformerCache<Endpoints> all = cluster.watch(Endpoints.class, each -> isOwn(each) ? Key.of(each) : null);
+        ControllerClient controllerClient = new ControllerClient(cluster.api());
+        return ControllerClient.retrying(key -> {
+            Optional<Endpoints> present = all.get(key);
+            Optional<Service> service = pods.service(key);
+            if (service.isEmpty()) {
+                present.filter(EndpointsController::isOwn).ifPresent(controllerClient::delete);
+            } else if (ServicePods.isManaged(service.get())) {
+                Endpoints wanted = wanted(service.get(), pods.of(service.get()), cluster.now());
+                try {
+                    correct(controllerClient, present, wanted);
+                } catch (KubernetesClientException e) {
+                    if (e.getCode() != 409 && !ControllerClient.isNamespaceEnding(e)) {
+                        failed(cluster, wanted, present, key, String.valueOf(e.getMessage()));
+                    }
+                    throw e;
+                }
+            }
+            return Next.change();
+        });
+    }
+
+    private static boolean isOwn(Endpoints endpoints) {
+        return endpoints.getMetadata().getLabels() != null
+                && OWN.equals(endpoints.getMetadata().getLabels().get(MANAGER));
+    }
+
+    private static void failed(
+            Cluster cluster, Endpoints wanted, Optional<Endpoints> present, Key service, String why) {
+        if (present.isEmpty()) {
+            String message = "Failed to create endpoint for service %s: %s".formatted(service, why);
+            cluster.events().record(wanted, OWN, Type.Warning, "FailedToCreateEndpoint", message);
+        } else {
+            String message = "Failed to update endpoint %s: %s".formatted(service, why);
+            cluster.events().record(present.get(), OWN, Type.Warning, "FailedToUpdateEndpoint", message);
+        }
+    }
+
+    private static void correct(ControllerClient controllerClient, Optional<Endpoints> present, Endpoints wanted) {
+        if (present.isEmpty()) {
+            controllerClient.create(wanted);
+        } else if (!present.get().getSubsets().equals(wanted.getSubsets())
+                || !wanted.getMetadata()
+                        .getLabels()
+                        .equals(present.get().getMetadata().getLabels())) {
+            controllerClient.replace(new EndpointsBuilder(present.get())
+                    .editMetadata()
+                    .withLabels(wanted.getMetadata().getLabels())
+                    .withAnnotations(wanted.getMetadata().getAnnotations())
+                    .endMetadata()
+                    .withSubsets(wanted.getSubsets())
+                    .build());
+        }
+    }
+
+    private static Endpoints wanted(Service service, List<PodEndpoint> backends, Instant now) {
+        List<String> families = service.getSpec().getIpFamilies();
+        boolean six =
+                families != null && !families.isEmpty() && families.getFirst().equals("IPv6");
+        List<PodEndpoint> shown = backends.stream()
+                .filter(podEndpoint ->
+                        podEndpoint.address(six).isPresent() && (!podEndpoint.terminating() || podEndpoint.published()))
+                .filter(podEndpoint -> !podEndpoint.ports().isEmpty()
+                        || service.getSpec().getPorts().isEmpty())
+                .toList();
+        List<PodEndpoint> fitting = Stream.concat(
+                        shown.stream().filter(PodEndpoint::ready),
+                        shown.stream().filter(podEndpoint -> !podEndpoint.ready()))
+                .limit(MOST)
+                .toList();
+        Map<String, String> annotations = new TreeMap<>();
+        annotations.put(TIME, now.truncatedTo(ChronoUnit.SECONDS).toString());
+        if (fitting.size() < shown.size()) {
+            annotations.put(CAPACITY, "truncated");
+        }
+        return new EndpointsBuilder()
+                .withNewMetadata()
+                .withNamespace(service.getMetadata().getNamespace())
+                .withName(service.getMetadata().getName())
+                .withLabels(labels(service))
+                .withAnnotations(annotations)
+                .endMetadata()
+                .withSubsets(subsets(service, fitting, six))
+                .build();
+    }
+
+    /** One subset for all ports that have the same pods. */
+    private static List<EndpointSubset> subsets(Service service, List<PodEndpoint> backends, boolean six) {
+        Map<List<Integer>, List<EndpointPort>> portsByBackends = new LinkedHashMap<>();
+        Map<PodEndpoint.Port, List<Integer>> backendsByPort = new LinkedHashMap<>();
+        for (int i = 0; i < backends.size(); i++) {
+            for (PodEndpoint.Port port : backends.get(i).ports()) {
+                backendsByPort.computeIfAbsent(port, any -> new ArrayList<>()).add(i);
+            }
+        }
+        backendsByPort.forEach((port, members) -> portsByBackends
+                .computeIfAbsent(members, any -> new ArrayList<>())
+                .add(port(port)));
+        if (backendsByPort.isEmpty() && !backends.isEmpty()) {
+            portsByBackends.put(IntStream.range(0, backends.size()).boxed().toList(), List.of());
+        }
+        List<EndpointSubset> subsets = new ArrayList<>();
+        portsByBackends.forEach((members, ports) -> {
+            Map<Boolean, List<EndpointAddress>> byReadiness = members.stream()
+                    .map(backends::get)
+                    .collect(Collectors.partitioningBy(
+                            PodEndpoint::ready,
+                            Collectors.mapping(
+                                    podEndpoint -> address(service, podEndpoint, six), Collectors.toList())));
+            subsets.add(new EndpointSubset(byReadiness.get(true), byReadiness.get(false), ports));
+        });
+        return subsets;
+    }
+
+    private static Map<String, String> labels(Service service) {
+        Map<String, String> labels =
+                new TreeMap<>(Objects.requireNonNullElse(service.getMetadata().getLabels(), Map.of()));
+        labels.put(MANAGER, OWN);
+        if (ServicePods.isHeadless(service)) {
+            labels.put(HEADLESS, "");
+        }
+        return labels;
+    }
+
+    private static EndpointAddress address(Service service, PodEndpoint podEndpoint, boolean six) {
+        return new EndpointAddressBuilder()
+                .withIp(podEndpoint.address(six).orElseThrow())
+                .withHostname(podEndpoint.hostname(service))
+                .withNodeName(podEndpoint.pod().getSpec().getNodeName())
+                .withTargetRef(podEndpoint.reference())
+                .build();
+    }
+
+    private static EndpointPort port(PodEndpoint.Port port) {
+        return new EndpointPortBuilder()
+                .withName(port.name().isEmpty() ? null : port.name())
+                .withProtocol(port.protocol())
+                .withPort(port.number())
+                .withAppProtocol(port.appProtocol())
+                .build();
+    }
+}

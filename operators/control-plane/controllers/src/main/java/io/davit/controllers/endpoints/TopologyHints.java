@@ -1,0 +1,102 @@
+package io.davit.controllers.endpoints;
+
+import io.davit.operator.runtime.event.EventRecorder.Type;
+import io.fabric8.kubernetes.api.model.Service;
+import io.fabric8.kubernetes.api.model.discovery.v1.Endpoint;
+import io.fabric8.kubernetes.api.model.discovery.v1.EndpointHints;
+import io.fabric8.kubernetes.api.model.discovery.v1.EndpointHintsBuilder;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Computes the topology hints of endpoints, which proxies use to keep traffic local.
+ *
+ * @see <a href="https://kubernetes.io/docs/concepts/services-networking/service/#traffic-distribution">Traffic
+ *     distribution</a>
+ */
+final class TopologyHints {
+
+    /** The annotations that enable topology aware routing, including the deprecated one. */
+    private static final List<String> MODES =
+            List.of("service.kubernetes.io/topology-mode", "service.kubernetes.io/topology-aware-hints");
+
+    private static final String DISABLED = "TopologyAwareHintsDisabled";
+
+    private TopologyHints() {}
+
+    /** An Event to record for the Service. */
+    record HintEvent(Type type, String reason, String message) {}
+
+    /** Returns whether topology aware routing is enabled, which allocates the endpoints to zones. */
+    static boolean areShared(Service service) {
+        Map<String, String> annotations =
+                Objects.requireNonNullElse(service.getMetadata().getAnnotations(), Map.of());
+        return MODES.stream()
+                .filter(annotations::containsKey)
+                .findFirst()
+                .map(annotations::get)
+                .filter("auto"::equalsIgnoreCase)
+                .isPresent();
+    }
+
+    /**
+     * Adds hints to the endpoints of one address family.
+     *
+     * @param had whether the Service had topology aware hints before
+     */
+    static Optional<HintEvent> add(
+            Service service, String family, List<Endpoint> endpoints, Supplier<ZoneCpuRatios> zones, boolean had) {
+        List<Endpoint> ready = endpoints.stream()
+                .filter(each -> Boolean.TRUE.equals(each.getConditions().getReady()))
+                .toList();
+        if (!areShared(service)) {
+            String wanted = Objects.requireNonNullElse(service.getSpec().getTrafficDistribution(), "");
+            ready.forEach(each -> each.setHints(near(each, wanted)));
+            return Optional.empty();
+        }
+        try {
+            List<String> allotted = zones.get()
+                    .allocate(ready.stream()
+                            .map(each -> Objects.requireNonNullElse(each.getZone(), ""))
+                            .toList());
+            for (int i = 0; i < ready.size(); i++) {
+                ready.get(i).setHints(hints(allotted.get(i), null));
+            }
+            return had
+                    ? Optional.empty()
+                    : news(Type.Normal, "TopologyAwareHintsEnabled", "Topology Aware Hints has been enabled", family);
+        } catch (ZoneCpuRatios.HintsDisabledException e) {
+            return news(Type.Warning, DISABLED, String.valueOf(e.getMessage()), family);
+        }
+    }
+
+    private static Optional<HintEvent> news(Type type, String reason, String message, String family) {
+        return Optional.of(new HintEvent(type, reason, message + ", addressType: " + family));
+    }
+
+    private static @Nullable EndpointHints near(Endpoint endpoint, String wanted) {
+        return switch (wanted) {
+            case "PreferClose", "PreferSameZone" -> hints(endpoint.getZone(), null);
+            case "PreferSameNode" -> hints(endpoint.getZone(), endpoint.getNodeName());
+            default -> null;
+        };
+    }
+
+    private static @Nullable EndpointHints hints(@Nullable String zone, @Nullable String node) {
+        if (zone == null && node == null) {
+            return null;
+        }
+        EndpointHintsBuilder hints = new EndpointHintsBuilder();
+        if (zone != null) {
+            hints.addNewForZone(zone);
+        }
+        if (node != null) {
+            hints.addNewForNode(node);
+        }
+        return hints.build();
+    }
+}

@@ -1,0 +1,148 @@
+package io.davit.controllers.endpoints;
+
+import io.davit.operator.runtime.match.PodRequests;
+import io.fabric8.kubernetes.api.model.Node;
+import io.fabric8.kubernetes.api.model.NodeCondition;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/**
+ * Each zone's share of the cluster's CPU, which determines its share of a Service's endpoints.
+ *
+ * @see <a href="https://kubernetes.io/docs/concepts/services-networking/topology-aware-routing/">Topology aware
+ *     routing</a>
+ */
+record ZoneCpuRatios(Map<String, Double> shares) {
+
+    static final String ZONE = "topology.kubernetes.io/zone";
+
+    /** The maximum expected overload of an endpoint. */
+    private static final double OVERLOAD = 0.2;
+
+    private static final List<String> CONTROL_PLANE =
+            List.of("node-role.kubernetes.io/control-plane", "node-role.kubernetes.io/master");
+
+    /** Thrown when endpoints cannot be allocated to zones, with kube-controller-manager's message. */
+    static final class HintsDisabledException extends Exception {
+
+        private static final long serialVersionUID = 1;
+
+        HintsDisabledException(String message) {
+            super(message);
+        }
+    }
+
+    /**
+     * A node's contribution to its zone.
+     *
+     * @param zone empty if the node has no zone label
+     * @param processors the node's CPU in millicores
+     */
+    record NodeCapacity(String zone, long processors) {
+
+        /** Returns a node's contribution; empty if the node is excluded. */
+        static Optional<NodeCapacity> of(Node node) {
+            Map<String, String> labels =
+                    Objects.requireNonNullElse(node.getMetadata().getLabels(), Map.of());
+            return !isReady(node) || CONTROL_PLANE.stream().anyMatch(labels::containsKey)
+                    ? Optional.empty()
+                    : Optional.of(new NodeCapacity(
+                            labels.getOrDefault(ZONE, ""),
+                            PodRequests.amounts(node.getStatus().getAllocatable())
+                                    .getOrDefault(PodRequests.CPU, 0L)));
+        }
+    }
+
+    /** Computes the shares. There are none if a node lacks its zone or CPU, or if all nodes are in one zone. */
+    static ZoneCpuRatios of(Collection<Node> nodes) {
+        List<NodeCapacity> supplies =
+                nodes.stream().flatMap(node -> NodeCapacity.of(node).stream()).toList();
+        Map<String, Double> shares = new TreeMap<>();
+        double all = supplies.stream().mapToLong(NodeCapacity::processors).sum();
+        supplies.forEach(each -> shares.merge(each.zone(), each.processors() / all, Double::sum));
+        boolean known = supplies.stream().noneMatch(each -> each.zone().isEmpty() || each.processors() == 0);
+        return new ZoneCpuRatios(known && shares.size() > 1 ? shares : Map.of());
+    }
+
+    private static boolean isReady(Node node) {
+        return node.getStatus() != null
+                && node.getStatus().getConditions().stream()
+                        .filter(each -> each.getType().equals("Ready"))
+                        .map(NodeCondition::getStatus)
+                        .anyMatch("True"::equals);
+    }
+
+    /**
+     * Allocates each endpoint to a zone: its own, except for the fewest that must move to balance the load.
+     *
+     * @param places the endpoints' zones; empty where unknown
+     */
+    List<String> allocate(List<String> places) throws HintsDisabledException {
+        Map<String, Double> wanted = wanted(places.size());
+        if (places.contains("")) {
+            throw new HintsDisabledException("One or more endpoints do not have a zone specified");
+        }
+        Map<String, Double> difference = new HashMap<>(wanted);
+        places.forEach(zone -> difference.computeIfPresent(zone, (any, left) -> left - 1));
+        Map<String, List<String>> moves = new HashMap<>();
+        while (true) {
+            Map.Entry<String, Double> giving = most(difference, Comparator.reverseOrder());
+            Map.Entry<String, Double> taking = most(difference, Comparator.naturalOrder());
+            double less = Math.min(-giving.getValue(), taking.getValue());
+            double more = Math.max(-giving.getValue(), taking.getValue());
+            if (less < 0.5 || more < 1) {
+                break;
+            }
+            moves.computeIfAbsent(giving.getKey(), any -> new ArrayList<>()).add(taking.getKey());
+            difference.merge(giving.getKey(), 1.0, Double::sum);
+            difference.merge(taking.getKey(), -1.0, Double::sum);
+        }
+        return places.stream()
+                .map(zone -> {
+                    List<String> others = moves.getOrDefault(zone, List.of());
+                    return others.isEmpty() ? zone : others.removeFirst();
+                })
+                .toList();
+    }
+
+    private static Map.Entry<String, Double> most(Map<String, Double> zones, Comparator<Double> order) {
+        return zones.entrySet().stream()
+                .max(Map.Entry.<String, Double>comparingByValue(order)
+                        .thenComparing(Map.Entry.comparingByKey(Comparator.reverseOrder())))
+                .map(Map.Entry::copyOf)
+                .orElseThrow();
+    }
+
+    /** Returns the desired number of endpoints per zone. */
+    private Map<String, Double> wanted(int endpoints) throws HintsDisabledException {
+        if (shares.isEmpty()) {
+            throw new HintsDisabledException(
+                    "Insufficient Node information: allocatable CPU or zone not specified on one or more nodes");
+        }
+        if (shares.size() > endpoints) {
+            throw new HintsDisabledException(
+                    "Insufficient number of endpoints (%d endpoints, %d zones)".formatted(endpoints, shares.size()));
+        }
+        Map<String, Double> wanted = new TreeMap<>();
+        int least = 0;
+        for (Map.Entry<String, Double> zone : shares.entrySet()) {
+            double fair = zone.getValue() * endpoints;
+            int minimum = (int) Math.ceil(fair / (1 + OVERLOAD));
+            wanted.put(zone.getKey(), Math.max(fair, minimum));
+            least += minimum;
+        }
+        if (least > endpoints) {
+            throw new HintsDisabledException(
+                    "Unable to allocate minimum required endpoints to each zone without exceeding overload threshold (%d endpoints, %d zones)"
+                            .formatted(endpoints, shares.size()));
+        }
+        return wanted;
+    }
+}

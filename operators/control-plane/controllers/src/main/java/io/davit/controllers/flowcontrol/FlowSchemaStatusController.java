@@ -1,0 +1,95 @@
+package io.davit.controllers.flowcontrol;
+
+import io.davit.operator.runtime.api.Kind;
+import io.davit.operator.runtime.controller.Cluster;
+import io.davit.operator.runtime.controller.Controller;
+import io.davit.operator.runtime.informer.InformerCache;
+import io.davit.operator.runtime.watch.Key;
+import io.fabric8.kubernetes.api.model.flowcontrol.v1.FlowSchema;
+import io.fabric8.kubernetes.api.model.flowcontrol.v1.FlowSchemaBuilder;
+import io.fabric8.kubernetes.api.model.flowcontrol.v1.FlowSchemaCondition;
+import io.fabric8.kubernetes.api.model.flowcontrol.v1.FlowSchemaConditionBuilder;
+import io.fabric8.kubernetes.api.model.flowcontrol.v1.PriorityLevelConfiguration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Sets the {@code Dangling} condition on FlowSchemas whose PriorityLevelConfiguration does not exist.
+ *
+ * @see <a href="https://kubernetes.io/docs/concepts/cluster-administration/flow-control/">API priority and fairness</a>
+ */
+public final class FlowSchemaStatusController implements Controller {
+
+    private static final String TYPE = "Dangling";
+
+    /** The field manager that kube-apiserver uses for this condition. */
+    private static final String MANAGER = "api-priority-and-fairness-config-consumer-v1";
+
+    @Override
+    public String name() {
+        return "flowschema-status-controller";
+    }
+
+    @Override
+    public Reconcile start(Cluster cluster) {
+        InformerCache<FlowSchema> schemas = cluster.watch(FlowSchema.class, Key::of);
+        InformerCache<PriorityLevelConfiguration> levels = cluster.watchAll(
+                PriorityLevelConfiguration.class,
+                level -> schemas.all().stream()
+                        .filter(schema ->
+                                levelOf(schema).equals(level.getMetadata().getName()))
+                        .map(Key::of)
+                        .toList());
+        return key -> {
+            schemas.get(key).ifPresent(schema -> {
+                String level = levelOf(schema);
+                boolean exists = levels.get(new Key(null, level)).isPresent();
+                FlowSchemaCondition wanted = condition(level, exists, cluster.now());
+                if (!isReported(schema, wanted)) {
+                    report(cluster, schema, wanted);
+                }
+            });
+            return Next.change();
+        };
+    }
+
+    private static String levelOf(FlowSchema schema) {
+        return schema.getSpec().getPriorityLevelConfiguration().getName();
+    }
+
+    private static FlowSchemaCondition condition(String level, boolean exists, Instant now) {
+        return new FlowSchemaConditionBuilder()
+                .withType(TYPE)
+                .withStatus(exists ? "False" : "True")
+                .withReason(exists ? "Found" : "NotFound")
+                .withMessage("This FlowSchema references the PriorityLevelConfiguration object named \"%s\" %s"
+                        .formatted(level, exists ? "and it exists" : "but there is no such object"))
+                .withLastTransitionTime(now.truncatedTo(ChronoUnit.SECONDS).toString())
+                .build();
+    }
+
+    private static boolean isReported(FlowSchema schema, FlowSchemaCondition wanted) {
+        List<FlowSchemaCondition> present =
+                schema.getStatus() == null ? List.of() : schema.getStatus().getConditions();
+        Optional<FlowSchemaCondition> same = new ArrayList<>(present)
+                .stream().filter(each -> each.getType().equals(TYPE)).findFirst();
+        return same.filter(each -> each.getStatus().equals(wanted.getStatus())
+                        && each.getMessage().equals(wanted.getMessage()))
+                .isPresent();
+    }
+
+    private static void report(Cluster cluster, FlowSchema schema, FlowSchemaCondition condition) {
+        FlowSchema status = new FlowSchemaBuilder()
+                .withNewMetadata()
+                .withName(schema.getMetadata().getName())
+                .endMetadata()
+                .withNewStatus()
+                .withConditions(condition)
+                .endStatus()
+                .build();
+        cluster.api().applyStatus(Kind.of(FlowSchema.class), cluster.api().tree(status), MANAGER);
+    }
+}

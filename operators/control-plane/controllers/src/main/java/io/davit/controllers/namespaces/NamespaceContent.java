@@ -1,0 +1,58 @@
+package io.davit.controllers.namespaces;
+
+import io.davit.operator.runtime.discovery.ServerResource;
+import io.fabric8.kubernetes.api.model.ObjectMeta;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** The remaining contents of one terminating namespace, according to the watches. */
+final class NamespaceContent {
+
+    private final Map<ServerResource, Map<String, ObjectMeta>> objects = new HashMap<>();
+    private final Instant end;
+    private Set<ServerResource> awaited = Set.of();
+    private Instant rest = Instant.MIN;
+
+    /**
+     * @param end when this view expires
+     */
+    NamespaceContent(Instant end) {
+        this.end = end;
+    }
+
+    Instant end() {
+        return end;
+    }
+
+    synchronized void put(ServerResource resource, ObjectMeta object) {
+        objects.computeIfAbsent(resource, any -> new HashMap<>()).put(object.getUid(), object);
+    }
+
+    synchronized void remove(ServerResource resource, ObjectMeta object) {
+        objects.computeIfPresent(resource, (any, present) -> {
+            present.remove(object.getUid());
+            return present.isEmpty() ? null : present;
+        });
+    }
+
+    synchronized Map<ServerResource, List<ObjectMeta>> present() {
+        Map<ServerResource, List<ObjectMeta>> present = new HashMap<>();
+        objects.forEach((resource, each) -> present.put(resource, new ArrayList<>(each.values())));
+        return present;
+    }
+
+    /** Suspends processing until these resources have no objects, or until the given time. */
+    synchronized void await(Set<ServerResource> resources, Instant until) {
+        awaited = Set.copyOf(resources);
+        rest = until;
+    }
+
+    /** Returns when to process the namespace next; see {@link NamespaceContentTracker#next}. */
+    synchronized Instant next() {
+        return awaited.stream().anyMatch(objects::containsKey) ? rest : Instant.MIN;
+    }
+}

@@ -1,0 +1,77 @@
+package io.davit.controllers.namespaces;
+
+import io.davit.controllers.resources.MetadataInformers;
+import io.davit.operator.runtime.controller.Cluster;
+import io.davit.operator.runtime.discovery.ServerResource;
+import io.davit.operator.runtime.watch.Key;
+import io.fabric8.kubernetes.api.model.ObjectMeta;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+
+/**
+ * Tracks the contents of terminating namespaces, and enqueues a namespace when they change. Other namespaces are not
+ * tracked.
+ */
+final class NamespaceContentTracker implements MetadataInformers.Listener {
+
+    /**
+     * After this time the contents are rebuilt from the watches, in case one of them ended without reporting a
+     * deletion.
+     */
+    static final Duration LONGEST = Duration.ofMinutes(1);
+
+    private final Cluster cluster;
+    private final Map<String, NamespaceContent> terminating = new ConcurrentHashMap<>();
+
+    NamespaceContentTracker(Cluster cluster) {
+        this.cluster = cluster;
+    }
+
+    /** Returns the contents of a namespace, and starts tracking them. */
+    NamespaceContent of(String namespace, MetadataInformers.Started started) {
+        NamespaceContent known = terminating.get(namespace);
+        if (known != null && cluster.now().isBefore(known.end())) {
+            return known;
+        }
+        NamespaceContent content = new NamespaceContent(cluster.now().plus(LONGEST));
+        synchronized (content) {
+            // Events wait until the contents are loaded, so that a concurrently deleted object is not added back.
+            terminating.put(namespace, content);
+            started.content(namespace)
+                    .forEach((resource, objects) -> objects.forEach(object -> content.put(resource, object)));
+        }
+        return content;
+    }
+
+    /** Returns when to process a namespace: a past time if there is work to do or the namespace is not tracked. */
+    Instant next(String namespace) {
+        NamespaceContent known = terminating.get(namespace);
+        return known == null ? Instant.MIN : known.next();
+    }
+
+    void forget(String namespace) {
+        terminating.remove(namespace);
+    }
+
+    @Override
+    public void present(ServerResource resource, ObjectMeta object) {
+        change(object, content -> content.put(resource, object));
+    }
+
+    @Override
+    public void gone(ServerResource resource, ObjectMeta object) {
+        change(object, content -> content.remove(resource, object));
+    }
+
+    private void change(ObjectMeta object, Consumer<NamespaceContent> change) {
+        String namespace = object.getNamespace();
+        NamespaceContent content = namespace == null ? null : terminating.get(namespace);
+        if (content != null) {
+            change.accept(content);
+            cluster.wake(new Key(null, namespace));
+        }
+    }
+}

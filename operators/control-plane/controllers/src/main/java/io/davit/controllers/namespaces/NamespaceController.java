@@ -1,0 +1,165 @@
+package io.davit.controllers.namespaces;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.davit.controllers.resources.MetadataClient;
+import io.davit.controllers.resources.MetadataInformers;
+import io.davit.operator.runtime.api.Kind;
+import io.davit.operator.runtime.controller.Cluster;
+import io.davit.operator.runtime.controller.Controller;
+import io.davit.operator.runtime.discovery.Discovery;
+import io.davit.operator.runtime.discovery.ServerResource;
+import io.davit.operator.runtime.informer.InformerCache;
+import io.davit.operator.runtime.watch.Key;
+import io.fabric8.kubernetes.api.model.Namespace;
+import io.fabric8.kubernetes.api.model.NamespaceBuilder;
+import io.fabric8.kubernetes.api.model.NamespaceCondition;
+import io.fabric8.kubernetes.api.model.ObjectMeta;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Deletes the contents of a terminating namespace, pods first, and then removes its {@code kubernetes} finalizer.
+ *
+ * <p>Progress is tracked with watches. Before the finalizer is removed, every resource is listed once more.
+ *
+ * @see <a href="https://kubernetes.io/docs/concepts/overview/working-with-objects/namespaces/">Namespaces</a>
+ */
+public final class NamespaceController implements Controller {
+
+    private static final String FINALIZER = "kubernetes";
+
+    /** The minimum interval between condition updates. */
+    private static final Duration SHORTEST_REST = Duration.ofMillis(500);
+
+    private final MetadataInformers objects;
+
+    public NamespaceController(MetadataInformers objects) {
+        this.objects = objects;
+    }
+
+    @Override
+    public String name() {
+        return "namespace-controller";
+    }
+
+    @Override
+    public Reconcile start(Cluster cluster) {
+        InformerCache<Namespace> namespaces = cluster.watch(Namespace.class, Key::of);
+        NamespaceContentTracker contents = new NamespaceContentTracker(cluster);
+        MetadataInformers.Started started = objects.in(cluster, contents);
+        return started.wrap(key -> {
+            Duration rest = Duration.between(cluster.now(), contents.next(key.name()));
+            if (rest.isPositive()) {
+                return Next.after(rest); // Every deleted object enqueues the namespace, and there may be thousands.
+            }
+            // The cache may be stale: the namespace may have been recreated with new contents.
+            Optional<Namespace> terminating = namespaces
+                    .get(key)
+                    .filter(NamespaceController::isToBeEmptied)
+                    .flatMap(known -> cluster.api().get(Kind.of(Namespace.class), null, key.name()))
+                    .filter(NamespaceController::isToBeEmptied);
+            if (terminating.isEmpty()) {
+                contents.forget(key.name());
+                return Next.change();
+            }
+            return new Ending(cluster, started, terminating.get(), contents.of(key.name(), started)).goOn();
+        });
+    }
+
+    private static boolean isToBeEmptied(Namespace namespace) {
+        return namespace.getMetadata().getDeletionTimestamp() != null
+                && namespace.getSpec().getFinalizers().contains(FINALIZER);
+    }
+
+    /** One sync of a terminating namespace. */
+    private static final class Ending {
+
+        private final Cluster cluster;
+        private final MetadataInformers.Started started;
+        private final Namespace namespace;
+        private final String name;
+        private final NamespaceContent content;
+        private final NamespacedResourcesDeleter deleter;
+
+        Ending(Cluster cluster, MetadataInformers.Started started, Namespace namespace, NamespaceContent content) {
+            this.cluster = cluster;
+            this.started = started;
+            this.namespace = namespace;
+            this.name = namespace.getMetadata().getName();
+            this.content = content;
+            this.deleter = new NamespacedResourcesDeleter(new MetadataClient(cluster.api()), name);
+        }
+
+        Next goOn() {
+            Map<ServerResource, List<ObjectMeta>> left = deleter.delete(content.present());
+            Map<String, String> undiscovered = started.undiscovered();
+            boolean known = !left.isEmpty();
+            if (!known) {
+                Discovery discovery = Discovery.read(cluster.api());
+                undiscovered = discovery.failed();
+                left = deleter.delete(deleter.read(discovery.resources().stream()
+                        .filter(resource -> resource.namespaced() && resource.can("delete", "list"))
+                        .toList()));
+            }
+            report(undiscovered, left);
+            if (!undiscovered.isEmpty() || !deleter.failed().isEmpty()) {
+                throw new IllegalStateException("not everything can be deleted: " + undiscovered + deleter.failed());
+            }
+            if (left.isEmpty()) {
+                letGo();
+                return Next.change();
+            }
+            content.await(left.keySet(), cluster.now().plus(SHORTEST_REST));
+            return Next.after(known ? NamespaceContentTracker.LONGEST : SHORTEST_REST);
+        }
+
+        private void report(Map<String, String> undiscovered, Map<ServerResource, List<ObjectMeta>> left) {
+            List<NamespaceCondition> before = namespace.getStatus() == null
+                    ? List.of()
+                    : namespace.getStatus().getConditions();
+            List<NamespaceCondition> now = DeletionConditions.of(
+                    before, undiscovered, deleter.failed(), new RemainingContent(left), cluster.now());
+            if (!now.equals(before)) {
+                Namespace reported = new NamespaceBuilder(namespace)
+                        .editOrNewStatus()
+                        .withConditions(now)
+                        .endStatus()
+                        .build();
+                reported.getMetadata().setResourceVersion(null);
+                put(reported, "status");
+            }
+        }
+
+        private void letGo() {
+            List<String> finalizers = new ArrayList<>(namespace.getSpec().getFinalizers());
+            finalizers.remove(FINALIZER);
+            Namespace free = new NamespaceBuilder(namespace)
+                    .editSpec()
+                    .withFinalizers(finalizers)
+                    .endSpec()
+                    .build();
+            free.getMetadata().setResourceVersion(null);
+            put(free, "finalize");
+        }
+
+        private void put(Namespace changed, String subresource) {
+            try {
+                cluster.api()
+                        .send(
+                                "PUT",
+                                "/api/v1/namespaces/" + name + "/" + subresource,
+                                "application/json",
+                                changed,
+                                JsonNode.class);
+            } catch (KubernetesClientException e) {
+                if (e.getCode() != 404) {
+                    throw e;
+                }
+            }
+        }
+    }
+}

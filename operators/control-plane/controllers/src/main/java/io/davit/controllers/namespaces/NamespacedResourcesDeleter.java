@@ -1,0 +1,104 @@
+package io.davit.controllers.namespaces;
+
+import io.davit.controllers.resources.MetadataClient;
+import io.davit.operator.runtime.discovery.ServerResource;
+import io.fabric8.kubernetes.api.model.DeleteOptions;
+import io.fabric8.kubernetes.api.model.ObjectMeta;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Gatherers;
+
+/** Deletes the contents of a namespace: first the pods and, once none remain, everything else. */
+final class NamespacedResourcesDeleter {
+
+    /**
+     * The number of resources that are listed concurrently. They are deleted one at a time, to limit the impact on
+     * other clients.
+     */
+    private static final int READS = 4;
+
+    private final MetadataClient metadata;
+    private final String namespace;
+    private final Map<String, String> failed = new ConcurrentSkipListMap<>();
+
+    NamespacedResourcesDeleter(MetadataClient metadata, String namespace) {
+        this.metadata = metadata;
+        this.namespace = namespace;
+    }
+
+    /** Returns the resources whose objects could not be listed or deleted, with the error. */
+    Map<String, String> failed() {
+        return failed;
+    }
+
+    /** Lists the namespace's current contents from the API server. */
+    Map<ServerResource, List<ObjectMeta>> read(Collection<ServerResource> resources) {
+        return each(resources, READS, resource -> metadata.list(resource, namespace));
+    }
+
+    /**
+     * Deletes the objects that are not already terminating.
+     *
+     * @return the remaining pods or, if there are none, all remaining objects
+     */
+    Map<ServerResource, List<ObjectMeta>> delete(Map<ServerResource, List<ObjectMeta>> content) {
+        Map<ServerResource, List<ObjectMeta>> pods = delete(content, NamespacedResourcesDeleter::arePods);
+        return pods.isEmpty() && failed.isEmpty() ? delete(content, resource -> !arePods(resource)) : pods;
+    }
+
+    static boolean arePods(ServerResource resource) {
+        return resource.groupResource().equals("pods.");
+    }
+
+    private Map<ServerResource, List<ObjectMeta>> delete(
+            Map<ServerResource, List<ObjectMeta>> content, Predicate<ServerResource> which) {
+        Set<ServerResource> resources = content.keySet();
+        return each(resources.stream().filter(which).toList(), 1, resource -> {
+            List<ObjectMeta> objects = content.getOrDefault(resource, List.of());
+            if (objects.stream().allMatch(object -> object.getDeletionTimestamp() != null)) {
+                return objects;
+            }
+            delete(resource, objects);
+            return metadata.list(resource, namespace);
+        });
+    }
+
+    private void delete(ServerResource resource, List<ObjectMeta> objects) {
+        if (resource.can("deletecollection")) {
+            metadata.deleteAll(resource, namespace);
+        } else {
+            DeleteOptions options = new DeleteOptions();
+            options.setPropagationPolicy("Background");
+            objects.forEach(object -> metadata.delete(resource, object, options));
+        }
+    }
+
+    /** Applies an action to each resource and returns the remaining objects, omitting resources that have none. */
+    private Map<ServerResource, List<ObjectMeta>> each(
+            Collection<ServerResource> resources, int atOnce, Function<ServerResource, List<ObjectMeta>> action) {
+        Map<ServerResource, List<ObjectMeta>> left = new HashMap<>();
+        resources.stream()
+                .gather(Gatherers.mapConcurrent(atOnce, resource -> Map.entry(resource, attempt(resource, action))))
+                .filter(each -> !each.getValue().isEmpty())
+                .forEach(each -> left.put(each.getKey(), each.getValue()));
+        return left;
+    }
+
+    private List<ObjectMeta> attempt(ServerResource resource, Function<ServerResource, List<ObjectMeta>> action) {
+        try {
+            return action.apply(resource);
+        } catch (KubernetesClientException e) {
+            if (e.getCode() != 404) { // The resource itself was removed concurrently.
+                failed.put(resource.groupResource(), String.valueOf(e.getMessage()));
+            }
+            return List.of();
+        }
+    }
+}

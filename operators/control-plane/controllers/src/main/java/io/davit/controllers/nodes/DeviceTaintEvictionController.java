@@ -1,0 +1,164 @@
+package io.davit.controllers.nodes;
+
+import io.davit.controllers.workloads.ControllerClient;
+import io.davit.controllers.workloads.PodStates;
+import io.davit.operator.runtime.controller.Cluster;
+import io.davit.operator.runtime.controller.Controller;
+import io.davit.operator.runtime.event.EventRecorder;
+import io.davit.operator.runtime.informer.InformerCache;
+import io.davit.operator.runtime.match.Taints;
+import io.davit.operator.runtime.watch.Key;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.Taint;
+import io.fabric8.kubernetes.api.model.Toleration;
+import io.fabric8.kubernetes.api.model.resource.v1.DeviceRequestAllocationResult;
+import io.fabric8.kubernetes.api.model.resource.v1.DeviceTaint;
+import io.fabric8.kubernetes.api.model.resource.v1.ResourceClaim;
+import io.fabric8.kubernetes.api.model.resource.v1.ResourceSlice;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Evicts the pods that use a device with a {@code NoExecute} taint that their ResourceClaim does not tolerate, or no longer.
+ *
+ * @see <a href="https://kubernetes.io/docs/concepts/scheduling-eviction/dynamic-resource-allocation/#device-taints-and-tolerations">Device
+ *     taints and tolerations</a>
+ */
+public final class DeviceTaintEvictionController implements Controller {
+
+    private static final String NAME = "device-taint-eviction-controller";
+    private static final String POOL = "driver and pool";
+    private static final PodDisruptor.Cause CAUSE = new PodDisruptor.Cause(
+            "DeletionByDeviceTaintManager", "Device Taint manager: deleting due to NoExecute taint");
+
+    @Override
+    public String name() {
+        return NAME;
+    }
+
+    @Override
+    public Reconcile start(Cluster cluster) {
+        InformerCache<ResourceClaim> claims = cluster.indexed(
+                ResourceClaim.class,
+                POOL,
+                claim -> devices(claim)
+                        .map(DeviceTaintEvictionController::pool)
+                        .distinct()
+                        .toList());
+        InformerCache<ResourceSlice> slices = cluster.indexed(ResourceSlice.class, POOL, slice -> List.of(pool(slice)));
+        cluster.watch(ResourceClaim.class, Key::of);
+        cluster.watchAll(
+                ResourceSlice.class,
+                slice -> claims.find(POOL, pool(slice)).stream().map(Key::of).toList());
+        // The scheduler reserves a claim before it binds the pod.
+        InformerCache<Pod> pods = cluster.watchAll(
+                Pod.class,
+                pod -> pod.getSpec().getResourceClaims().isEmpty()
+                        ? List.of()
+                        : claimNames(pod)
+                                .map(name -> new Key(pod.getMetadata().getNamespace(), name))
+                                .toList());
+        PodDisruptor podDisruptor = new PodDisruptor(cluster);
+        return ControllerClient.retrying(key -> {
+            Optional<ResourceClaim> claim = claims.get(key);
+            Optional<Duration> left = claim.stream()
+                    .flatMap(DeviceTaintEvictionController::devices)
+                    .flatMap(device ->
+                            taints(device, slices).flatMap(taint -> timeLeft(taint, device, cluster.now()).stream()))
+                    .min(Comparator.naturalOrder());
+            if (left.isEmpty() || left.get().isPositive()) {
+                return new Next(left);
+            }
+            for (Pod pod : consumers(claim.orElseThrow(), pods)) {
+                cluster.events()
+                        .record(
+                                pod,
+                                NAME,
+                                EventRecorder.Type.Normal,
+                                "DeviceTaintManagerEviction",
+                                "Marking for deletion");
+                podDisruptor.evict(pod, CAUSE);
+            }
+            return Next.change();
+        });
+    }
+
+    /** Returns empty if the taint is tolerated without a time limit. */
+    private static Optional<Duration> timeLeft(DeviceTaint taint, DeviceRequestAllocationResult device, Instant now) {
+        List<Toleration> tolerations = device.getTolerations().stream()
+                .map(each -> new Toleration(
+                        each.getEffect(),
+                        each.getKey(),
+                        each.getOperator(),
+                        each.getTolerationSeconds(),
+                        each.getValue()))
+                .toList();
+        Duration elapsed = taint.getTimeAdded() == null
+                ? Duration.ZERO
+                : Duration.between(Instant.parse(taint.getTimeAdded()), now);
+        return TaintEvictionController.tolerationTime(
+                        List.of(new Taint(taint.getEffect(), taint.getKey(), null, taint.getValue())), tolerations)
+                .map(tolerated -> tolerated.minus(elapsed));
+    }
+
+    /** Returns the device's {@code NoExecute} taints in the latest generation of its pool. */
+    private static Stream<DeviceTaint> taints(
+            DeviceRequestAllocationResult device, InformerCache<ResourceSlice> slices) {
+        List<ResourceSlice> pool = slices.find(POOL, pool(device));
+        long latest = pool.stream()
+                .mapToLong(DeviceTaintEvictionController::generation)
+                .max()
+                .orElse(0);
+        return pool.stream()
+                .filter(slice -> generation(slice) == latest)
+                .flatMap(slice -> slice.getSpec().getDevices().stream())
+                .filter(each -> each.getName().equals(device.getDevice()))
+                .flatMap(each -> each.getTaints().stream())
+                .filter(taint -> Taints.NO_EXECUTE.equals(taint.getEffect()));
+    }
+
+    private static List<Pod> consumers(ResourceClaim claim, InformerCache<Pod> pods) {
+        return claim.getStatus().getReservedFor().stream()
+                .flatMap(consumer -> pods
+                        .get(new Key(claim.getMetadata().getNamespace(), consumer.getName()))
+                        .filter(pod -> pod.getMetadata().getUid().equals(consumer.getUid()))
+                        .stream())
+                .filter(pod -> !PodReadinessMarker.nodes(pod).isEmpty()
+                        && !pod.isMarkedForDeletion()
+                        && !PodStates.hasEnded(pod))
+                .toList();
+    }
+
+    private static Stream<String> claimNames(Pod pod) {
+        return Stream.concat(
+                pod.getSpec().getResourceClaims().stream()
+                        .flatMap(each -> Stream.ofNullable(each.getResourceClaimName())),
+                Stream.ofNullable(pod.getStatus())
+                        .flatMap(status -> status.getResourceClaimStatuses().stream())
+                        .flatMap(each -> Stream.ofNullable(each.getResourceClaimName())));
+    }
+
+    private static Stream<DeviceRequestAllocationResult> devices(ResourceClaim claim) {
+        return Optional.ofNullable(claim.getStatus())
+                .map(status -> status.getAllocation())
+                .map(allocation -> allocation.getDevices())
+                .stream()
+                .flatMap(devices -> devices.getResults().stream());
+    }
+
+    private static long generation(ResourceSlice slice) {
+        return slice.getSpec().getPool().getGeneration();
+    }
+
+    private static String pool(ResourceSlice slice) {
+        return slice.getSpec().getDriver() + "/" + slice.getSpec().getPool().getName();
+    }
+
+    private static String pool(DeviceRequestAllocationResult device) {
+        return device.getDriver() + "/" + device.getPool();
+    }
+}

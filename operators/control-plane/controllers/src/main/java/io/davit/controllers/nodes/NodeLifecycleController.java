@@ -1,0 +1,131 @@
+package io.davit.controllers.nodes;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.davit.controllers.workloads.ControllerClient;
+import io.davit.operator.runtime.api.Kind;
+import io.davit.operator.runtime.controller.Cluster;
+import io.davit.operator.runtime.controller.Controller;
+import io.davit.operator.runtime.event.EventRecorder;
+import io.davit.operator.runtime.informer.InformerCache;
+import io.davit.operator.runtime.watch.Key;
+import io.fabric8.kubernetes.api.model.Node;
+import io.fabric8.kubernetes.api.model.NodeBuilder;
+import io.fabric8.kubernetes.api.model.Taint;
+import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
+
+/**
+ * Detects unreachable and unhealthy nodes, and taints them according to their conditions.
+ *
+ * @see <a href="https://kubernetes.io/docs/concepts/architecture/nodes/#node-controller">Node controller</a>
+ */
+public final class NodeLifecycleController implements Controller {
+
+    static final String SOURCE = "node-controller";
+    private static final String LEASES = "kube-node-lease";
+
+    private final EvictionRates rates;
+
+    public NodeLifecycleController(EvictionRates rates) {
+        this.rates = rates;
+    }
+
+    @Override
+    public String name() {
+        return "node-lifecycle-controller";
+    }
+
+    @Override
+    public Reconcile start(Cluster cluster) {
+        InformerCache<Node> nodes = cluster.watch(Node.class, Key::of);
+        InformerCache<Lease> leases = cluster.watch(
+                Lease.class,
+                lease -> LEASES.equals(lease.getMetadata().getNamespace())
+                        ? new Key(null, lease.getMetadata().getName())
+                        : null);
+        Set<Key> bad = ConcurrentHashMap.newKeySet();
+        cluster.watchAll(Node.class, any -> List.copyOf(bad)); // The number of nodes affects the decision for each.
+        PodReadinessMarker pods = new PodReadinessMarker(cluster);
+        NodeRegistrationEvents events = new NodeRegistrationEvents(cluster);
+        NodeHeartbeatMonitor monitor = new NodeHeartbeatMonitor(System::nanoTime);
+        ZoneEvictionLimiter limiter = new ZoneEvictionLimiter();
+        return ControllerClient.retrying(key -> {
+            Node node = nodes.get(key).orElse(null);
+            if (node == null) {
+                monitor.forget(key.name());
+                events.remove(key.name());
+                bad.remove(key);
+                return Next.change();
+            }
+            events.add(node);
+            Duration left = monitor.remainingGracePeriod(node, leases.get(new Key(LEASES, key.name())), cluster.now());
+            if (!left.isPositive() && !NodeHeartbeatMonitor.isSaid(node)) {
+                giveUp(cluster, node);
+                return Next.change();
+            }
+            boolean ready = ZoneHealth.isReady(node).orElse(true);
+            if (ready) {
+                bad.remove(key);
+            } else {
+                bad.add(key);
+            }
+            Optional<Duration> stay =
+                    ready ? Optional.empty() : stay(node, ZoneHealth.of(nodes.all()), limiter, cluster.now());
+            List<Taint> taints =
+                    NodeTaints.of(node, stay.filter(Duration::isZero).isPresent());
+            if (!taints.equals(node.getSpec().getTaints())) {
+                taint(cluster, node, taints);
+            }
+            pods.follow(node);
+            return Stream.concat(Stream.of(left), stay.stream())
+                    .filter(Duration::isPositive)
+                    .min(Comparator.naturalOrder())
+                    .map(Next::after)
+                    .orElse(Next.change());
+        });
+    }
+
+    /** Returns the time until the pods of a not-ready node are evicted; empty if only a change can trigger that. */
+    private Optional<Duration> stay(Node node, ZoneHealth zoneHealth, ZoneEvictionLimiter limiter, Instant now) {
+        if (zoneHealth.isTotal()) {
+            return Optional.empty();
+        }
+        if (NodeTaints.evictsPods(node)) {
+            return Optional.of(Duration.ZERO);
+        }
+        double rate = rates.in(zoneHealth.around(node));
+        return rate > 0
+                ? Optional.of(
+                        limiter.wait(ZoneHealth.zone(node), node.getMetadata().getName(), rate, now))
+                : Optional.empty();
+    }
+
+    private static void giveUp(Cluster cluster, Node node) {
+        new ControllerClient(cluster.api())
+                .replaceStatus(new NodeBuilder(node)
+                        .editOrNewStatus()
+                        .withConditions(NodeHeartbeatMonitor.conditions(node, cluster.now()))
+                        .endStatus()
+                        .build());
+        String message = "Node %s status is now: NodeNotReady"
+                .formatted(node.getMetadata().getName());
+        cluster.events().record(node, SOURCE, EventRecorder.Type.Normal, "NodeNotReady", message);
+    }
+
+    private static void taint(Cluster cluster, Node node, List<Taint> taints) {
+        ObjectNode patch = JsonNodeFactory.instance.objectNode();
+        patch.putObject("metadata").put("resourceVersion", node.getMetadata().getResourceVersion());
+        ArrayNode list = patch.putObject("spec").putArray("taints");
+        taints.forEach(taint -> list.add(cluster.api().valueTree(taint)));
+        cluster.api().merge(Kind.of(Node.class), node.getMetadata(), patch, "kube-controller-manager");
+    }
+}

@@ -1,0 +1,48 @@
+package io.davit.controllers.nodes;
+
+import io.davit.operator.runtime.controller.Cluster;
+import io.davit.operator.runtime.event.EventRecorder;
+import io.fabric8.kubernetes.api.model.Node;
+import io.fabric8.kubernetes.api.model.NodeBuilder;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+
+/** Records Events when nodes are registered and removed. */
+final class NodeRegistrationEvents {
+
+    private final Cluster cluster;
+
+    /** The known nodes by name, without their mutable fields. */
+    private final Map<String, Node> nodes = new ConcurrentHashMap<>();
+
+    NodeRegistrationEvents(Cluster cluster) {
+        this.cluster = cluster;
+    }
+
+    void add(Node node) {
+        String name = node.getMetadata().getName();
+        Node brief = new NodeBuilder()
+                .withNewMetadata()
+                .withName(name)
+                .withUid(node.getMetadata().getUid())
+                .endMetadata()
+                .build();
+        if (!brief.equals(nodes.put(name, brief))) {
+            say(brief, "RegisteredNode", "Registered Node");
+        }
+    }
+
+    void remove(String name) {
+        Node node = nodes.remove(name);
+        if (node != null) {
+            say(node, "RemovingNode", "Removing Node");
+        }
+    }
+
+    private void say(Node node, String reason, String what) {
+        String name = node.getMetadata().getName();
+        String preposition = reason.equals("RemovingNode") ? "from" : "in";
+        String message = "Node %s event: %s %s %s Controller".formatted(name, what, name, preposition);
+        cluster.events().record(node, NodeLifecycleController.SOURCE, EventRecorder.Type.Normal, reason, message);
+    }
+}

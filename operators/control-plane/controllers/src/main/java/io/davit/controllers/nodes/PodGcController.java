@@ -1,0 +1,191 @@
+package io.davit.controllers.nodes;
+
+import io.davit.controllers.workloads.ControllerClient;
+import io.davit.controllers.workloads.PodStates;
+import io.davit.operator.runtime.api.Kind;
+import io.davit.operator.runtime.controller.Cluster;
+import io.davit.operator.runtime.controller.Controller;
+import io.davit.operator.runtime.informer.InformerCache;
+import io.davit.operator.runtime.watch.Key;
+import io.fabric8.kubernetes.api.model.Node;
+import io.fabric8.kubernetes.api.model.Pod;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The pod garbage collector. It deletes pods on deleted or out-of-service nodes, unscheduled terminating pods, and the
+ * oldest terminated pods above a threshold.
+ *
+ * @see <a href="https://kubernetes.io/docs/concepts/workloads/pods/pod-lifecycle/#pod-garbage-collection">Garbage
+ *     collection of Pods</a>
+ */
+public final class PodGcController implements Controller {
+
+    /** The default of {@code --terminated-pod-gc-threshold}, the number of terminated pods to keep. */
+    public static final int USUAL_THRESHOLD = 12_500;
+
+    private static final Duration PATIENCE = Duration.ofSeconds(40);
+    private static final Duration PAUSE = Duration.ofSeconds(20);
+    private static final String ENDED = "ended";
+    private static final PodDisruptor.Cause ORPHANED =
+            new PodDisruptor.Cause("DeletionByPodGC", "PodGC: node no longer exists");
+
+    /** The single queue key for all terminated pods. */
+    private static final Key ALL_ENDED = new Key(null, ENDED);
+
+    private final int threshold;
+
+    /**
+     * @param threshold the number of terminated pods to keep; 0 for no limit
+     */
+    public PodGcController(int threshold) {
+        this.threshold = threshold;
+    }
+
+    @Override
+    public String name() {
+        return "pod-garbage-collector-controller";
+    }
+
+    @Override
+    public Reconcile start(Cluster cluster) {
+        Collector collector = new Collector(cluster);
+        return ControllerClient.retrying(key -> key.equals(ALL_ENDED) ? collector.thinOut() : collector.look(key));
+    }
+
+    /** The action to take on a pod. */
+    enum Action {
+        STAYS,
+
+        /** The pod's node does not exist, possibly only temporarily. */
+        ORPHANED,
+        GOES
+    }
+
+    /**
+     * @param node the pod's node; null if there is none
+     */
+    static Action fate(Pod pod, @Nullable Node node) {
+        boolean deleted = pod.getMetadata().getDeletionTimestamp() != null;
+        if (PodReadinessMarker.nodes(pod).isEmpty()) {
+            return deleted ? Action.GOES : Action.STAYS;
+        }
+        if (node == null) {
+            return Action.ORPHANED;
+        }
+        return deleted && NodeTaints.isOutOfService(node) ? Action.GOES : Action.STAYS;
+    }
+
+    /** Returns the terminated pods above the threshold: evicted ones first, then the oldest. */
+    static List<Pod> surplus(Collection<Pod> ended, int threshold) {
+        return ended.stream()
+                .sorted(Comparator.comparing(
+                                (Pod pod) -> !"Evicted".equals(pod.getStatus().getReason()))
+                        .thenComparing(pod -> pod.getMetadata().getCreationTimestamp())
+                        .thenComparing(pod -> pod.getMetadata().getName()))
+                .limit(Math.max(0, ended.size() - threshold))
+                .toList();
+    }
+
+    private final class Collector {
+
+        private final Cluster cluster;
+        private final PodDisruptor podDisruptor;
+        private final InformerCache<Node> nodes;
+        private final InformerCache<Pod> pods;
+
+        /** When each node was first found to be missing. */
+        private final Map<String, Instant> missing = new ConcurrentHashMap<>();
+
+        private Instant thinned = Instant.MIN;
+
+        Collector(Cluster cluster) {
+            this.cluster = cluster;
+            this.podDisruptor = new PodDisruptor(cluster);
+            this.nodes = cluster.watchAll(Node.class, node -> List.of());
+            cluster.indexed(Pod.class, ENDED, pod -> PodStates.hasEnded(pod) ? List.of(ENDED) : List.of());
+            this.pods = cluster.indexed(Pod.class, PodReadinessMarker.INDEX, PodReadinessMarker::nodes);
+            cluster.watchAll(Pod.class, this::concerned);
+            nodes.onChange(change -> {
+                Node node = change.object();
+                String name = node.getMetadata().getName();
+                if (change.after() != null) {
+                    missing.remove(name);
+                }
+                if (change.after() == null || NodeTaints.isOutOfService(node)) {
+                    pods.find(PodReadinessMarker.INDEX, name).forEach(pod -> cluster.wake(Key.of(pod)));
+                }
+            });
+        }
+
+        private Collection<Key> concerned(Pod pod) {
+            List<Key> keys = new ArrayList<>();
+            if (fate(pod, nodeOf(pod)) != Action.STAYS) {
+                keys.add(Key.of(pod));
+            }
+            if (threshold > 0 && PodStates.hasEnded(pod)) {
+                keys.add(ALL_ENDED);
+            }
+            return keys;
+        }
+
+        private @Nullable Node nodeOf(Pod pod) {
+            return PodReadinessMarker.nodes(pod).stream()
+                    .flatMap(name -> nodes.get(new Key(null, name)).stream())
+                    .findFirst()
+                    .orElse(null);
+        }
+
+        Next look(Key key) {
+            Optional<Pod> pod = pods.get(key);
+            return switch (pod.map(found -> fate(found, nodeOf(found))).orElse(Action.STAYS)) {
+                case STAYS -> Next.change();
+                case GOES -> end(pod.orElseThrow());
+                case ORPHANED -> orphaned(pod.orElseThrow());
+            };
+        }
+
+        /** Deletes a pod. For one that was never scheduled, its finalizers first get some time to be removed. */
+        private Next end(Pod pod) {
+            Instant end =
+                    Instant.parse(pod.getMetadata().getDeletionTimestamp()).plus(PAUSE);
+            if (PodReadinessMarker.nodes(pod).isEmpty() && end.isAfter(cluster.now())) {
+                return Next.after(Duration.between(cluster.now(), end));
+            }
+            podDisruptor.force(pod, null);
+            return Next.change();
+        }
+
+        private Next orphaned(Pod pod) {
+            String node = Objects.requireNonNull(pod.getSpec().getNodeName());
+            Instant end = missing.computeIfAbsent(node, any -> cluster.now()).plus(PATIENCE);
+            if (end.isAfter(cluster.now())) {
+                return Next.after(Duration.between(cluster.now(), end));
+            }
+            if (cluster.api().get(Kind.of(Node.class), null, node).isEmpty()) {
+                podDisruptor.force(pod, ORPHANED);
+            }
+            return Next.change();
+        }
+
+        /** Deletes excess terminated pods, periodically rather than on every termination. */
+        Next thinOut() {
+            Instant next = thinned.equals(Instant.MIN) ? thinned : thinned.plus(PAUSE);
+            if (next.isAfter(cluster.now())) {
+                return Next.after(Duration.between(cluster.now(), next));
+            }
+            thinned = cluster.now();
+            surplus(pods.find(ENDED, ENDED), threshold).forEach(pod -> podDisruptor.force(pod, null));
+            return Next.change();
+        }
+    }
+}

@@ -1,0 +1,68 @@
+package io.davit.controllers.nodes;
+
+import io.davit.controllers.workloads.ControllerClient;
+import io.davit.controllers.workloads.PodStates;
+import io.davit.operator.runtime.controller.Cluster;
+import io.davit.operator.runtime.event.EventRecorder;
+import io.davit.operator.runtime.informer.InformerCache;
+import io.fabric8.kubernetes.api.model.Node;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.PodBuilder;
+import io.fabric8.kubernetes.api.model.PodCondition;
+import io.fabric8.kubernetes.api.model.PodConditionBuilder;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+
+/** Marks the pods of a not-ready node as not ready, because its kubelet may be unable to. */
+final class PodReadinessMarker {
+
+    static final String INDEX = "node";
+
+    private final Cluster cluster;
+    private final ControllerClient controllerClient;
+    private final InformerCache<Pod> pods;
+
+    PodReadinessMarker(Cluster cluster) {
+        this.cluster = cluster;
+        this.controllerClient = new ControllerClient(cluster.api());
+        this.pods = cluster.indexed(Pod.class, INDEX, PodReadinessMarker::nodes);
+    }
+
+    /** Returns the node that a pod is bound to, if any. */
+    static List<String> nodes(Pod pod) {
+        String node = pod.getSpec().getNodeName();
+        return node == null || node.isEmpty() ? List.of() : List.of(node);
+    }
+
+    void follow(Node node) {
+        if (!ZoneHealth.isReady(node).orElse(true)) {
+            pods.find(INDEX, node.getMetadata().getName()).stream()
+                    .filter(pod -> PodStates.isReady(pod) && !PodStates.hasEnded(pod))
+                    .forEach(this::mark);
+        }
+    }
+
+    private void mark(Pod pod) {
+        String time = cluster.now().truncatedTo(ChronoUnit.SECONDS).toString();
+        List<PodCondition> conditions = pod.getStatus().getConditions().stream()
+                .map(each -> each.getType().equals("Ready")
+                        ? new PodConditionBuilder(each)
+                                .withStatus("False")
+                                .withLastTransitionTime(time)
+                                .build()
+                        : each)
+                .toList();
+        controllerClient.replaceStatus(new PodBuilder(pod)
+                .editStatus()
+                .withConditions(conditions)
+                .endStatus()
+                .build());
+        cluster.events()
+                .record(
+                        pod,
+                        NodeLifecycleController.SOURCE,
+                        EventRecorder.Type.Warning,
+                        "NodeNotReady",
+                        "Node is not ready");
+    }
+}

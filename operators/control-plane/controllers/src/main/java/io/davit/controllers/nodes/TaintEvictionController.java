@@ -1,0 +1,113 @@
+package io.davit.controllers.nodes;
+
+import io.davit.controllers.workloads.ControllerClient;
+import io.davit.controllers.workloads.PodStates;
+import io.davit.operator.runtime.controller.Cluster;
+import io.davit.operator.runtime.controller.Controller;
+import io.davit.operator.runtime.event.EventRecorder;
+import io.davit.operator.runtime.informer.InformerCache;
+import io.davit.operator.runtime.match.Taints;
+import io.davit.operator.runtime.watch.Key;
+import io.fabric8.kubernetes.api.model.Node;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.Taint;
+import io.fabric8.kubernetes.api.model.Toleration;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+
+/**
+ * Evicts pods from nodes with a {@code NoExecute} taint that they do not tolerate, or whose toleration has expired.
+ *
+ * @see <a
+ *     href="https://kubernetes.io/docs/concepts/scheduling-eviction/taint-and-toleration/#taint-based-evictions">Taint-based
+ *     evictions</a>
+ */
+public final class TaintEvictionController implements Controller {
+
+    private static final String NAME = "taint-eviction-controller";
+    private static final PodDisruptor.Cause CAUSE =
+            new PodDisruptor.Cause("DeletionByTaintManager", "Taint manager: deleting due to NoExecute taint");
+
+    @Override
+    public String name() {
+        return NAME;
+    }
+
+    @Override
+    public Reconcile start(Cluster cluster) {
+        Map<Key, Instant> since = new ConcurrentHashMap<>();
+        InformerCache<Pod> pods = cluster.indexed(Pod.class, PodReadinessMarker.INDEX, PodReadinessMarker::nodes);
+        InformerCache<Node> nodes = cluster.watchAll(
+                Node.class,
+                node -> taints(node).isEmpty()
+                        ? List.of()
+                        : pods.find(PodReadinessMarker.INDEX, node.getMetadata().getName()).stream()
+                                .map(Key::of)
+                                .toList());
+        cluster.watch(
+                Pod.class,
+                pod -> PodReadinessMarker.nodes(pod).stream()
+                                .flatMap(name -> nodes.get(new Key(null, name)).stream())
+                                .allMatch(node -> taints(node).isEmpty())
+                        ? null
+                        : Key.of(pod));
+        PodDisruptor podDisruptor = new PodDisruptor(cluster);
+        return ControllerClient.retrying(key -> {
+            Optional<Pod> pod = pods.get(key)
+                    .filter(each -> each.getMetadata().getDeletionTimestamp() == null && !PodStates.hasEnded(each));
+            List<Taint> taints = pod.stream()
+                    .flatMap(each -> PodReadinessMarker.nodes(each).stream())
+                    .flatMap(name -> nodes.get(new Key(null, name)).stream())
+                    .flatMap(node -> taints(node).stream())
+                    .toList();
+            Optional<Duration> patience = pod.isEmpty() || taints.isEmpty()
+                    ? Optional.empty()
+                    : tolerationTime(taints, pod.get().getSpec().getTolerations());
+            if (patience.isEmpty()) {
+                if (since.remove(key) != null && pod.isPresent()) {
+                    record(cluster, pod.get(), "Cancelling deletion of Pod " + key);
+                }
+                return Next.change();
+            }
+            Instant end = since.computeIfAbsent(key, any -> cluster.now()).plus(patience.get());
+            if (end.isAfter(cluster.now())) {
+                return Next.after(Duration.between(cluster.now(), end));
+            }
+            record(cluster, pod.get(), "Marking for deletion Pod " + key);
+            podDisruptor.evict(pod.get(), CAUSE);
+            since.remove(key);
+            return Next.change();
+        });
+    }
+
+    /** Returns how long the pod tolerates the taints; empty for indefinitely. */
+    static Optional<Duration> tolerationTime(List<Taint> taints, List<Toleration> tolerations) {
+        if (Taints.untolerated(taints, tolerations, List.of(Taints.NO_EXECUTE)).isPresent()) {
+            return Optional.of(Duration.ZERO);
+        }
+        return tolerations.stream()
+                .filter(toleration -> taints.stream().anyMatch(taint -> Taints.tolerates(toleration, taint)))
+                .map(Toleration::getTolerationSeconds)
+                .filter(Objects::nonNull)
+                .min(Comparator.naturalOrder())
+                .map(seconds -> Duration.ofSeconds(Math.max(0, seconds)));
+    }
+
+    private static List<Taint> taints(Node node) {
+        return node.getSpec() == null
+                ? List.of()
+                : node.getSpec().getTaints().stream()
+                        .filter(taint -> taint.getEffect().equals(Taints.NO_EXECUTE))
+                        .toList();
+    }
+
+    private static void record(Cluster cluster, Pod pod, String message) {
+        cluster.events().record(pod, NAME, EventRecorder.Type.Normal, "TaintManagerEviction", message);
+    }
+}

@@ -1,0 +1,112 @@
+package io.davit.controllers.nodes;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.davit.controllers.workloads.ControllerClient;
+import io.davit.operator.runtime.controller.Cluster;
+import io.davit.operator.runtime.controller.Controller;
+import io.davit.operator.runtime.informer.InformerCache;
+import io.davit.operator.runtime.watch.Key;
+import io.fabric8.kubernetes.api.model.Node;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+
+/** Annotates nodes with the TTL for their cached ConfigMaps and Secrets, which grows with the size of the cluster. */
+public final class TtlController implements Controller {
+
+    private static final String ANNOTATION = "node.alpha.kubernetes.io/ttl";
+
+    /** How long the node count must be stable before nodes are annotated. */
+    private static final Duration PAUSE = Duration.ofSeconds(5);
+
+    /**
+     * @param most the maximum number of nodes; above it the next step applies, until the count falls below that step's
+     *     minimum
+     */
+    private record Step(int least, int most, int seconds) {}
+
+    private static final List<Step> STEPS = List.of(
+            new Step(0, 100, 0),
+            new Step(90, 500, 15),
+            new Step(450, 1000, 30),
+            new Step(900, 2000, 60),
+            new Step(1800, Integer.MAX_VALUE, 300));
+
+    @Override
+    public String name() {
+        return "ttl-controller";
+    }
+
+    /** Returns the index of the step that applies to a node count, given the current step. */
+    static int next(int step, int nodes) {
+        int next = step;
+        while (nodes > STEPS.get(next).most()) {
+            next++;
+        }
+        while (nodes < STEPS.get(next).least()) {
+            next--;
+        }
+        return next;
+    }
+
+    static int seconds(int step) {
+        return STEPS.get(step).seconds();
+    }
+
+    @Override
+    public Reconcile start(Cluster cluster) {
+        InformerCache<Node> nodes = cluster.watch(Node.class, Key::of);
+        Size size = new Size(cluster, nodes);
+        ControllerClient controllerClient = new ControllerClient(cluster.api());
+        return ControllerClient.retrying(key -> {
+            Duration left = size.look();
+            if (left.isPositive()) {
+                return Next.after(left);
+            }
+            String wanted = Integer.toString(seconds(size.step));
+            nodes.get(key).filter(node -> !wanted.equals(ttl(node))).ifPresent(node -> {
+                ObjectNode metadata = JsonNodeFactory.instance.objectNode();
+                metadata.putObject("annotations").put(ANNOTATION, wanted);
+                controllerClient.patchMetadata(node, metadata);
+            });
+            return Next.change();
+        });
+    }
+
+    private static String ttl(Node node) {
+        return Objects.requireNonNullElse(node.getMetadata().getAnnotations(), Map.<String, String>of())
+                .getOrDefault(ANNOTATION, "");
+    }
+
+    /** Tracks the number of nodes and when it last changed. */
+    private static final class Size {
+
+        private final Cluster cluster;
+        private final InformerCache<Node> nodes;
+        private int count = -1;
+        private Instant since = Instant.EPOCH;
+        private volatile int step;
+
+        Size(Cluster cluster, InformerCache<Node> nodes) {
+            this.cluster = cluster;
+            this.nodes = nodes;
+        }
+
+        /** Returns the time until the node count is stable. If the TTL changes, all nodes are enqueued. */
+        synchronized Duration look() {
+            if (nodes.size() != count) {
+                count = nodes.size();
+                since = cluster.now();
+            }
+            Duration left = Duration.between(cluster.now(), since.plus(PAUSE));
+            if (!left.isPositive() && next(step, count) != step) {
+                step = next(step, count);
+                nodes.all().forEach(node -> cluster.wake(Key.of(node)));
+            }
+            return left;
+        }
+    }
+}

@@ -1,0 +1,74 @@
+package io.davit.controllers.nodes;
+
+import io.fabric8.kubernetes.api.model.Node;
+import io.fabric8.kubernetes.api.model.NodeCondition;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+
+/** The number of ready and not-ready nodes in each zone. */
+record ZoneHealth(Map<String, Zone> zones) {
+
+    private static final String REGION = "topology.kubernetes.io/region";
+    private static final String ZONE = "topology.kubernetes.io/zone";
+    private static final String UNCOUNTED = "node.kubernetes.io/exclude-disruption";
+
+    /**
+     * @param bad the number of nodes that are not ready
+     */
+    record Zone(int ready, int bad) {
+
+        int size() {
+            return ready + bad;
+        }
+
+        private Zone with(Zone more) {
+            return new Zone(ready + more.ready, bad + more.bad);
+        }
+    }
+
+    static ZoneHealth of(List<Node> nodes) {
+        Map<String, Zone> zones = new HashMap<>();
+        for (Node node : nodes) {
+            if (!labels(node).containsKey(UNCOUNTED)) {
+                isReady(node)
+                        .ifPresent(
+                                ready -> zones.merge(zone(node), ready ? new Zone(1, 0) : new Zone(0, 1), Zone::with));
+            }
+        }
+        return new ZoneHealth(zones);
+    }
+
+    /**
+     * Returns whether no node in any zone is ready. That suggests a network partition from the control plane, so no
+     * pods should be evicted.
+     */
+    boolean isTotal() {
+        return zones.values().stream().allMatch(zone -> zone.ready() == 0);
+    }
+
+    Zone around(Node node) {
+        return zones.getOrDefault(zone(node), new Zone(0, 0));
+    }
+
+    /** Returns whether the node is ready; empty if it has never reported that. */
+    static Optional<Boolean> isReady(Node node) {
+        return node.getStatus() == null
+                ? Optional.empty()
+                : node.getStatus().getConditions().stream()
+                        .filter(each -> each.getType().equals("Ready"))
+                        .map(NodeCondition::getStatus)
+                        .map("True"::equals)
+                        .findFirst();
+    }
+
+    static String zone(Node node) {
+        return labels(node).getOrDefault(REGION, "") + "/" + labels(node).getOrDefault(ZONE, "");
+    }
+
+    private static Map<String, String> labels(Node node) {
+        return Objects.requireNonNullElse(node.getMetadata().getLabels(), Map.of());
+    }
+}

@@ -1,0 +1,134 @@
+package io.davit.controllers.quotas;
+
+import io.davit.controllers.resources.MetadataInformers;
+import io.davit.model.json.Json;
+import io.davit.operator.runtime.controller.Cluster;
+import io.davit.operator.runtime.controller.Controller;
+import io.davit.operator.runtime.discovery.ServerResource;
+import io.davit.operator.runtime.informer.InformerCache;
+import io.davit.operator.runtime.watch.Key;
+import io.davit.quota.Quota;
+import io.davit.quota.ResourceList;
+import io.fabric8.kubernetes.api.model.ObjectMeta;
+import io.fabric8.kubernetes.api.model.Quantity;
+import io.fabric8.kubernetes.api.model.ResourceQuota;
+import io.fabric8.kubernetes.api.model.ResourceQuotaBuilder;
+import io.fabric8.kubernetes.api.model.ResourceQuotaStatus;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * Recalculates the usage of a namespace's ResourceQuotas when a quota changes, when a counted object may have been
+ * deleted, and every five minutes. In between, admission accounts for new objects.
+ *
+ * @see <a href="https://kubernetes.io/docs/concepts/policy/resource-quotas/">Resource quotas</a>
+ */
+public final class ResourceQuotaController implements Controller {
+
+    private static final Duration AGAIN = Duration.ofMinutes(5);
+    private static final Duration SHORTEST_REST = Duration.ofMillis(500);
+
+    /** Recalculation takes at most one part in this many of the elapsed time, regardless of churn. */
+    private static final int PART_OF_TIME = 10;
+
+    /** The resources whose objects can use less quota after an update. */
+    private static final Set<String> SHRINKING = Set.of("services.", "pods.");
+
+    private final MetadataInformers objects;
+
+    public ResourceQuotaController(MetadataInformers objects) {
+        this.objects = objects;
+    }
+
+    @Override
+    public String name() {
+        return "resourcequota-controller";
+    }
+
+    @Override
+    public Reconcile start(Cluster cluster) {
+        InformerCache<ResourceQuota> quotas = cluster.watch(
+                ResourceQuota.class, quota -> new Key(null, quota.getMetadata().getNamespace()));
+        Map<String, Instant> limited = new ConcurrentHashMap<>();
+        MetadataInformers.Started started = objects.in(cluster, new Waking(cluster, limited.keySet()));
+        return started.wrap(key -> {
+            String namespace = key.name();
+            List<ResourceQuota> present = quotas.all().stream()
+                    .filter(quota -> namespace.equals(quota.getMetadata().getNamespace()))
+                    .toList();
+            if (present.isEmpty()) {
+                limited.remove(namespace);
+                return Next.change();
+            }
+            Duration rest = Duration.between(cluster.now(), limited.computeIfAbsent(namespace, any -> cluster.now()));
+            if (rest.isPositive()) {
+                return Next.after(rest);
+            }
+            long begin = System.nanoTime();
+            boolean written = count(cluster, namespace, present, started.served());
+            Duration pause = Duration.ofNanos(System.nanoTime() - begin).multipliedBy(PART_OF_TIME);
+            limited.put(namespace, cluster.now().plus(pause.compareTo(SHORTEST_REST) < 0 ? SHORTEST_REST : pause));
+            return Next.after(written ? AGAIN : SHORTEST_REST);
+        });
+    }
+
+    /** Updates the usage. Returns false if a quota changed concurrently, so that it must be recalculated. */
+    private static boolean count(
+            Cluster cluster, String namespace, List<ResourceQuota> quotas, List<ServerResource> resources) {
+        List<Quota> wanted = quotas.stream()
+                .map(quota -> Quota.wanted(
+                        (ObjectNode) Json.parse(cluster.api().tree(quota).toString())))
+                .toList();
+        List<ResourceList> used = new UsageCalculator(cluster.api(), namespace).of(wanted, resources);
+        boolean written = true;
+        for (int i = 0; i < quotas.size(); i++) {
+            written &= report(cluster, quotas.get(i), used.get(i));
+        }
+        return written;
+    }
+
+    private static boolean report(Cluster cluster, ResourceQuota quota, ResourceList used) {
+        Map<String, Quantity> amounts = new TreeMap<>();
+        used.each((resource, amount) -> amounts.put(resource, Quantity.parse(amount.toString())));
+        ResourceQuotaStatus status = new ResourceQuotaStatus(quota.getSpec().getHard(), amounts);
+        if (status.equals(quota.getStatus())) {
+            return true;
+        }
+        try {
+            cluster.client()
+                    .resource(new ResourceQuotaBuilder(quota).withStatus(status).build())
+                    .updateStatus();
+            return true;
+        } catch (KubernetesClientException e) {
+            if (e.getCode() == 404 || e.getCode() == 409) {
+                return false;
+            }
+            throw e;
+        }
+    }
+
+    /** Enqueues a namespace that has quotas when its usage may have decreased. */
+    private record Waking(Cluster cluster, Set<String> limited) implements MetadataInformers.Listener {
+
+        @Override
+        public void present(ServerResource resource, ObjectMeta object) {
+            if (SHRINKING.contains(resource.groupResource())) {
+                gone(resource, object);
+            }
+        }
+
+        @Override
+        public void gone(ServerResource resource, ObjectMeta object) {
+            if (object.getNamespace() != null && limited.contains(object.getNamespace())) {
+                cluster.wake(new Key(null, object.getNamespace()));
+            }
+        }
+    }
+}

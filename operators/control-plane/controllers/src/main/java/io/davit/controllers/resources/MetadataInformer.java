@@ -1,0 +1,75 @@
+package io.davit.controllers.resources;
+
+import io.davit.operator.runtime.api.ApiClient;
+import io.davit.operator.runtime.discovery.ServerResource;
+import io.davit.operator.runtime.informer.ObjectChange;
+import io.davit.operator.runtime.informer.Reflector;
+import io.davit.operator.runtime.watch.Key;
+import io.fabric8.kubernetes.api.model.ObjectMeta;
+import io.fabric8.kubernetes.api.model.PartialObjectMetadata;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** An informer for one resource that caches only each object's identity, owners and deletion state. */
+final class MetadataInformer implements AutoCloseable {
+
+    private final Reflector<PartialObjectMetadata> objects;
+    private final Consumer<ObjectMeta> present;
+    private final Consumer<ObjectMeta> gone;
+
+    /**
+     * @param present receives each added or updated object
+     * @param gone receives each deleted object
+     */
+    MetadataInformer(ApiClient api, ServerResource resource, Consumer<ObjectMeta> present, Consumer<ObjectMeta> gone) {
+        this.present = present;
+        this.gone = gone;
+        this.objects = new Reflector<>(
+                api, resource.path(null), PartialObjectMetadata.class, ReducedMetadata::of, this::report);
+    }
+
+    /** Starts the watch. The result completes when all existing objects have been reported. */
+    CompletableFuture<Void> start() {
+        return objects.start();
+    }
+
+    /** Returns all cached objects. */
+    Stream<ObjectMeta> known() {
+        return objects.all().stream().map(PartialObjectMetadata::getMetadata);
+    }
+
+    List<ObjectMeta> knownIn(String namespace) {
+        return objects.all().stream()
+                .filter(object -> namespace.equals(ReducedMetadata.namespaceOf(object)))
+                .map(PartialObjectMetadata::getMetadata)
+                .toList();
+    }
+
+    Optional<ObjectMeta> known(@Nullable String namespace, String name) {
+        return Optional.ofNullable(objects.get(new Key(namespace, name))).map(PartialObjectMetadata::getMetadata);
+    }
+
+    @Override
+    public void close() {
+        objects.close();
+    }
+
+    private void report(ObjectChange<PartialObjectMetadata> change) {
+        ObjectMeta before = metadata(change.before());
+        ObjectMeta after = metadata(change.after());
+        if (before != null && (after == null || !before.getUid().equals(after.getUid()))) {
+            gone.accept(before);
+        }
+        if (after != null) {
+            present.accept(after);
+        }
+    }
+
+    private static @Nullable ObjectMeta metadata(@Nullable PartialObjectMetadata object) {
+        return object == null ? null : object.getMetadata();
+    }
+}

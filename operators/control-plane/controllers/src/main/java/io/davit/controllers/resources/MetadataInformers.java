@@ -1,0 +1,223 @@
+package io.davit.controllers.resources;
+
+import io.davit.operator.runtime.api.ApiClient;
+import io.davit.operator.runtime.controller.Cluster;
+import io.davit.operator.runtime.controller.Controller.Next;
+import io.davit.operator.runtime.controller.Controller.Reconcile;
+import io.davit.operator.runtime.discovery.Discovery;
+import io.davit.operator.runtime.discovery.ServerResource;
+import io.davit.operator.runtime.watch.Key;
+import io.fabric8.kubernetes.api.model.ObjectMeta;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Shared metadata-only informers for all resources of a cluster. */
+public final class MetadataInformers {
+
+    private static final Set<String> NOT_WATCHED = Set.of("events.", "events.events.k8s.io");
+    private static final String DEFINITIONS = "customresourcedefinitions.apiextensions.k8s.io";
+    private static final String NAMESPACES = "namespaces.";
+    private static final Key RESOURCES = new Key("", "resources");
+    private static final Duration AGAIN = Duration.ofMinutes(5);
+    private static final Duration SOON = Duration.ofSeconds(1);
+    private static final Duration SHORTLY = Duration.ofMillis(50);
+    private static final Duration PATIENCE = Duration.ofSeconds(10);
+
+    private final IdentityHashMap<KubernetesClient, Started> clusters = new IdentityHashMap<>();
+
+    /** Receives events for all objects, including those that already exist. */
+    public interface Listener {
+
+        /** Called when an object is added or updated. */
+        void present(ServerResource resource, ObjectMeta object);
+
+        void gone(ServerResource resource, ObjectMeta object);
+    }
+
+    /**
+     * Adds a listener before the watches start. The first controller to do so maintains the watches for all, so each
+     * must wrap its reconcile function with {@link Started#beside}.
+     */
+    public synchronized Started in(Cluster cluster, Listener listener) {
+        Started started = clusters.computeIfAbsent(cluster.commonClient(), client -> {
+            Started begun = new Started(cluster);
+            cluster.onStop(() -> stop(client, begun));
+            return begun;
+        });
+        started.listeners.add(listener);
+        return started;
+    }
+
+    private synchronized void stop(KubernetesClient client, Started started) {
+        clusters.remove(client);
+        started.stop();
+    }
+
+    /** The watches of one cluster. */
+    public static final class Started {
+
+        private final Cluster cluster;
+        private final ApiClient api;
+        private final List<Listener> listeners = new CopyOnWriteArrayList<>();
+        private final Map<ServerResource, MetadataInformer> watches = new ConcurrentHashMap<>();
+        private Set<String> defined = Set.of();
+        private volatile Discovery discovery = new Discovery(List.of(), Map.of());
+        private volatile boolean known;
+
+        /** Enqueues a discovery refresh in the controller that started the watches. */
+        private Started(Cluster cluster) {
+            this.cluster = cluster;
+            this.api = cluster.api().through(cluster.commonClient());
+            cluster.wake(RESOURCES);
+        }
+
+        /**
+         * Wraps a controller's reconcile function, so that it runs only once the caches have synced and the watches'
+         * own keys are handled too.
+         */
+        public Reconcile wrap(Reconcile own) {
+            return key -> {
+                if (key.equals(RESOURCES)) {
+                    return refresh();
+                }
+                return known ? own.reconcile(key) : Next.after(SHORTLY);
+            };
+        }
+
+        /** Refreshes discovery, and returns when to do so again even if no CRD changes. */
+        private synchronized Next refresh() {
+            discovery = Discovery.read(cluster.api());
+            List<ServerResource> wanted = discovery.deletable().stream()
+                    .filter(resource -> !NOT_WATCHED.contains(resource.groupResource()))
+                    .toList();
+            Set<String> before = defined;
+            defined = all(DEFINITIONS).map(ObjectMeta::getName).collect(Collectors.toSet());
+            watches.entrySet().removeIf(watch -> {
+                ServerResource resource = watch.getKey();
+                if (wanted.contains(resource)) {
+                    return false;
+                }
+                watch.getValue().close();
+                if (before.contains(resource.groupResource()) && !defined.contains(resource.groupResource())) {
+                    // Its objects were deleted with the CRD, and the watch may have ended before reporting that.
+                    watch.getValue().known().forEach(object -> gone(resource, object));
+                }
+                return true;
+            });
+            List<CompletableFuture<Void>> starting = new ArrayList<>();
+            for (ServerResource resource : wanted) {
+                if (!watches.containsKey(resource)) {
+                    MetadataInformer watch = watch(resource);
+                    watches.put(resource, watch);
+                    starting.add(watch.start());
+                }
+            }
+            // A watch that cannot list yet keeps retrying, without blocking the others any longer.
+            CompletableFuture.allOf(starting.toArray(CompletableFuture[]::new))
+                    .completeOnTimeout(null, PATIENCE.toMillis(), TimeUnit.MILLISECONDS)
+                    .join();
+            known = true;
+            return Next.after(discovery.failed().isEmpty() ? AGAIN : SOON);
+        }
+
+        /** Returns all resources as of the last discovery. */
+        public List<ServerResource> served() {
+            return discovery.resources();
+        }
+
+        /** Returns the groups that failed the last discovery, with the error. */
+        public Map<String, String> undiscovered() {
+            return discovery.failed();
+        }
+
+        /** Returns an object from the cache; also empty if its resource is not watched. */
+        public Optional<ObjectMeta> known(ServerResource resource, @Nullable String namespace, String name) {
+            return Optional.ofNullable(watches.get(resource)).flatMap(watch -> watch.known(namespace, name));
+        }
+
+        /** Returns when a namespace started terminating; empty if it is not terminating. */
+        public Optional<Instant> terminatingSince(@Nullable String namespace) {
+            return all(NAMESPACES)
+                    .filter(each -> each.getName().equals(namespace) && each.getDeletionTimestamp() != null)
+                    .map(each -> Instant.parse(each.getDeletionTimestamp()))
+                    .findFirst();
+        }
+
+        private Stream<ObjectMeta> all(String groupResource) {
+            return watches.entrySet().stream()
+                    .filter(watch -> watch.getKey().groupResource().equals(groupResource))
+                    .flatMap(watch -> watch.getValue().known());
+        }
+
+        /** Returns all cached objects in a namespace. */
+        public Map<ServerResource, List<ObjectMeta>> content(String namespace) {
+            Map<ServerResource, List<ObjectMeta>> content = new HashMap<>();
+            watches.forEach((resource, watch) -> {
+                List<ObjectMeta> objects = resource.namespaced() ? watch.knownIn(namespace) : List.of();
+                if (!objects.isEmpty()) {
+                    content.put(resource, objects);
+                }
+            });
+            return content;
+        }
+
+        /**
+         * Returns the resource of a kind in its preferred version; empty if the kind is not served in the given
+         * version.
+         */
+        public Optional<ServerResource> find(String apiVersion, String kind) {
+            Discovery now = discovery;
+            return now.allVersions().stream()
+                    .filter(named ->
+                            named.kind().equals(kind) && named.apiVersion().equals(apiVersion))
+                    .findFirst()
+                    .flatMap(named -> now.resources().stream()
+                            .filter(resource -> resource.groupResource().equals(named.groupResource()))
+                            .findFirst());
+        }
+
+        private MetadataInformer watch(ServerResource resource) {
+            return new MetadataInformer(
+                    api,
+                    resource,
+                    object -> {
+                        listeners.forEach(listener -> listener.present(resource, object));
+                        lookAgain(resource);
+                    },
+                    object -> {
+                        gone(resource, object);
+                        lookAgain(resource);
+                    });
+        }
+
+        private void gone(ServerResource resource, ObjectMeta object) {
+            listeners.forEach(listener -> listener.gone(resource, object));
+        }
+
+        /** Triggers a discovery refresh when a CRD changes. */
+        private void lookAgain(ServerResource changed) {
+            if (changed.groupResource().equals(DEFINITIONS)) {
+                cluster.wake(RESOURCES);
+            }
+        }
+
+        private synchronized void stop() {
+            watches.values().forEach(MetadataInformer::close);
+        }
+    }
+}

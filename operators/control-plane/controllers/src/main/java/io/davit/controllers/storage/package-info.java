@@ -1,5 +1,0 @@
-/** Binds PVCs to PVs. */
-@NullMarked
-package io.davit.controllers.storage;
-
-import org.jspecify.annotations.NullMarked;

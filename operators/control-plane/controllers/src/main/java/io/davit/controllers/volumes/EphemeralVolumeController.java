@@ -1,0 +1,67 @@
+package io.davit.controllers.volumes;
+
+import io.davit.controllers.workloads.ControllerClient;
+import io.davit.controllers.workloads.ControllerRefs;
+import io.davit.controllers.workloads.PodStates;
+import io.davit.operator.runtime.controller.Cluster;
+import io.davit.operator.runtime.controller.Controller;
+import io.davit.operator.runtime.informer.InformerCache;
+import io.davit.operator.runtime.watch.Key;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaimBuilder;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaimTemplate;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.Volume;
+
+/**
+ * Creates the PVCs of generic ephemeral volumes, owned by their pods.
+ *
+ * @see <a href="https://kubernetes.io/docs/concepts/storage/ephemeral-volumes/#generic-ephemeral-volumes">Generic
+ *     ephemeral volumes</a>
+ */
+public final class EphemeralVolumeController implements Controller {
+
+    @Override
+    public String name() {
+        return "ephemeral-volume-controller";
+    }
+
+    @Override
+    public Reconcile start(Cluster cluster) {
+        InformerCache<Pod> pods = cluster.watch(
+                Pod.class,
+                pod -> pod.getSpec().getVolumes().stream().anyMatch(volume -> volume.getEphemeral() != null)
+                        ? Key.of(pod)
+                        : null);
+        InformerCache<PersistentVolumeClaim> claims = cluster.watch(PersistentVolumeClaim.class, claim -> null);
+        ControllerClient controllerClient = new ControllerClient(cluster.api());
+        return ControllerClient.retrying(key -> {
+            pods.get(key)
+                    .filter(pod -> pod.getMetadata().getDeletionTimestamp() == null)
+                    .ifPresent(pod -> pod.getSpec().getVolumes().stream()
+                            .filter(volume -> volume.getEphemeral() != null)
+                            .map(volume -> claim(pod, volume))
+                            .filter(claim -> claims.get(Key.of(claim)).isEmpty())
+                            .forEach(controllerClient::create));
+            return Next.change();
+        });
+    }
+
+    private static PersistentVolumeClaim claim(Pod pod, Volume volume) {
+        PersistentVolumeClaimTemplate template = volume.getEphemeral().getVolumeClaimTemplate();
+        PersistentVolumeClaimBuilder claim = new PersistentVolumeClaimBuilder()
+                .withNewMetadata()
+                .withNamespace(pod.getMetadata().getNamespace())
+                .withName(PodStates.claim(pod, volume).orElseThrow())
+                .withOwnerReferences(ControllerRefs.reference(pod))
+                .endMetadata()
+                .withSpec(template.getSpec());
+        if (template.getMetadata() != null) {
+            claim.editMetadata()
+                    .withLabels(template.getMetadata().getLabels())
+                    .withAnnotations(template.getMetadata().getAnnotations())
+                    .endMetadata();
+        }
+        return claim.build();
+    }
+}

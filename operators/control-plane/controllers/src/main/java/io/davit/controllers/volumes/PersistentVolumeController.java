@@ -1,0 +1,343 @@
+package io.davit.controllers.volumes;
+
+import io.davit.controllers.workloads.ControllerClient;
+import io.davit.controllers.workloads.PodStates;
+import io.davit.operator.runtime.controller.Cluster;
+import io.davit.operator.runtime.controller.Controller;
+import io.davit.operator.runtime.event.EventRecorder;
+import io.davit.operator.runtime.informer.InformerCache;
+import io.davit.operator.runtime.watch.Key;
+import io.fabric8.kubernetes.api.model.ObjectReference;
+import io.fabric8.kubernetes.api.model.PersistentVolume;
+import io.fabric8.kubernetes.api.model.PersistentVolumeBuilder;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaimBuilder;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaimStatus;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaimStatusBuilder;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.storage.StorageClass;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Binds PVCs to PVs, and updates the status of both.
+ *
+ * @see <a href="https://kubernetes.io/docs/concepts/storage/persistent-volumes/">Persistent volumes</a>
+ */
+public final class PersistentVolumeController implements Controller {
+
+    private static final String NAME = "persistentvolume-binder-controller";
+    private static final String SOURCE = "persistentvolume-controller";
+    private static final String BOUND_BY_CONTROLLER = "pv.kubernetes.io/bound-by-controller";
+    private static final String COMPLETED = "pv.kubernetes.io/bind-completed";
+    private static final String PROVISIONER = "volume.kubernetes.io/storage-provisioner";
+    private static final String OLD_PROVISIONER = "volume.beta.kubernetes.io/storage-provisioner";
+    private static final String SELECTED_NODE = "volume.kubernetes.io/selected-node";
+    private static final String DEFAULT_CLASS = "storageclass.kubernetes.io/is-default-class";
+    private static final String YES = "yes";
+
+    /** The index of the pods that are waiting for a PVC. */
+    private static final String CLAIMS = "waits-for-claims";
+
+    @Override
+    public String name() {
+        return NAME;
+    }
+
+    @Override
+    public Reconcile start(Cluster cluster) {
+        Binder binder = new Binder(cluster);
+        return ControllerClient.retrying(key -> {
+            if (key.namespace() == null) {
+                binder.volumes.get(key).ifPresent(binder::report);
+            } else {
+                binder.claims.get(key).ifPresent(binder::serve);
+            }
+            return Next.change();
+        });
+    }
+
+    private static final class Binder {
+
+        private final Cluster cluster;
+        private final ControllerClient controllerClient;
+        private final InformerCache<PersistentVolumeClaim> claims;
+        private final InformerCache<PersistentVolume> volumes;
+        private final InformerCache<StorageClass> classes;
+        private final InformerCache<Pod> pods;
+
+        Binder(Cluster cluster) {
+            this.cluster = cluster;
+            this.controllerClient = new ControllerClient(cluster.api());
+            this.claims = cluster.watchAll(PersistentVolumeClaim.class, claim -> {
+                String volume = claim.getSpec().getVolumeName();
+                return VolumeMatcher.isEmpty(volume)
+                        ? List.of(Key.of(claim))
+                        : List.of(Key.of(claim), new Key(null, volume));
+            });
+            this.volumes = cluster.watch(PersistentVolume.class, Key::of);
+            cluster.watchAll(PersistentVolume.class, volume -> unbound());
+            this.classes = cluster.watchAll(StorageClass.class, any -> unbound());
+            this.pods = cluster.indexed(
+                    Pod.class, CLAIMS, pod -> waiting(pod).map(Key::toString).toList());
+            cluster.watchAll(Pod.class, pod -> waiting(pod).toList());
+        }
+
+        /** Returns the unbound PVCs, which a change to a PV or StorageClass may allow to bind. */
+        private List<Key> unbound() {
+            return claims.all().stream()
+                    .filter(claim -> !isBound(claim))
+                    .map(Key::of)
+                    .toList();
+        }
+
+        /** Returns the PVCs of an unscheduled pod. */
+        private static Stream<Key> waiting(Pod pod) {
+            return !VolumeMatcher.isEmpty(pod.getSpec().getNodeName())
+                    ? Stream.empty()
+                    : pod.getSpec().getVolumes().stream()
+                            .flatMap(volume -> PodStates.claim(pod, volume).stream())
+                            .map(name -> new Key(pod.getMetadata().getNamespace(), name));
+        }
+
+        private static boolean isBound(PersistentVolumeClaim claim) {
+            return claim.getStatus() != null && "Bound".equals(claim.getStatus().getPhase());
+        }
+
+        /** Returns whether the PVC has completed binding to the PV that it names. */
+        private static boolean isCompleted(PersistentVolumeClaim claim) {
+            return claim.getMetadata().getAnnotations() != null
+                    && claim.getMetadata().getAnnotations().containsKey(COMPLETED);
+        }
+
+        /** Updates the PV's phase: available, bound or released. */
+        private void report(PersistentVolume volume) {
+            ObjectReference reference = volume.getSpec().getClaimRef();
+            String phase = "Available";
+            if (reference != null && !VolumeMatcher.isEmpty(reference.getUid())) {
+                boolean present = claims.get(new Key(reference.getNamespace(), reference.getName()))
+                        .filter(claim -> VolumeMatcher.isFor(volume, claim))
+                        .isPresent();
+                phase = present ? "Bound" : "Released";
+            }
+            if (volume.getStatus() == null || !phase.equals(volume.getStatus().getPhase())) {
+                controllerClient.replaceStatus(new PersistentVolumeBuilder(volume)
+                        .editOrNewStatus()
+                        .withPhase(phase)
+                        .endStatus()
+                        .build());
+            }
+        }
+
+        private void serve(PersistentVolumeClaim claim) {
+            if (claim.getMetadata().getDeletionTimestamp() != null) {
+                return;
+            }
+            String name = claim.getSpec().getVolumeName();
+            Optional<PersistentVolume> volume =
+                    VolumeMatcher.isEmpty(name) ? volumeFor(claim) : volumes.get(new Key(null, name));
+            if (volume.isEmpty()) {
+                if (isBound(claim)) {
+                    lose(claim, "ClaimLost", "Bound claim has lost its PersistentVolume. Data on the volume is lost!");
+                } else if (VolumeMatcher.isEmpty(name)) {
+                    explain(claim);
+                }
+                return;
+            }
+            Optional<String> lack = VolumeMatcher.isFor(volume.get(), claim)
+                    ? Optional.empty()
+                    : VolumeMatcher.mismatch(claim, volume.get());
+            boolean isOfAnother =
+                    volume.get().getSpec().getClaimRef() != null && !VolumeMatcher.isFor(volume.get(), claim);
+            if (isOfAnother && isCompleted(claim)) {
+                lose(claim, "ClaimMisbound", "Two claims are bound to the same volume, this one is bound incorrectly");
+            } else if (isOfAnother) {
+                warn(claim, "FailedBinding", "volume \"%s\" already bound to a different claim.".formatted(name));
+            } else if (lack.isPresent()) {
+                warn(claim, "VolumeMismatch", "Cannot bind to requested volume \"%s\": %s".formatted(name, lack.get()));
+            } else {
+                bind(claim, volume.get());
+            }
+        }
+
+        /**
+         * Returns the PV to bind. Until a node is selected, a {@code WaitForFirstConsumer} PVC gets only a PV that is
+         * reserved for it.
+         */
+        private Optional<PersistentVolume> volumeFor(PersistentVolumeClaim claim) {
+            return waitsForNode(claim)
+                    ? VolumeMatcher.kept(claim, volumes.all())
+                    : VolumeMatcher.of(claim, volumes.all());
+        }
+
+        private boolean waitsForNode(PersistentVolumeClaim claim) {
+            Map<String, String> annotations = claim.getMetadata().getAnnotations();
+            return (annotations == null || !annotations.containsKey(SELECTED_NODE))
+                    && classOf(claim)
+                            .filter(each -> "WaitForFirstConsumer".equals(each.getVolumeBindingMode()))
+                            .isPresent();
+        }
+
+        private Optional<StorageClass> classOf(PersistentVolumeClaim claim) {
+            String name = claim.getSpec().getStorageClassName();
+            return VolumeMatcher.isEmpty(name) ? Optional.empty() : classes.get(new Key(null, name));
+        }
+
+        /** Binds both objects, in an order that is safe to interrupt at any point. */
+        private void bind(PersistentVolumeClaim claim, PersistentVolume volume) {
+            ObjectReference reference = volume.getSpec().getClaimRef();
+            PersistentVolume taken = volume;
+            if (reference == null || VolumeMatcher.isEmpty(reference.getUid())) {
+                PersistentVolumeBuilder change = new PersistentVolumeBuilder(volume)
+                        .editSpec()
+                        .withNewClaimRef()
+                        .withApiVersion("v1")
+                        .withKind("PersistentVolumeClaim")
+                        .withNamespace(claim.getMetadata().getNamespace())
+                        .withName(claim.getMetadata().getName())
+                        .withUid(claim.getMetadata().getUid())
+                        .withResourceVersion(claim.getMetadata().getResourceVersion())
+                        .endClaimRef()
+                        .endSpec();
+                taken = controllerClient.replace(
+                        reference != null
+                                ? change.build()
+                                : change.editMetadata()
+                                        .addToAnnotations(BOUND_BY_CONTROLLER, YES)
+                                        .endMetadata()
+                                        .build());
+            }
+            if (taken.getStatus() == null || !"Bound".equals(taken.getStatus().getPhase())) {
+                controllerClient.replaceStatus(new PersistentVolumeBuilder(taken)
+                        .editOrNewStatus()
+                        .withPhase("Bound")
+                        .endStatus()
+                        .build());
+            }
+            complete(claim, taken);
+        }
+
+        private void complete(PersistentVolumeClaim claim, PersistentVolume volume) {
+            boolean chosenHere = VolumeMatcher.isEmpty(claim.getSpec().getVolumeName());
+            PersistentVolumeClaimBuilder change = new PersistentVolumeClaimBuilder(claim)
+                    .editMetadata()
+                    .addToAnnotations(COMPLETED, YES)
+                    .endMetadata()
+                    .editSpec()
+                    .withVolumeName(volume.getMetadata().getName())
+                    .endSpec();
+            PersistentVolumeClaim wanted = chosenHere
+                    ? change.editMetadata()
+                            .addToAnnotations(BOUND_BY_CONTROLLER, YES)
+                            .endMetadata()
+                            .build()
+                    : change.build();
+            PersistentVolumeClaim bound = wanted.equals(claim) ? claim : controllerClient.replace(wanted);
+            PersistentVolumeClaimStatus status = new PersistentVolumeClaimStatusBuilder(bound.getStatus())
+                    .withPhase("Bound")
+                    .withAccessModes(volume.getSpec().getAccessModes())
+                    .withCapacity(volume.getSpec().getCapacity())
+                    .build();
+            if (!status.equals(bound.getStatus())) {
+                controllerClient.replaceStatus(new PersistentVolumeClaimBuilder(bound)
+                        .withStatus(status)
+                        .build());
+            }
+        }
+
+        private void lose(PersistentVolumeClaim claim, String reason, String message) {
+            if ("Lost".equals(claim.getStatus().getPhase())) {
+                return;
+            }
+            warn(claim, reason, message);
+            controllerClient.replaceStatus(new PersistentVolumeClaimBuilder(claim)
+                    .editStatus()
+                    .withPhase("Lost")
+                    .endStatus()
+                    .build());
+        }
+
+        /** Records what an unbound PVC is waiting for. */
+        private void explain(PersistentVolumeClaim claim) {
+            String name = claim.getSpec().getStorageClassName();
+            if (name == null) {
+                Optional<StorageClass> usual = classes.all().stream()
+                        .filter(PersistentVolumeController::isDefault)
+                        .max(Comparator.comparing(each -> each.getMetadata().getCreationTimestamp()));
+                if (usual.isPresent()) {
+                    controllerClient.replace(new PersistentVolumeClaimBuilder(claim)
+                            .editSpec()
+                            .withStorageClassName(usual.get().getMetadata().getName())
+                            .endSpec()
+                            .build());
+                    return;
+                }
+            }
+            Optional<StorageClass> storage = classOf(claim);
+            if (storage.isEmpty() && name != null && !name.isEmpty()) {
+                warn(claim, "ProvisioningFailed", "storageclass.storage.k8s.io \"%s\" not found".formatted(name));
+            } else if (storage.isEmpty()) {
+                say(
+                        claim,
+                        "FailedBinding",
+                        "no persistent volumes available for this claim and no storage class is set");
+            } else if (waitsForNode(claim)) {
+                sayWhoIsMissing(claim);
+            } else {
+                provision(claim, storage.get().getProvisioner());
+            }
+        }
+
+        private void sayWhoIsMissing(PersistentVolumeClaim claim) {
+            List<String> waiting = pods.find(CLAIMS, Key.of(claim).toString()).stream()
+                    .map(pod -> pod.getMetadata().getName())
+                    .sorted()
+                    .toList();
+            switch (waiting.size()) {
+                case 0 -> say(claim, "WaitForFirstConsumer", "waiting for first consumer to be created before binding");
+                case 1 ->
+                    say(claim, "WaitForPodScheduled", "waiting for pod " + waiting.getFirst() + " to be scheduled");
+                default ->
+                    say(
+                            claim,
+                            "WaitForPodScheduled",
+                            "waiting for pods " + String.join(",", waiting) + " to be scheduled");
+            }
+        }
+
+        private void provision(PersistentVolumeClaim claim, String provisioner) {
+            boolean asked = claim.getMetadata().getAnnotations() != null
+                    && provisioner.equals(claim.getMetadata().getAnnotations().get(PROVISIONER));
+            if (!asked) {
+                controllerClient.replace(new PersistentVolumeClaimBuilder(claim)
+                        .editMetadata()
+                        .addToAnnotations(PROVISIONER, provisioner)
+                        .addToAnnotations(OLD_PROVISIONER, provisioner)
+                        .endMetadata()
+                        .build());
+            }
+            say(
+                    claim,
+                    "ExternalProvisioning",
+                    "Waiting for a volume to be created either by the external provisioner '%s' or manually by the system administrator. If volume creation is delayed, please verify that the provisioner is running and correctly registered."
+                            .formatted(provisioner));
+        }
+
+        private void say(PersistentVolumeClaim claim, String reason, String message) {
+            cluster.events().record(claim, SOURCE, EventRecorder.Type.Normal, reason, message);
+        }
+
+        private void warn(PersistentVolumeClaim claim, String reason, String message) {
+            cluster.events().record(claim, SOURCE, EventRecorder.Type.Warning, reason, message);
+        }
+    }
+
+    /** Returns whether this is a default StorageClass. */
+    public static boolean isDefault(StorageClass each) {
+        return each.getMetadata().getAnnotations() != null
+                && "true".equals(each.getMetadata().getAnnotations().get(DEFAULT_CLASS));
+    }
+}

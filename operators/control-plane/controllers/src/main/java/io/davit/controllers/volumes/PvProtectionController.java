@@ -1,0 +1,37 @@
+package io.davit.controllers.volumes;
+
+import io.davit.controllers.workloads.ControllerClient;
+import io.davit.operator.runtime.controller.Cluster;
+import io.davit.operator.runtime.controller.Controller;
+import io.davit.operator.runtime.informer.InformerCache;
+import io.davit.operator.runtime.watch.Key;
+import io.fabric8.kubernetes.api.model.PersistentVolume;
+
+/** Removes the protection finalizer from a deleted PV once it is not bound. */
+public final class PvProtectionController implements Controller {
+
+    private static final String FINALIZER = "kubernetes.io/pv-protection";
+
+    @Override
+    public String name() {
+        return "persistentvolume-protection-controller";
+    }
+
+    @Override
+    public Reconcile start(Cluster cluster) {
+        InformerCache<PersistentVolume> volumes =
+                cluster.watch(PersistentVolume.class, volume -> isFree(volume) ? Key.of(volume) : null);
+        return ControllerClient.retrying(key -> {
+            volumes.get(key)
+                    .filter(PvProtectionController::isFree)
+                    .ifPresent(volume -> Finalizers.remove(cluster, volume, FINALIZER));
+            return Next.change();
+        });
+    }
+
+    private static boolean isFree(PersistentVolume volume) {
+        return Finalizers.blocks(volume, FINALIZER)
+                && (volume.getStatus() == null
+                        || !"Bound".equals(volume.getStatus().getPhase()));
+    }
+}

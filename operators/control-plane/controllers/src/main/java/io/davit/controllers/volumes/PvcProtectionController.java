@@ -1,0 +1,73 @@
+package io.davit.controllers.volumes;
+
+import io.davit.controllers.resources.MetadataInformers;
+import io.davit.controllers.workloads.ControllerClient;
+import io.davit.operator.runtime.controller.Cluster;
+import io.davit.operator.runtime.controller.Controller;
+import io.davit.operator.runtime.discovery.ServerResource;
+import io.davit.operator.runtime.informer.InformerCache;
+import io.davit.operator.runtime.watch.Key;
+import io.fabric8.kubernetes.api.model.ObjectMeta;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Removes the protection finalizer from a deleted PVC once no pod uses it.
+ *
+ * @see <a
+ *     href="https://kubernetes.io/docs/concepts/storage/persistent-volumes/#storage-object-in-use-protection">Storage
+ *     object in use protection</a>
+ */
+public final class PvcProtectionController implements Controller {
+
+    private static final String FINALIZER = "kubernetes.io/pvc-protection";
+    private static final String WAITING = "namespace of waiting claims";
+
+    private final MetadataInformers objects;
+
+    public PvcProtectionController(MetadataInformers objects) {
+        this.objects = objects;
+    }
+
+    @Override
+    public String name() {
+        return "persistentvolumeclaim-protection-controller";
+    }
+
+    @Override
+    public Reconcile start(Cluster cluster) {
+        InformerCache<PersistentVolumeClaim> claims = cluster.watch(
+                PersistentVolumeClaim.class, claim -> Finalizers.blocks(claim, FINALIZER) ? Key.of(claim) : null);
+        InformerCache<PersistentVolumeClaim> waiting = cluster.indexed(
+                PersistentVolumeClaim.class,
+                WAITING,
+                claim -> Finalizers.blocks(claim, FINALIZER)
+                        ? List.of(claim.getMetadata().getNamespace())
+                        : List.of());
+        MetadataInformers.Started started = objects.in(cluster, new MetadataInformers.Listener() {
+            @Override
+            public void present(ServerResource resource, ObjectMeta object) {
+                if (object.getDeletionTimestamp() != null) { // The pod may have shut down.
+                    gone(resource, object);
+                }
+            }
+
+            @Override
+            public void gone(ServerResource resource, ObjectMeta object) {
+                if (resource.groupResource().equals("pods.")) {
+                    waiting.find(WAITING, object.getNamespace()).forEach(claim -> cluster.wake(Key.of(claim)));
+                }
+            }
+        });
+        PvcsInUse used = new PvcsInUse(cluster);
+        return started.wrap(ControllerClient.retrying(key -> {
+            Optional<PersistentVolumeClaim> deleted =
+                    claims.get(key).filter(claim -> Finalizers.blocks(claim, FINALIZER));
+            if (deleted.isPresent() && !used.contain(key)) {
+                Finalizers.remove(cluster, deleted.get(), FINALIZER);
+            }
+            return Next.change();
+        }));
+    }
+}

@@ -1,0 +1,68 @@
+package io.davit.controllers.volumes;
+
+import io.davit.controllers.workloads.PodStates;
+import io.davit.operator.runtime.controller.Cluster;
+import io.davit.operator.runtime.watch.Key;
+import io.fabric8.kubernetes.api.model.ObjectMeta;
+import io.fabric8.kubernetes.api.model.Pod;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Finds the PVCs that pods use.
+ *
+ * <p>Pods are listed from the API server, because one may have just been created. The result is shared with the other
+ * PVCs of the namespace that were waiting for it, because many may be deleted at once.
+ */
+final class PvcsInUse {
+
+    private final Cluster cluster;
+    private String namespace = "";
+    private long asked = System.nanoTime();
+    private Set<String> claims = Set.of();
+
+    PvcsInUse(Cluster cluster) {
+        this.cluster = cluster;
+    }
+
+    boolean contain(Key claim) {
+        return in(Objects.requireNonNullElse(claim.namespace(), ""), System.nanoTime())
+                .contains(claim.name());
+    }
+
+    /** Returns the PVCs in use in a namespace, as of this {@link System#nanoTime()} or later. */
+    private synchronized Set<String> in(String wanted, long since) {
+        if (!wanted.equals(namespace) || asked - since < 0) {
+            long now = System.nanoTime();
+            claims = cluster.client().pods().inNamespace(wanted).list().getItems().stream()
+                    .filter(PvcsInUse::isScheduled)
+                    .flatMap(PvcsInUse::claims)
+                    .collect(Collectors.toSet());
+            namespace = wanted;
+            asked = now;
+        }
+        return claims;
+    }
+
+    private static boolean isScheduled(Pod pod) {
+        return !Objects.requireNonNullElse(pod.getSpec().getNodeName(), "").isEmpty();
+    }
+
+    /**
+     * Returns the PVCs that a pod protects. A pod in foreground deletion waits for the PVCs of its ephemeral volumes,
+     * so those must not wait for it.
+     */
+    private static Stream<String> claims(Pod pod) {
+        return pod.getSpec().getVolumes().stream()
+                .filter(volume -> volume.getEphemeral() == null || !isShutDown(pod))
+                .flatMap(volume -> PodStates.claim(pod, volume).stream());
+    }
+
+    /** Returns whether the pod is deleted and has no running containers, although a finalizer may still retain it. */
+    private static boolean isShutDown(Pod pod) {
+        ObjectMeta meta = pod.getMetadata();
+        return meta.getDeletionTimestamp() != null && Objects.equals(meta.getDeletionGracePeriodSeconds(), 0L);
+    }
+}

@@ -1,0 +1,71 @@
+package io.davit.controllers.volumes;
+
+import io.davit.controllers.workloads.ControllerClient;
+import io.davit.operator.runtime.controller.Cluster;
+import io.davit.operator.runtime.controller.Controller;
+import io.davit.operator.runtime.informer.InformerCache;
+import io.davit.operator.runtime.watch.Key;
+import io.fabric8.kubernetes.api.model.ModifyVolumeStatus;
+import io.fabric8.kubernetes.api.model.PersistentVolume;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaimStatus;
+import io.fabric8.kubernetes.api.model.storage.VolumeAttributesClass;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Removes the protection finalizer of a deleted VolumeAttributesClass once no PersistentVolume or PVC refers to it.
+ *
+ * @see <a href="https://kubernetes.io/docs/concepts/storage/volume-attributes-classes/">Volume Attributes Classes</a>
+ */
+public final class VacProtectionController implements Controller {
+
+    private static final String FINALIZER = "kubernetes.io/vac-protection";
+    private static final String INDEX = "VolumeAttributesClass";
+
+    @Override
+    public String name() {
+        return "volumeattributesclass-protection-controller";
+    }
+
+    @Override
+    public Reconcile start(Cluster cluster) {
+        InformerCache<VolumeAttributesClass> classes = cluster.watch(VolumeAttributesClass.class, Key::of);
+        InformerCache<PersistentVolume> volumes = cluster.indexed(PersistentVolume.class, INDEX, each -> classes(each));
+        InformerCache<PersistentVolumeClaim> claims =
+                cluster.indexed(PersistentVolumeClaim.class, INDEX, each -> classes(each));
+        cluster.watchAll(PersistentVolume.class, each -> keys(classes(each)));
+        cluster.watchAll(PersistentVolumeClaim.class, each -> keys(classes(each)));
+        return ControllerClient.retrying(key -> {
+            classes.get(key)
+                    .filter(found -> Finalizers.blocks(found, FINALIZER))
+                    .filter(found -> volumes.find(INDEX, key.name()).isEmpty()
+                            && claims.find(INDEX, key.name()).isEmpty())
+                    .ifPresent(found -> Finalizers.remove(cluster, found, FINALIZER));
+            return Next.change();
+        });
+    }
+
+    private static List<String> classes(PersistentVolume volume) {
+        return Stream.ofNullable(volume.getSpec().getVolumeAttributesClassName())
+                .toList();
+    }
+
+    /** Returns the requested class, the current one, and the target of a modification in progress. */
+    private static List<String> classes(PersistentVolumeClaim claim) {
+        Optional<PersistentVolumeClaimStatus> status = Optional.ofNullable(claim.getStatus());
+        return Stream.of(
+                        Optional.ofNullable(claim.getSpec().getVolumeAttributesClassName()),
+                        status.map(PersistentVolumeClaimStatus::getCurrentVolumeAttributesClassName),
+                        status.map(PersistentVolumeClaimStatus::getModifyVolumeStatus)
+                                .map(ModifyVolumeStatus::getTargetVolumeAttributesClassName))
+                .flatMap(Optional::stream)
+                .distinct()
+                .toList();
+    }
+
+    private static List<Key> keys(List<String> names) {
+        return names.stream().map(name -> new Key(null, name)).toList();
+    }
+}

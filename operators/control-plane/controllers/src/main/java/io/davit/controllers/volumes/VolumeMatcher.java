@@ -1,0 +1,93 @@
+package io.davit.controllers.volumes;
+
+import io.davit.operator.runtime.match.Selectors;
+import io.fabric8.kubernetes.api.model.ObjectReference;
+import io.fabric8.kubernetes.api.model.PersistentVolume;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
+import io.fabric8.kubernetes.api.model.Quantity;
+import java.math.BigDecimal;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Matches PVCs with PVs.
+ *
+ * @see <a href="https://kubernetes.io/docs/concepts/storage/persistent-volumes/#binding">Binding</a>
+ */
+final class VolumeMatcher {
+
+    private static final String STORAGE = "storage";
+
+    private VolumeMatcher() {}
+
+    /** Returns the PV that is reserved for the PVC, or else the smallest that matches. */
+    static Optional<PersistentVolume> of(PersistentVolumeClaim claim, Collection<PersistentVolume> volumes) {
+        return kept(claim, volumes)
+                .or(() -> volumes.stream()
+                        .filter(volume -> volume.getSpec().getClaimRef() == null
+                                && volume.getMetadata().getDeletionTimestamp() == null
+                                && mismatch(claim, volume).isEmpty())
+                        .min(Comparator.comparing((PersistentVolume volume) ->
+                                        size(volume.getSpec().getCapacity()))
+                                .thenComparing(volume -> volume.getMetadata().getName())));
+    }
+
+    /** Returns the PV whose {@code claimRef} refers to the PVC. */
+    static Optional<PersistentVolume> kept(PersistentVolumeClaim claim, Collection<PersistentVolume> volumes) {
+        return volumes.stream().filter(volume -> isFor(volume, claim)).findFirst();
+    }
+
+    /** Returns whether the PV's {@code claimRef} refers to the PVC. */
+    static boolean isFor(PersistentVolume volume, PersistentVolumeClaim claim) {
+        ObjectReference reference = volume.getSpec().getClaimRef();
+        return reference != null
+                && claim.getMetadata().getName().equals(reference.getName())
+                && claim.getMetadata().getNamespace().equals(reference.getNamespace())
+                && (isEmpty(reference.getUid())
+                        || reference.getUid().equals(claim.getMetadata().getUid()));
+    }
+
+    /** Returns why the PVC cannot bind to the PV; empty if it can. */
+    static Optional<String> mismatch(PersistentVolumeClaim claim, PersistentVolume volume) {
+        if (size(volume.getSpec().getCapacity())
+                        .compareTo(size(claim.getSpec().getResources().getRequests()))
+                < 0) {
+            return Optional.of("requested PV is too small");
+        }
+        if (!text(claim.getSpec().getStorageClassName())
+                .equals(text(volume.getSpec().getStorageClassName()))) {
+            return Optional.of("storageClassName does not match");
+        }
+        if (!mode(claim.getSpec().getVolumeMode()).equals(mode(volume.getSpec().getVolumeMode()))) {
+            return Optional.of("incompatible volumeMode");
+        }
+        if (!volume.getSpec().getAccessModes().containsAll(claim.getSpec().getAccessModes())) {
+            return Optional.of("incompatible accessMode");
+        }
+        boolean selected = claim.getSpec().getSelector() == null
+                || Selectors.match(
+                        claim.getSpec().getSelector(), volume.getMetadata().getLabels());
+        return selected ? Optional.empty() : Optional.of("selector does not match");
+    }
+
+    private static BigDecimal size(@Nullable Map<String, Quantity> amounts) {
+        Quantity size = amounts == null ? null : amounts.get(STORAGE);
+        return size == null ? BigDecimal.ZERO : size.getNumericalAmount();
+    }
+
+    private static String mode(@Nullable String mode) {
+        return isEmpty(mode) ? "Filesystem" : text(mode);
+    }
+
+    private static String text(@Nullable String text) {
+        return Objects.requireNonNullElse(text, "");
+    }
+
+    static boolean isEmpty(@Nullable String text) {
+        return text == null || text.isEmpty();
+    }
+}

@@ -1,0 +1,222 @@
+package io.davit.controllers.workloads;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.davit.operator.runtime.api.Kind;
+import io.davit.operator.runtime.controller.Cluster;
+import io.davit.operator.runtime.informer.InformerCache;
+import io.davit.operator.runtime.match.SelectorKeys;
+import io.davit.operator.runtime.match.Selectors;
+import io.davit.operator.runtime.watch.Key;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.LabelSelector;
+import io.fabric8.kubernetes.api.model.ObjectMeta;
+import io.fabric8.kubernetes.api.model.OwnerReference;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.function.BiPredicate;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The objects of one kind that are controlled by those of another, such as the pods of ReplicaSets, like Kubernetes'
+ * {@code ControllerRefManager}. A change to one enqueues its owner.
+ *
+ * @see <a
+ *     href="https://kubernetes.io/docs/concepts/workloads/controllers/replicaset/#non-template-pod-acquisitions">How
+ *     owners adopt and release</a>
+ */
+public final class ControlledObjects<O extends HasMetadata, T extends HasMetadata> {
+
+    private static final String CONTROLLER = "controller";
+    private static final String SELECTOR = "selector";
+    private static final String FREE = "free in ";
+
+    private final Cluster cluster;
+    private final ControllerClient controllerClient;
+    private final Kind<O> ownerKind;
+    private final InformerCache<O> owners;
+    private final InformerCache<T> objects;
+    private final Function<O, @Nullable LabelSelector> selector;
+    private final BiPredicate<O, T> fits;
+
+    public ControlledObjects(
+            Cluster cluster, Class<O> owner, Class<T> kind, Function<O, @Nullable LabelSelector> selector) {
+        this(cluster, owner, kind, selector, (any, object) -> true);
+    }
+
+    /**
+     * @param fits an additional condition for the objects that an owner's selector matches
+     */
+    public ControlledObjects(
+            Cluster cluster,
+            Class<O> owner,
+            Class<T> kind,
+            Function<O, @Nullable LabelSelector> selector,
+            BiPredicate<O, T> fits) {
+        this.cluster = cluster;
+        this.controllerClient = new ControllerClient(cluster.api());
+        this.ownerKind = Kind.of(owner);
+        this.selector = selector;
+        this.fits = fits;
+        this.owners = cluster.indexed(owner, SELECTOR, each -> List.of(selectorKey(each)));
+        this.objects = byController(cluster, kind);
+        cluster.watchAll(kind, this::concerned);
+    }
+
+    /** Returns the informer of a kind, indexed for {@link #controlled}. */
+    public static <T extends HasMetadata> InformerCache<T> byController(Cluster cluster, Class<T> kind) {
+        return cluster.indexed(
+                kind,
+                CONTROLLER,
+                each -> ControllerRefs.controllerOf(each)
+                        .map(reference -> List.of(reference.getUid()))
+                        .orElseGet(() -> SelectorKeys.ofObject(each).stream()
+                                .map(FREE::concat)
+                                .toList()));
+    }
+
+    /** Returns the objects that the owner with this UID controls. */
+    public static <T extends HasMetadata> List<T> controlled(InformerCache<T> objects, String uid) {
+        return objects.find(CONTROLLER, uid);
+    }
+
+    private String selectorKey(O owner) {
+        LabelSelector selecting = selector.apply(owner);
+        return SelectorKeys.ofSelector(
+                owner.getMetadata().getNamespace(), selecting == null ? null : selecting.getMatchLabels());
+    }
+
+    /**
+     * Returns the objects that the owner controls and selects. Matching orphans are adopted, and objects that no longer
+     * match are released.
+     */
+    public List<T> of(O owner) {
+        boolean stays = owner.getMetadata().getDeletionTimestamp() == null;
+        List<T> all = new ArrayList<>();
+        for (T each : controlled(objects, owner.getMetadata().getUid())) {
+            if (selects(owner, each)) {
+                all.add(each);
+            } else if (stays) {
+                release(owner, each);
+            }
+        }
+        if (stays) {
+            adopt(owner, all);
+        }
+        return all;
+    }
+
+    /** Records a created or updated object in the cache before the watch reports it, and requeues the owner. */
+    public T recordWrite(O owner, T object) {
+        objects.wrote(object);
+        cluster.wake(Key.of(owner));
+        return object;
+    }
+
+    /** Updates the owner's status, records it in the cache before the watch reports it, and requeues the owner. */
+    public O replaceStatus(O owner) {
+        O written = controllerClient.replaceStatus(owner);
+        owners.wrote(written);
+        cluster.wake(Key.of(written));
+        return written;
+    }
+
+    /** Deletes the object if its UID still matches, and requeues the owner. Returns false if it was already deleted. */
+    public boolean delete(O owner, T object) {
+        List<JsonNode> answers = new ArrayList<>(1);
+        objects.delete(
+                object, () -> controllerClient.request(object, "Background").ifPresent(answers::add));
+        answers.stream()
+                .filter(answer -> answer.at("/metadata/deletionTimestamp").isTextual())
+                .map(answer ->
+                        cluster.api().value(answer, objects.scope().kind().type()))
+                .forEach(marked -> objects.wrote(cluster.api().observed(marked, "")));
+        cluster.wake(Key.of(owner));
+        return !answers.isEmpty();
+    }
+
+    /** Returns whether the object is terminating or deleted. */
+    public boolean isDeleted(T object) {
+        ObjectMeta meta = object.getMetadata();
+        return meta.getDeletionTimestamp() != null
+                || objects.get(Key.of(object))
+                        .map(HasMetadata::getMetadata)
+                        .filter(now -> now.getUid().equals(meta.getUid()) && now.getDeletionTimestamp() == null)
+                        .isEmpty();
+    }
+
+    private void adopt(O owner, List<T> all) {
+        List<T> free = objects.find(CONTROLLER, FREE + selectorKey(owner)).stream()
+                .filter(each -> selects(owner, each) && !isDeleted(each))
+                .toList();
+        if (free.isEmpty() || !isStillThere(owner)) {
+            return;
+        }
+        for (T each : free) {
+            ArrayNode references = JsonNodeFactory.instance.arrayNode();
+            ControllerRefs.references(each)
+                    .forEach(reference -> references.add(cluster.api().valueTree(reference)));
+            references.add(cluster.api().valueTree(ControllerRefs.reference(owner)));
+            all.add(controllerClient.patchMetadata(each, owned(each, references)));
+        }
+    }
+
+    private void release(O owner, T object) {
+        ArrayNode references = JsonNodeFactory.instance.arrayNode();
+        ControllerRefs.references(object).stream()
+                .filter(reference ->
+                        !reference.getUid().equals(owner.getMetadata().getUid()))
+                .forEach(reference -> references.add(cluster.api().valueTree(reference)));
+        controllerClient.patchMetadata(object, owned(object, references));
+    }
+
+    private static ObjectNode owned(HasMetadata object, ArrayNode references) {
+        ObjectNode metadata = JsonNodeFactory.instance.objectNode();
+        metadata.put("resourceVersion", object.getMetadata().getResourceVersion());
+        metadata.set("ownerReferences", references);
+        return metadata;
+    }
+
+    /** Checks with the API server that the owner still exists, because a deleted owner must not adopt. */
+    private boolean isStillThere(O owner) {
+        return cluster.api()
+                .get(
+                        ownerKind,
+                        owner.getMetadata().getNamespace(),
+                        owner.getMetadata().getName())
+                .filter(live ->
+                        live.getMetadata().getUid().equals(owner.getMetadata().getUid())
+                                && live.getMetadata().getDeletionTimestamp() == null)
+                .isPresent();
+    }
+
+    private boolean selects(O owner, T object) {
+        return Selectors.match(selector.apply(owner), object.getMetadata().getLabels()) && fits.test(owner, object);
+    }
+
+    private Collection<Key> concerned(T object) {
+        String namespace = object.getMetadata().getNamespace();
+        return ControllerRefs.controllerOf(object)
+                .map(reference ->
+                        isOwnerKind(reference) ? List.of(new Key(namespace, reference.getName())) : List.<Key>of())
+                .orElseGet(() -> SelectorKeys.ofObject(object).stream()
+                        .flatMap(key -> owners.find(SELECTOR, key).stream())
+                        .filter(owner -> selects(owner, object))
+                        .map(Key::of)
+                        .toList());
+    }
+
+    private boolean isOwnerKind(OwnerReference reference) {
+        return reference.getKind().equals(ownerKind.name())
+                && group(reference.getApiVersion()).equals(group(ownerKind.apiVersion()));
+    }
+
+    private static String group(String apiVersion) {
+        int slash = apiVersion.indexOf('/');
+        return slash < 0 ? "" : apiVersion.substring(0, slash);
+    }
+}

@@ -1,0 +1,133 @@
+package io.davit.controllers.workloads;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.davit.operator.runtime.api.ApiClient;
+import io.davit.operator.runtime.api.Kind;
+import io.davit.operator.runtime.controller.Controller.Next;
+import io.davit.operator.runtime.controller.Controller.Reconcile;
+import io.fabric8.kubernetes.api.model.DeleteOptions;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.ObjectMeta;
+import io.fabric8.kubernetes.api.model.Preconditions;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.time.Duration;
+import java.util.Optional;
+
+/**
+ * Writes objects as kube-controller-manager. Updates use optimistic locking: on a conflict the server responds with
+ * 409, and {@link #retrying} requeues the key.
+ */
+public final class ControllerClient {
+
+    private static final String MANAGER = "kube-controller-manager";
+    private static final String QUERY = "?fieldManager=" + MANAGER;
+    private static final String JSON = "application/json";
+    private static final Duration SOON = Duration.ofMillis(50);
+
+    private final ApiClient api;
+
+    public ControllerClient(ApiClient api) {
+        this.api = api;
+    }
+
+    /**
+     * Wraps a reconcile function to requeue a key whose object was modified or deleted concurrently, and to ignore one
+     * whose namespace is terminating.
+     */
+    public static Reconcile retrying(Reconcile reconcile) {
+        return key -> {
+            try {
+                return reconcile.reconcile(key);
+            } catch (KubernetesClientException e) {
+                if (isNamespaceEnding(e)) {
+                    return Next.change();
+                }
+                if (e.getCode() == 409 || e.getCode() == 404) {
+                    return Next.after(SOON);
+                }
+                throw e;
+            }
+        };
+    }
+
+    /**
+     * Returns whether the error is {@code AlreadyExists}. Any other conflict is transient, and the create can be
+     * retried.
+     */
+    public static boolean isTaken(KubernetesClientException e) {
+        return e.getStatus() != null && "AlreadyExists".equals(e.getStatus().getReason());
+    }
+
+    /** Returns whether the request failed because the namespace is terminating. */
+    public static boolean isNamespaceEnding(KubernetesClientException e) {
+        return e.getStatus() != null
+                && e.getStatus().getDetails() != null
+                && e.getStatus().getDetails().getCauses().stream()
+                        .anyMatch(cause -> "NamespaceTerminating".equals(cause.getReason()));
+    }
+
+    public <T extends HasMetadata> T create(T object) {
+        Kind<T> kind = Kind.of(object);
+        String one = kind.path(object.getMetadata().getNamespace(), "-");
+        return send("POST", one.substring(0, one.length() - 2), object);
+    }
+
+    public <T extends HasMetadata> T replace(T object) {
+        return send("PUT", path(object), object);
+    }
+
+    /** Updates the status, together with the annotations. */
+    public <T extends HasMetadata> T replaceStatus(T object) {
+        return send("PUT", path(object) + "/status", object);
+    }
+
+    private <T extends HasMetadata> T send(String method, String path, T object) {
+        return api.observed(
+                api.send(method, path + QUERY, JSON, object, Kind.of(object).type()), MANAGER);
+    }
+
+    /** Patches the object's metadata if its UID still matches. */
+    public <T extends HasMetadata> T patchMetadata(T object, ObjectNode metadata) {
+        ObjectNode patch = JsonNodeFactory.instance.objectNode();
+        metadata.put("uid", object.getMetadata().getUid());
+        patch.set("metadata", metadata);
+        return api.merge(Kind.of(object), object.getMetadata(), patch, MANAGER);
+    }
+
+    /** Deletes the object if its UID still matches. Returns false if it was already deleted. */
+    public boolean delete(HasMetadata object) {
+        return delete(object, "Background");
+    }
+
+    /**
+     * @param propagation the propagation policy: {@code Background}, {@code Foreground} or {@code Orphan}
+     */
+    public boolean delete(HasMetadata object, String propagation) {
+        return request(object, propagation).isPresent();
+    }
+
+    /**
+     * Deletes the object and returns the response, which is the object while it is still terminating; empty if it was
+     * already deleted.
+     */
+    Optional<JsonNode> request(HasMetadata object, String propagation) {
+        DeleteOptions options = new DeleteOptions();
+        options.setPropagationPolicy(propagation);
+        options.setPreconditions(new Preconditions(null, object.getMetadata().getUid()));
+        try {
+            return Optional.of(api.send("DELETE", path(object), JSON, options, JsonNode.class));
+        } catch (KubernetesClientException e) {
+            if (api.isGone(object, e)) {
+                return Optional.empty();
+            }
+            throw e;
+        }
+    }
+
+    private static String path(HasMetadata object) {
+        ObjectMeta meta = object.getMetadata();
+        return Kind.of(object).path(meta.getNamespace(), meta.getName());
+    }
+}

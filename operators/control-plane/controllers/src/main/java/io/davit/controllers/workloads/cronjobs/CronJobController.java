@@ -1,0 +1,53 @@
+package io.davit.controllers.workloads.cronjobs;
+
+import io.davit.controllers.workloads.ControlledObjects;
+import io.davit.controllers.workloads.ControllerClient;
+import io.davit.controllers.workloads.ControllerRefs;
+import io.davit.operator.runtime.controller.Cluster;
+import io.davit.operator.runtime.controller.Controller;
+import io.davit.operator.runtime.informer.InformerCache;
+import io.davit.operator.runtime.watch.Key;
+import io.fabric8.kubernetes.api.model.batch.v1.CronJob;
+import io.fabric8.kubernetes.api.model.batch.v1.Job;
+
+/**
+ * Creates Jobs on a CronJob's schedule, and deletes those beyond its history limits.
+ *
+ * @see <a href="https://kubernetes.io/docs/concepts/workloads/controllers/cron-jobs/">CronJob</a>
+ */
+public final class CronJobController implements Controller {
+
+    static final String NAME = "cronjob-controller";
+
+    @Override
+    public String name() {
+        return NAME;
+    }
+
+    @Override
+    public Reconcile start(Cluster cluster) {
+        InformerCache<CronJob> crons = cluster.watch(CronJob.class, Key::of);
+        InformerCache<Job> jobs = ControlledObjects.byController(cluster, Job.class);
+        cluster.watch(
+                Job.class,
+                job -> ControllerRefs.controllerOf(job)
+                        .filter(owner -> owner.getKind().equals("CronJob"))
+                        .map(owner -> new Key(job.getMetadata().getNamespace(), owner.getName()))
+                        .orElse(null));
+        ScheduleChanges changes = new ScheduleChanges();
+        crons.onChange(change -> {
+            if (change.after() == null) {
+                changes.forget(change.object());
+            }
+        });
+        return ControllerClient.retrying(key -> crons.get(key)
+                .map(cron -> new CronJobSync(
+                                cluster,
+                                cron,
+                                ControlledObjects.controlled(
+                                        jobs, cron.getMetadata().getUid()),
+                                changes.lastChange(cron, cluster.now()))
+                        .take())
+                .orElse(Next.change()));
+    }
+}

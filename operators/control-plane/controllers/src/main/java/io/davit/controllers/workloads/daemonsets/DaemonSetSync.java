@@ -1,0 +1,310 @@
+package io.davit.controllers.workloads.daemonsets;
+
+import static io.davit.controllers.workloads.ReplicaCounts.orNull;
+import static io.davit.controllers.workloads.ReplicaCounts.orZero;
+
+import io.davit.controllers.workloads.ControlledObjects;
+import io.davit.controllers.workloads.PodControl;
+import io.davit.controllers.workloads.PodStates;
+import io.davit.controllers.workloads.ReplicaCounts;
+import io.davit.controllers.workloads.revisions.ControllerHistory;
+import io.davit.operator.runtime.api.Unreadable;
+import io.davit.operator.runtime.controller.Cluster;
+import io.davit.operator.runtime.controller.Controller.Next;
+import io.davit.operator.runtime.event.EventRecorder;
+import io.davit.operator.runtime.watch.Key;
+import io.fabric8.kubernetes.api.model.Node;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.apps.DaemonSet;
+import io.fabric8.kubernetes.api.model.apps.DaemonSetBuilder;
+import io.fabric8.kubernetes.api.model.apps.DaemonSetStatus;
+import io.fabric8.kubernetes.api.model.apps.DaemonSetStatusBuilder;
+import io.fabric8.kubernetes.api.model.apps.RollingUpdateDaemonSet;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** One sync of a DaemonSet, node by node. */
+final class DaemonSetSync {
+
+    private static final int MOST_AT_ONCE = 250;
+
+    private final Cluster cluster;
+    private final DaemonSet set;
+    private final ControlledObjects<DaemonSet, Pod> pods;
+    private final ControllerHistory<DaemonSet> history;
+    private final PodControl<DaemonSet> maker;
+    private final FailureBackoff backoff;
+    private final Instant now;
+    private final ControllerHistory.Revisions revisions;
+    private final Set<String> currentHashes;
+    private final List<Node> nodes;
+    private List<Place> places;
+    private final List<Pod> wanted = new ArrayList<>();
+    private final List<Pod> unwanted = new ArrayList<>();
+    private final List<Instant> delays = new ArrayList<>();
+
+    DaemonSetSync(
+            Cluster cluster,
+            DaemonSet set,
+            List<Node> nodes,
+            ControlledObjects<DaemonSet, Pod> pods,
+            ControllerHistory<DaemonSet> history,
+            PodControl<DaemonSet> maker,
+            FailureBackoff backoff) {
+        this.cluster = cluster;
+        this.set = set;
+        this.pods = pods;
+        this.history = history;
+        this.maker = maker;
+        this.backoff = backoff;
+        this.now = cluster.now();
+        this.revisions = history.of(set, orZero(status().getCollisionCount()));
+        this.currentHashes = history.currentHashes(set, revisions);
+        this.nodes = nodes;
+        this.places = places();
+    }
+
+    /**
+     * A node.
+     *
+     * @param present the pods of this DaemonSet on it, the oldest first, including those that are still terminating
+     * @param pods the same without the terminating ones
+     */
+    private record Place(String node, boolean selected, boolean mayStay, List<Pod> present, List<Pod> pods) {}
+
+    private List<Place> places() {
+        Map<String, List<Pod>> byNode = pods.of(set).stream()
+                .filter(pod -> !(pods.isDeleted(pod) && PodStates.hasEnded(pod)))
+                .sorted(Comparator.comparing((Pod pod) -> !PodStates.isScheduled(pod))
+                        .thenComparing(pod -> pod.getMetadata().getCreationTimestamp())
+                        .thenComparing(this::isUpdated)
+                        .thenComparing(pod -> pod.getMetadata().getName()))
+                .collect(Collectors.groupingBy(DaemonPod::node));
+        // The taints of an unreadable node may be missing, so its pods are neither created nor deleted.
+        return nodes.stream()
+                .filter(node -> Unreadable.of(node).isEmpty())
+                .map(node -> {
+                    String name = node.getMetadata().getName();
+                    List<Pod> present = byNode.getOrDefault(name, List.of());
+                    return new Place(
+                            name,
+                            DaemonPod.belongs(set, node),
+                            DaemonPod.mayStay(set, node),
+                            present,
+                            present.stream().filter(pod -> !pods.isDeleted(pod)).toList());
+                })
+                .toList();
+    }
+
+    private DaemonSetStatus status() {
+        return set.getStatus() == null ? new DaemonSetStatus() : set.getStatus();
+    }
+
+    Next take() {
+        places.forEach(this::keep);
+        unwanted.addAll(unschedulable());
+        if (wanted.isEmpty() && unwanted.isEmpty() && isRolling()) {
+            roll();
+        }
+        maker.delete(set, unwanted.stream().limit(MOST_AT_ONCE).toList());
+        maker.create(set, wanted.stream().limit(MOST_AT_ONCE).toList());
+        places = places();
+        report();
+        Stream<Instant> available = places.stream()
+                .flatMap(place -> place.pods().stream())
+                .flatMap(
+                        pod -> PodStates.availableFrom(pod, orZero(set.getSpec().getMinReadySeconds())).stream());
+        return Stream.concat(available, delays.stream())
+                .filter(time -> time.isAfter(now))
+                .min(Comparator.naturalOrder())
+                .map(time -> Next.after(Duration.between(now, time)))
+                .orElse(Next.change());
+    }
+
+    /** Pods that wait for a node that no longer exists. The pod garbage collector deletes only those that were bound to it. */
+    private List<Pod> unschedulable() {
+        Set<String> names =
+                nodes.stream().map(node -> node.getMetadata().getName()).collect(Collectors.toSet());
+        return pods.of(set).stream()
+                .filter(pod -> !PodStates.isScheduled(pod) && !pods.isDeleted(pod))
+                .filter(pod -> !DaemonPod.node(pod).isEmpty() && !names.contains(DaemonPod.node(pod)))
+                .toList();
+    }
+
+    private void keep(Place place) {
+        if (!place.selected() && !place.mayStay()) {
+            unwanted.addAll(place.pods());
+            return;
+        }
+        boolean delayed = false;
+        for (Pod pod : place.pods()) {
+            if (PodStates.hasEnded(pod)) {
+                delayed |= !deleteFinished(pod, place.node());
+            }
+        }
+        List<Pod> running =
+                place.pods().stream().filter(pod -> !PodStates.hasEnded(pod)).toList();
+        boolean surges = maxSurge(1) > 0;
+        // Without surge two pods never run on a node: the next is created when the last has terminated.
+        if (place.selected() && !delayed && (surges ? running : place.present()).isEmpty()) {
+            create(place);
+        }
+        if (!surges) {
+            running.stream().skip(1).forEach(unwanted::add);
+            return;
+        }
+        List<Pod> updated = running.stream().filter(this::isUpdated).toList();
+        List<Pod> old = running.stream().filter(pod -> !isUpdated(pod)).toList();
+        updated.stream().skip(1).forEach(unwanted::add);
+        old.stream().skip(1).forEach(unwanted::add);
+        if (!updated.isEmpty()
+                && !old.isEmpty()
+                && (!PodStates.isReady(old.getFirst()) || isAvailable(updated.getFirst()))) {
+            unwanted.add(old.getFirst());
+        }
+    }
+
+    /** Returns false if the pod stays until the backoff of its node ends. */
+    private boolean deleteFinished(Pod pod, String node) {
+        boolean failed = PodStates.phase(pod).equals("Failed");
+        Optional<Instant> delay = failed ? backoff.delay(set, node, now) : Optional.empty();
+        if (delay.isPresent()) {
+            delays.add(delay.get());
+            return false;
+        }
+        String message = "Found %s daemon pod %s on node %s, will try to %s it"
+                .formatted(failed ? "failed" : "succeeded", Key.of(pod), node, failed ? "kill" : "delete");
+        cluster.events()
+                .record(
+                        set,
+                        DaemonSetController.SOURCE,
+                        failed ? EventRecorder.Type.Warning : EventRecorder.Type.Normal,
+                        failed ? "FailedDaemonPod" : "SucceededDaemonPod",
+                        message);
+        unwanted.add(pod);
+        return true;
+    }
+
+    private void create(Place place) {
+        wanted.add(DaemonPod.build(set, place.node(), ControllerHistory.hash(revisions.update())));
+    }
+
+    private boolean isRolling() {
+        return !"OnDelete".equals(set.getSpec().getUpdateStrategy().getType());
+    }
+
+    private int maxSurge(int desired) {
+        RollingUpdateDaemonSet limits = set.getSpec().getUpdateStrategy().getRollingUpdate();
+        return limits == null || !isRolling() ? 0 : ReplicaCounts.share(limits.getMaxSurge(), desired, true);
+    }
+
+    private int maxUnavailable(int desired) {
+        RollingUpdateDaemonSet limits = set.getSpec().getUpdateStrategy().getRollingUpdate();
+        return Math.max(
+                Math.min(1, desired),
+                limits == null ? 1 : ReplicaCounts.share(limits.getMaxUnavailable(), desired, true));
+    }
+
+    private int desired() {
+        return (int) places.stream().filter(Place::selected).count();
+    }
+
+    /** Replaces the pods of older revisions. An unavailable one is replaced at once, the others within the strategy's limit. */
+    private void roll() {
+        List<Place> used = places.stream()
+                .filter(place -> place.selected() || !place.present().isEmpty())
+                .toList();
+        List<Place> outdated = used.stream()
+                .filter(place ->
+                        place.pods().size() == 1 && !isUpdated(place.pods().getFirst()))
+                .toList();
+        long available = used.stream()
+                .filter(place -> place.pods().stream().anyMatch(this::isAvailable))
+                .count();
+        int desired = desired();
+        if (maxSurge(desired) == 0) {
+            long budget = maxUnavailable(desired) - (used.size() - available);
+            for (Place place : outdated) {
+                if (!isAvailable(place.pods().getFirst()) || budget-- > 0) {
+                    unwanted.add(place.pods().getFirst());
+                }
+            }
+            return;
+        }
+        long budget = maxSurge(desired)
+                - used.stream().filter(place -> place.pods().size() > 1).count();
+        long surplus = available - desired;
+        for (Place place : outdated) {
+            Pod old = place.pods().getFirst();
+            if (place.selected() && (!isAvailable(old) || budget-- > 0)) {
+                create(place);
+            } else if (!place.selected() && isAvailable(old) && surplus-- > 0) {
+                unwanted.add(old);
+            }
+        }
+    }
+
+    private boolean isUpdated(Pod pod) {
+        return DaemonPod.isUpdated(set, pod, currentHashes);
+    }
+
+    private boolean isAvailable(Pod pod) {
+        return PodStates.availableFrom(pod, orZero(set.getSpec().getMinReadySeconds()))
+                .filter(time -> !time.isAfter(now))
+                .isPresent();
+    }
+
+    private void report() {
+        int desired = desired();
+        int available = count(this::isAvailable);
+        DaemonSetStatus status = new DaemonSetStatusBuilder(status())
+                .withObservedGeneration(set.getMetadata().getGeneration())
+                .withDesiredNumberScheduled(desired)
+                .withCurrentNumberScheduled(count(pod -> true))
+                .withNumberMisscheduled((int) places.stream()
+                        .filter(place -> !place.selected() && !place.present().isEmpty())
+                        .count())
+                .withNumberReady(count(PodStates::isReady))
+                .withUpdatedNumberScheduled(orNull(count(this::isUpdated)))
+                .withNumberAvailable(orNull(available))
+                .withNumberUnavailable(orNull(desired - available))
+                .withCollisionCount(orNull(revisions.collisions()))
+                .build();
+        if (!status.equals(set.getStatus())) {
+            pods.replaceStatus(new DaemonSetBuilder(set).withStatus(status).build());
+        }
+        cleanUpHistory();
+    }
+
+    /** Old revisions that still have pods are kept, and count toward the limit. */
+    private void cleanUpHistory() {
+        Set<String> hashes = places.stream()
+                .flatMap(place -> place.present().stream())
+                .map(DaemonPod::revision)
+                .collect(Collectors.toSet());
+        Set<String> used = revisions.all().stream()
+                .filter(each -> !each.equals(revisions.update()) && hashes.contains(ControllerHistory.hash(each)))
+                .map(each -> each.getMetadata().getName())
+                .collect(Collectors.toSet());
+        int limit = Objects.requireNonNullElse(set.getSpec().getRevisionHistoryLimit(), 10);
+        history.cleanUp(revisions, used, Math.max(0, limit - used.size()));
+    }
+
+    /** Counts the selected nodes by their oldest pod. During a surge, a node is therefore not updated until its old pod has terminated. */
+    private int count(Predicate<Pod> condition) {
+        return (int) places.stream()
+                .filter(place ->
+                        place.selected() && place.present().stream().limit(1).anyMatch(condition))
+                .count();
+    }
+}

@@ -1,0 +1,41 @@
+package io.davit.controllers.workloads.deployments;
+
+import io.davit.controllers.workloads.ControlledObjects;
+import io.davit.controllers.workloads.ControllerClient;
+import io.davit.operator.runtime.controller.Cluster;
+import io.davit.operator.runtime.controller.Controller;
+import io.davit.operator.runtime.informer.InformerCache;
+import io.davit.operator.runtime.watch.Key;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.apps.Deployment;
+import io.fabric8.kubernetes.api.model.apps.ReplicaSet;
+
+/**
+ * Rolls out and scales the ReplicaSets of Deployments.
+ *
+ * @see <a href="https://kubernetes.io/docs/concepts/workloads/controllers/deployment/">Deployments</a>
+ */
+public final class DeploymentController implements Controller {
+
+    static final String NAME = "deployment-controller";
+
+    @Override
+    public String name() {
+        return NAME;
+    }
+
+    @Override
+    public Reconcile start(Cluster cluster) {
+        InformerCache<Deployment> deployments = cluster.watch(Deployment.class, Key::of);
+        ControlledObjects<Deployment, ReplicaSet> sets = new ControlledObjects<>(
+                cluster,
+                Deployment.class,
+                ReplicaSet.class,
+                deployment -> deployment.getSpec().getSelector());
+        InformerCache<Pod> pods = ControlledObjects.byController(cluster, Pod.class);
+        return ControllerClient.retrying(key -> deployments
+                .get(key)
+                .map(deployment -> new DeploymentSync(cluster, deployment, sets, pods).take())
+                .orElse(Next.change()));
+    }
+}

@@ -1,0 +1,103 @@
+package io.davit.controllers.workloads.deployments;
+
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.apps.Deployment;
+import io.fabric8.kubernetes.api.model.apps.ReplicaSet;
+import java.util.Collection;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/** The annotations in which a Deployment and its ReplicaSets record revisions and replica counts. */
+final class RevisionAnnotations {
+
+    private static final String PREFIX = "deployment.kubernetes.io/";
+    static final String REVISION = PREFIX + "revision";
+    private static final String HISTORY = PREFIX + "revision-history";
+    private static final String DESIRED = PREFIX + "desired-replicas";
+    private static final String MOST = PREFIX + "max-replicas";
+    private static final Set<String> NOT_COPIED = Set.of(
+            REVISION,
+            HISTORY,
+            DESIRED,
+            MOST,
+            "kubectl.kubernetes.io/last-applied-configuration",
+            "deprecated.deployment.rollback.to");
+
+    private RevisionAnnotations() {}
+
+    static long of(HasMetadata object) {
+        return number(object, REVISION);
+    }
+
+    static long latest(Collection<ReplicaSet> sets) {
+        return sets.stream().mapToLong(RevisionAnnotations::of).max().orElse(0);
+    }
+
+    /** Returns the Deployment's desired replicas when the ReplicaSet was last scaled; -1 if unknown. */
+    static int desired(ReplicaSet set) {
+        return annotation(set, DESIRED) == null ? -1 : (int) number(set, DESIRED);
+    }
+
+    static int most(ReplicaSet set) {
+        return (int) number(set, MOST);
+    }
+
+    /** Returns the annotations for the ReplicaSet with the Deployment's current template. */
+    static Map<String, String> ofCurrent(
+            Deployment deployment, @Nullable ReplicaSet set, long revision, Rollout rollout) {
+        Map<String, String> annotations = set == null ? new TreeMap<>() : annotations(set);
+        annotations(deployment).forEach((name, value) -> {
+            if (!NOT_COPIED.contains(name)) {
+                annotations.put(name, value);
+            }
+        });
+        long before = set == null ? 0 : of(set);
+        if (before < revision) {
+            annotations.put(REVISION, Long.toString(revision));
+            if (before > 0) {
+                annotations.merge(HISTORY, Long.toString(before), (all, last) -> all + "," + last);
+            }
+        }
+        if (set == null) {
+            annotations.putAll(sizes(rollout));
+        }
+        return annotations;
+    }
+
+    static Map<String, String> sized(ReplicaSet set, Rollout rollout) {
+        Map<String, String> annotations = annotations(set);
+        annotations.putAll(sizes(rollout));
+        return annotations;
+    }
+
+    private static Map<String, String> sizes(Rollout rollout) {
+        return Map.of(
+                DESIRED,
+                Integer.toString(rollout.replicas()),
+                MOST,
+                Integer.toString(rollout.replicas() + rollout.surge()));
+    }
+
+    /** Returns a sorted copy of an object's annotations. */
+    static Map<String, String> annotations(HasMetadata object) {
+        return new TreeMap<>(Objects.requireNonNullElse(object.getMetadata().getAnnotations(), Map.of()));
+    }
+
+    private static long number(HasMetadata object, String name) {
+        try {
+            String text = annotation(object, name);
+            return text == null ? 0 : Long.parseLong(text);
+        } catch (NumberFormatException e) {
+            return 0;
+        }
+    }
+
+    private static @Nullable String annotation(HasMetadata object, String name) {
+        return object.getMetadata().getAnnotations() == null
+                ? null
+                : object.getMetadata().getAnnotations().get(name);
+    }
+}

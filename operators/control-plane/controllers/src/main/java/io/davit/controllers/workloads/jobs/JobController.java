@@ -1,0 +1,75 @@
+package io.davit.controllers.workloads.jobs;
+
+import io.davit.controllers.workloads.ControlledObjects;
+import io.davit.controllers.workloads.ControllerClient;
+import io.davit.controllers.workloads.ControllerRefs;
+import io.davit.controllers.workloads.PodControl;
+import io.davit.operator.runtime.controller.Cluster;
+import io.davit.operator.runtime.controller.Controller;
+import io.davit.operator.runtime.informer.InformerCache;
+import io.davit.operator.runtime.watch.Key;
+import io.fabric8.kubernetes.api.model.OwnerReference;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.batch.v1.Job;
+import java.util.Optional;
+
+/**
+ * Runs the pods of Jobs and tracks their completions and failures.
+ *
+ * @see <a href="https://kubernetes.io/docs/concepts/workloads/controllers/job/">Jobs</a>
+ */
+public final class JobController implements Controller {
+
+    static final String NAME = "job-controller";
+    /** Stands for the Job of pods that have no controller. It is not a valid name. */
+    private static final String NO_JOB = "-";
+
+    private static final String HELD = "held for a job";
+
+    @Override
+    public String name() {
+        return NAME;
+    }
+
+    @Override
+    public Reconcile start(Cluster cluster) {
+        InformerCache<Job> jobs = cluster.watch(Job.class, Key::of);
+        ControlledObjects<Job, Pod> pods = new ControlledObjects<>(
+                cluster, Job.class, Pod.class, job -> job.getSpec().getSelector());
+        InformerCache<Pod> held = cluster.indexed(
+                Pod.class, HELD, pod -> holder(pod).map(Key::toString).stream().toList());
+        cluster.watch(Pod.class, pod -> holder(pod).orElse(null));
+        TrackingFinalizers finalizers = new TrackingFinalizers(cluster, held);
+        PodControl<Job> maker = new PodControl<>(cluster, NAME, pods);
+        return ControllerClient.retrying(key -> {
+            Optional<Job> job = jobs.get(key);
+            held.find(HELD, key.toString()).stream()
+                    .filter(pod -> job.filter(owner -> ControllerRefs.controls(owner, pod))
+                            .isEmpty())
+                    .forEach(finalizers::letGo);
+            return job.filter(JobController::isOwn)
+                    .map(own -> new JobSync(cluster, own, pods, maker, finalizers).take())
+                    .orElse(Next.change());
+        });
+    }
+
+    /** The key under which the tracking finalizer of a pod is removed; empty if it has none, or if its controller is not a Job. */
+    private static Optional<Key> holder(Pod pod) {
+        if (!JobPods.isTracked(pod)) {
+            return Optional.empty();
+        }
+        String namespace = pod.getMetadata().getNamespace();
+        Optional<OwnerReference> controller = ControllerRefs.controllerOf(pod);
+        return controller.isEmpty()
+                ? Optional.of(new Key(namespace, NO_JOB))
+                : controller
+                        .filter(owner -> owner.getKind().equals("Job")
+                                && owner.getApiVersion().equals("batch/v1"))
+                        .map(owner -> new Key(namespace, owner.getName()));
+    }
+
+    private static boolean isOwn(Job job) {
+        String manager = job.getSpec().getManagedBy();
+        return manager == null || manager.equals("kubernetes.io/job-controller");
+    }
+}

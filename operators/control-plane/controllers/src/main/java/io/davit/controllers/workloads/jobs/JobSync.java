@@ -1,0 +1,380 @@
+package io.davit.controllers.workloads.jobs;
+
+import static io.davit.controllers.workloads.ReplicaCounts.orNull;
+import static io.davit.controllers.workloads.ReplicaCounts.orZero;
+
+import io.davit.controllers.workloads.ControlledObjects;
+import io.davit.controllers.workloads.PodControl;
+import io.davit.controllers.workloads.PodStates;
+import io.davit.operator.runtime.controller.Cluster;
+import io.davit.operator.runtime.controller.Controller.Next;
+import io.davit.operator.runtime.event.EventRecorder;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.batch.v1.Job;
+import io.fabric8.kubernetes.api.model.batch.v1.JobBuilder;
+import io.fabric8.kubernetes.api.model.batch.v1.JobCondition;
+import io.fabric8.kubernetes.api.model.batch.v1.JobConditionBuilder;
+import io.fabric8.kubernetes.api.model.batch.v1.JobSpec;
+import io.fabric8.kubernetes.api.model.batch.v1.JobStatus;
+import io.fabric8.kubernetes.api.model.batch.v1.JobStatusBuilder;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** One sync of a Job: counts the terminated pods, creates or deletes pods, and updates the status. */
+final class JobSync {
+
+    private static final int MOST_AT_ONCE = 500;
+    private static final String SUSPENDED = "Suspended";
+
+    private final Cluster cluster;
+    private final ControlledObjects<Job, Pod> pods;
+    private final PodControl<Job> maker;
+    private final TrackingFinalizers finalizers;
+    private final Instant now;
+    private final List<JobCondition> conditions;
+    private final TerminatedPodCounter counter;
+    private final boolean suspended;
+
+    private Job job;
+    private Optional<JobOutcome> end;
+
+    /** With {@code backoffLimitPerIndex}: the failed pod of each index that keeps its finalizer until a new pod carries on its failure count. */
+    private final Map<Integer, Pod> awaitingReplacement = new HashMap<>();
+
+    private Optional<Instant> next = Optional.empty();
+
+    JobSync(
+            Cluster cluster,
+            Job job,
+            ControlledObjects<Job, Pod> pods,
+            PodControl<Job> maker,
+            TrackingFinalizers finalizers) {
+        this.cluster = cluster;
+        this.job = job;
+        this.pods = pods;
+        this.maker = maker;
+        this.finalizers = finalizers;
+        this.now = cluster.now();
+        this.conditions = new ArrayList<>(status().getConditions());
+        this.counter = new TerminatedPodCounter(job, status());
+        this.suspended = Boolean.TRUE.equals(job.getSpec().getSuspend());
+        this.end = JobOutcome.recorded(job);
+    }
+
+    Next take() {
+        List<Pod> all = pods.of(job);
+        if (isFinished() || job.getMetadata().getDeletionTimestamp() != null) {
+            all.forEach(finalizers::letGo);
+            return Next.change();
+        }
+        List<Pod> active = active(all);
+        count(all, active);
+        if (end.filter(JobOutcome::success).isPresent()) {
+            dismiss(active);
+        } else if (end.isPresent()) {
+            maker.delete(job, active);
+        } else if (suspended) {
+            dismiss(active);
+        } else {
+            keepRunning(all, active);
+        }
+        report();
+        return Stream.concat(next.stream(), JobOutcome.deadline(job).filter(time -> end.isEmpty()).stream())
+                .min(Comparator.naturalOrder())
+                .map(time -> Next.after(Duration.between(now, time)))
+                .orElse(Next.change());
+    }
+
+    private JobStatus status() {
+        return job.getStatus() == null ? new JobStatus() : job.getStatus();
+    }
+
+    private boolean isFinished() {
+        return conditions.stream()
+                .anyMatch(each -> each.getStatus().equals("True")
+                        && (each.getType().equals("Complete") || each.getType().equals("Failed")));
+    }
+
+    /**
+     * Records finished pods and whether they end the Job, removes their finalizers, and counts them. In this order none is lost or counted twice.
+     */
+    private void count(List<Pod> all, List<Pod> active) {
+        List<Pod> held = all.stream().filter(finalizers::isHeld).toList();
+        counter.settle(uids(held));
+        List<Pod> over = held.stream()
+                .filter(pod -> end.isPresent()
+                        ? PodStates.hasEnded(pod) || pods.isDeleted(pod)
+                        : PodStates.hasEnded(pod) || isFailed(pod))
+                .limit(MOST_AT_ONCE)
+                .collect(Collectors.toCollection(ArrayList::new));
+        over.forEach(this::noteIndex);
+        if (end.isEmpty() && job.getSpec().getBackoffLimitPerIndex() != null) {
+            findAwaitingReplacement(held, active);
+            over.removeAll(awaitingReplacement.values());
+        }
+        over.stream()
+                .filter(pod -> !counter.isNoted(pod.getMetadata().getUid()))
+                .forEach(this::note);
+        if (end.isEmpty()) {
+            long uncounted = awaitingReplacement.values().stream()
+                    .filter(pod -> !PodFailureRules.evaluate(job, pod).isIgnored())
+                    .count();
+            end = JobOutcome.of(
+                    job, counter, all.stream().filter(this::isFailed).toList(), uncounted, active, now);
+            end.ifPresent(said -> conditions.add(condition(said.target(), "True", said.reason(), said.message())));
+        }
+        if (over.isEmpty()) {
+            return;
+        }
+        write(new JobStatusBuilder(counter.on(status()))
+                .withConditions(conditions)
+                .build());
+        over.forEach(finalizers::letGo);
+        Set<String> left = uids(held);
+        left.removeAll(uids(over));
+        counter.settle(left);
+    }
+
+    private void noteIndex(Pod pod) {
+        OptionalInt index = JobPods.isIndexed(job) ? JobPods.index(job, pod) : OptionalInt.empty();
+        if (index.isEmpty() || isSettled(index.getAsInt())) {
+            return;
+        }
+        Integer limit = job.getSpec().getBackoffLimitPerIndex();
+        if (PodStates.phase(pod).equals("Succeeded")) {
+            counter.completedIndexes().add(index.getAsInt());
+        } else if (limit != null && end.isEmpty()) {
+            PodFailureRules.Verdict verdict = PodFailureRules.evaluate(job, pod);
+            if (verdict.action().equals("FailIndex")
+                    || (!verdict.isIgnored() && JobPods.failuresBefore(pod) >= limit)) {
+                counter.failedIndexes().add(index.getAsInt());
+            }
+        }
+    }
+
+    private boolean isSettled(int index) {
+        return counter.completedIndexes().contains(index)
+                || counter.failedIndexes().contains(index);
+    }
+
+    private void findAwaitingReplacement(List<Pod> held, List<Pod> active) {
+        Set<Integer> running = indexes(active);
+        held.stream()
+                .filter(pod ->
+                        isFailed(pod) && !counter.isNoted(pod.getMetadata().getUid()))
+                .sorted(Comparator.comparingInt(JobPods::attempt))
+                .forEach(pod -> JobPods.index(job, pod).stream()
+                        .filter(index -> !isSettled(index) && !running.contains(index))
+                        .forEach(index -> awaitingReplacement.put(index, pod)));
+    }
+
+    private Set<Integer> indexes(List<Pod> some) {
+        return some.stream()
+                .flatMap(pod -> JobPods.index(job, pod).stream().boxed())
+                .collect(Collectors.toSet());
+    }
+
+    private void note(Pod pod) {
+        String uid = pod.getMetadata().getUid();
+        boolean indexed = JobPods.isIndexed(job);
+        if (PodStates.phase(pod).equals("Succeeded")) {
+            if (!indexed) {
+                counter.noteSuccess(uid);
+            }
+        } else if ((isFailed(pod) || end.filter(JobOutcome::success).isEmpty())
+                && (!indexed || JobPods.index(job, pod).isPresent())
+                && !PodFailureRules.evaluate(job, pod).isIgnored()) {
+            counter.noteFailure(uid);
+        }
+    }
+
+    /** A terminating pod counts as failed, unless the replacement policy waits for its final phase. */
+    private boolean isFailed(Pod pod) {
+        return PodStates.hasEnded(pod)
+                ? PodStates.phase(pod).equals("Failed")
+                : pods.isDeleted(pod) && !waitsForTermination();
+    }
+
+    private boolean waitsForTermination() {
+        return "Failed".equals(job.getSpec().getPodReplacementPolicy());
+    }
+
+    private List<Pod> active(List<Pod> all) {
+        return all.stream()
+                .filter(pod -> !PodStates.hasEnded(pod) && !pods.isDeleted(pod))
+                .toList();
+    }
+
+    private List<Pod> terminating(List<Pod> all) {
+        return all.stream()
+                .filter(pod -> !PodStates.hasEnded(pod) && pods.isDeleted(pod))
+                .toList();
+    }
+
+    /** Deletes excess pods. Their finalizers are removed first, so that they do not count as failed. */
+    private void dismiss(List<Pod> unwanted) {
+        unwanted.forEach(finalizers::letGo);
+        maker.delete(job, unwanted);
+    }
+
+    private void keepRunning(List<Pod> all, List<Pod> active) {
+        int wanted = wanted(active.size());
+        List<Pod> surplus = JobPods.surplus(job, active, wanted);
+        if (!surplus.isEmpty()) {
+            dismiss(surplus.stream().limit(MOST_AT_ONCE).toList());
+            return;
+        }
+        List<Pod> present = new ArrayList<>(active);
+        if (waitsForTermination()) {
+            present.addAll(terminating(all));
+        }
+        int missing = Math.min(wanted - present.size(), MOST_AT_ONCE);
+        if (missing > 0 && (job.getSpec().getBackoffLimitPerIndex() != null || isDue(JobPods.mayStart(all)))) {
+            maker.create(job, make(present, missing));
+        }
+    }
+
+    /** Whether a backoff is over. If not, the Job is requeued for its end. */
+    private boolean isDue(Instant time) {
+        if (time.isAfter(now) && next.filter(earlier -> earlier.isBefore(time)).isEmpty()) {
+            next = Optional.of(time);
+        }
+        return !time.isAfter(now);
+    }
+
+    /** Returns the desired number of active pods. */
+    private int wanted(int active) {
+        JobSpec spec = job.getSpec();
+        int parallelism = orZero(spec.getParallelism());
+        if (spec.getCompletions() == null) {
+            return counter.succeeded() > 0 ? active : parallelism;
+        }
+        return Math.min(parallelism, spec.getCompletions() - counter.succeeded());
+    }
+
+    private List<Pod> make(List<Pod> present, int count) {
+        if (!JobPods.isIndexed(job)) {
+            return Collections.nCopies(count, JobPods.build(job));
+        }
+        Set<Integer> taken = indexes(present);
+        return IntStream.range(0, orZero(job.getSpec().getCompletions()))
+                .filter(index -> !isSettled(index) && !taken.contains(index))
+                .limit(count)
+                .filter(index -> {
+                    Pod failed = awaitingReplacement.get(index);
+                    return failed == null || isDue(JobPods.afterBackoff(failed, JobPods.attempt(failed)));
+                })
+                .mapToObj(index -> JobPods.build(job, index, awaitingReplacement.get(index)))
+                .toList();
+    }
+
+    private void report() {
+        List<Pod> all = pods.of(job);
+        List<Pod> active = active(all);
+        int terminating = terminating(all).size();
+        boolean over = end.isPresent()
+                && active.isEmpty()
+                && terminating == 0
+                && counter.isSettled()
+                && all.stream().noneMatch(finalizers::isHeld);
+        if (over) {
+            end.ifPresent(said -> conditions.add(condition(said.last(), "True", said.reason(), said.message())));
+        } else if (end.isEmpty()) {
+            suspend();
+        }
+        boolean complete = over && end.filter(JobOutcome::success).isPresent();
+        write(new JobStatusBuilder(counter.on(status()))
+                .withActive(orNull(active.size()))
+                .withReady((int) active.stream().filter(PodStates::isReady).count())
+                .withTerminating(terminating)
+                .withStartTime(startTime())
+                .withCompletionTime(complete ? time() : null)
+                .withConditions(conditions)
+                .build());
+        if (complete
+                && counter.succeeded()
+                        > Objects.requireNonNullElse(job.getSpec().getCompletions(), Integer.MAX_VALUE)) {
+            record(
+                    EventRecorder.Type.Warning,
+                    "TooManySucceededPods",
+                    "Too many succeeded pods running after completion count reached");
+        }
+        if (over) {
+            end.ifPresent(said -> record(
+                    said.success() ? EventRecorder.Type.Normal : EventRecorder.Type.Warning,
+                    said.success() ? "Completed" : said.reason(),
+                    said.success() ? "Job completed" : said.message()));
+        }
+    }
+
+    private @Nullable String startTime() {
+        if (suspended && end.isEmpty()) {
+            return null;
+        }
+        boolean resumed = end.isEmpty() && JobOutcome.wasSuspended(job);
+        return resumed ? time() : Objects.requireNonNullElseGet(status().getStartTime(), this::time);
+    }
+
+    private void suspend() {
+        Optional<JobCondition> said = conditions.stream()
+                .filter(each -> each.getType().equals(SUSPENDED))
+                .findFirst();
+        if (JobOutcome.wasSuspended(job) == suspended) {
+            return;
+        }
+        said.ifPresent(conditions::remove);
+        conditions.add(
+                suspended
+                        ? condition(SUSPENDED, "True", "JobSuspended", "Job suspended")
+                        : condition(SUSPENDED, "False", "JobResumed", "Job resumed"));
+        record(
+                EventRecorder.Type.Normal,
+                suspended ? "Suspended" : "Resumed",
+                suspended ? "Job suspended" : "Job resumed");
+    }
+
+    private void write(JobStatus status) {
+        if (!status.equals(job.getStatus())) {
+            job = pods.replaceStatus(new JobBuilder(job).withStatus(status).build());
+        }
+    }
+
+    private JobCondition condition(String type, String status, String reason, String message) {
+        return new JobConditionBuilder()
+                .withType(type)
+                .withStatus(status)
+                .withReason(reason)
+                .withMessage(message)
+                .withLastProbeTime(time())
+                .withLastTransitionTime(time())
+                .build();
+    }
+
+    private void record(EventRecorder.Type type, String reason, String message) {
+        cluster.events().record(job, JobController.NAME, type, reason, message);
+    }
+
+    private String time() {
+        return now.truncatedTo(ChronoUnit.SECONDS).toString();
+    }
+
+    private static Set<String> uids(List<Pod> pods) {
+        return pods.stream().map(pod -> pod.getMetadata().getUid()).collect(Collectors.toCollection(TreeSet::new));
+    }
+}

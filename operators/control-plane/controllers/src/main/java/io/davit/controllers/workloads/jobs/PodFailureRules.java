@@ -1,0 +1,92 @@
+package io.davit.controllers.workloads.jobs;
+
+import io.fabric8.kubernetes.api.model.ContainerStatus;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.PodCondition;
+import io.fabric8.kubernetes.api.model.batch.v1.Job;
+import io.fabric8.kubernetes.api.model.batch.v1.PodFailurePolicyOnExitCodesRequirement;
+import io.fabric8.kubernetes.api.model.batch.v1.PodFailurePolicyRule;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+
+/**
+ * Evaluates a Job's pod failure policy for a failed pod.
+ *
+ * @see <a href="https://kubernetes.io/docs/concepts/workloads/controllers/job/#pod-failure-policy">Pod failure
+ *     policy</a>
+ */
+final class PodFailureRules {
+
+    private PodFailureRules() {}
+
+    /**
+     * The result of the first matching rule.
+     *
+     * @param action {@code Count}, {@code Ignore}, {@code FailIndex} or {@code FailJob}
+     * @param message why the Job fails
+     */
+    record Verdict(String action, String message) {
+
+        boolean isIgnored() {
+            return action.equals("Ignore");
+        }
+    }
+
+    static final Verdict COUNT = new Verdict("Count", "");
+
+    static Verdict evaluate(Job job, Pod pod) {
+        if (job.getSpec().getPodFailurePolicy() == null) {
+            return COUNT;
+        }
+        List<PodFailurePolicyRule> rules = job.getSpec().getPodFailurePolicy().getRules();
+        for (int i = 0; i < rules.size(); i++) {
+            PodFailurePolicyRule rule = rules.get(i);
+            Optional<String> match =
+                    rule.getOnExitCodes() != null ? exit(pod, rule.getOnExitCodes()) : condition(pod, rule);
+            if (match.isPresent()) {
+                return new Verdict(
+                        rule.getAction(),
+                        "%s matching %s rule at index %d".formatted(match.get(), rule.getAction(), i));
+            }
+        }
+        return COUNT;
+    }
+
+    private static Optional<String> exit(Pod pod, PodFailurePolicyOnExitCodesRequirement wanted) {
+        return JobPods.containers(pod)
+                .filter(status -> wanted.getContainerName() == null
+                        || wanted.getContainerName().equals(status.getName()))
+                .filter(status -> status.getState() != null && status.getState().getTerminated() != null)
+                .filter(status -> matches(wanted, status))
+                .findFirst()
+                .map(status -> "Container %s for pod %s failed with exit code %d"
+                        .formatted(
+                                status.getName(),
+                                name(pod),
+                                status.getState().getTerminated().getExitCode()));
+    }
+
+    private static boolean matches(PodFailurePolicyOnExitCodesRequirement wanted, ContainerStatus status) {
+        int code = status.getState().getTerminated().getExitCode();
+        return code != 0
+                && wanted.getValues().contains(code) == wanted.getOperator().equals("In");
+    }
+
+    private static Optional<String> condition(Pod pod, PodFailurePolicyRule rule) {
+        return pod.getStatus() == null
+                ? Optional.empty()
+                : pod.getStatus().getConditions().stream()
+                        .filter(condition -> rule.getOnPodConditions().stream()
+                                .anyMatch(wanted -> wanted.getType().equals(condition.getType())
+                                        && Objects.requireNonNullElse(wanted.getStatus(), "True")
+                                                .equals(condition.getStatus())))
+                        .findFirst()
+                        .map(PodCondition::getType)
+                        .map(type -> "Pod %s has condition %s".formatted(name(pod), type));
+    }
+
+    private static String name(Pod pod) {
+        return pod.getMetadata().getNamespace() + "/" + pod.getMetadata().getName();
+    }
+}

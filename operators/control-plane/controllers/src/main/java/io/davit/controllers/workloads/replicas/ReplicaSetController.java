@@ -1,0 +1,174 @@
+package io.davit.controllers.workloads.replicas;
+
+import io.davit.controllers.workloads.ControlledObjects;
+import io.davit.controllers.workloads.ControllerClient;
+import io.davit.controllers.workloads.ControllerRefs;
+import io.davit.controllers.workloads.PodControl;
+import io.davit.controllers.workloads.PodStates;
+import io.davit.operator.runtime.controller.Cluster;
+import io.davit.operator.runtime.controller.Controller;
+import io.davit.operator.runtime.informer.InformerCache;
+import io.davit.operator.runtime.watch.Key;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.ReplicationController;
+import io.fabric8.kubernetes.api.model.apps.ReplicaSet;
+import io.fabric8.kubernetes.api.model.apps.ReplicaSetStatus;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Stream;
+
+/**
+ * Creates and deletes pods to maintain the desired replicas of ReplicaSets or ReplicationControllers.
+ *
+ * @see <a href="https://kubernetes.io/docs/concepts/workloads/controllers/replicaset/">ReplicaSet</a>
+ */
+public final class ReplicaSetController<T extends HasMetadata> implements Controller {
+
+    private static final int MOST_AT_ONCE = 500;
+
+    /*
+     * Each change of a pod has all its siblings counted again. After counting a large set the controller rests, so that the next count takes in many
+     * changes: otherwise it would keep a processor busy while the pods start.
+     */
+    private static final int LARGE = 500;
+    private static final Duration REST_FOR_EACH_POD = Duration.ofNanos(50_000);
+
+    private final String name;
+    private final String source;
+    private final ReplicaSetAdapter<T> adapter;
+
+    private ReplicaSetController(String name, String source, ReplicaSetAdapter<T> adapter) {
+        this.name = name;
+        this.source = source;
+        this.adapter = adapter;
+    }
+
+    public static ReplicaSetController<ReplicaSet> ofReplicaSets() {
+        return new ReplicaSetController<>(
+                "replicaset-controller", "replicaset-controller", new ReplicaSetAdapter.OfReplicaSets());
+    }
+
+    public static ReplicaSetController<ReplicationController> ofReplicationControllers() {
+        return new ReplicaSetController<>(
+                "replicationcontroller-controller",
+                "replication-controller",
+                new ReplicaSetAdapter.OfReplicationControllers());
+    }
+
+    @Override
+    public String name() {
+        return name;
+    }
+
+    @Override
+    public Reconcile start(Cluster cluster) {
+        InformerCache<T> owners = cluster.watch(adapter.kind(), Key::of);
+        ControlledObjects<T, Pod> pods = new ControlledObjects<>(
+                cluster, adapter.kind(), Pod.class, owner -> adapter.spec(owner).getSelector());
+        Keeper keeper = new Keeper(cluster, pods, new PodControl<>(cluster, source, pods), new Neighbours(cluster));
+        return ControllerClient.retrying(
+                key -> owners.get(key).map(keeper::keep).orElse(Next.change()));
+    }
+
+    private final class Keeper {
+
+        private final Cluster cluster;
+        private final ControlledObjects<T, Pod> pods;
+        private final PodControl<T> maker;
+        private final Neighbours neighbours;
+
+        Keeper(Cluster cluster, ControlledObjects<T, Pod> pods, PodControl<T> maker, Neighbours neighbours) {
+            this.cluster = cluster;
+            this.pods = pods;
+            this.maker = maker;
+            this.neighbours = neighbours;
+        }
+
+        Next keep(T owner) {
+            Optional<ReplicaStatus.Failure> failure = Optional.empty();
+            List<Pod> all = pods.of(owner);
+            if (owner.getMetadata().getDeletionTimestamp() == null) {
+                List<Pod> active = active(all);
+                int missing = adapter.spec(owner).getReplicas() - active.size();
+                try {
+                    correct(owner, active, missing);
+                } catch (KubernetesClientException e) {
+                    failure = Optional.of(new ReplicaStatus.Failure(missing > 0 ? "FailedCreate" : "FailedDelete", e));
+                }
+                if (missing != 0) {
+                    all = pods.of(owner);
+                }
+            }
+            Instant now = cluster.now();
+            ReplicaSetStatus before = adapter.status(owner);
+            ReplicaStatus status = new ReplicaStatus(adapter.spec(owner), active(all), terminating(all), now);
+            ReplicaSetStatus after = status.report(before, owner.getMetadata().getGeneration(), failure);
+            T reported = adapter.withStatus(owner, after);
+            if (!reported.equals(adapter.withStatus(owner, before))) {
+                pods.replaceStatus(reported);
+            }
+            if (failure.isPresent()) {
+                throw failure.get().cause();
+            }
+            if (all.size() > LARGE && all.size() == adapter.spec(owner).getReplicas()) {
+                LockSupport.parkNanos(REST_FOR_EACH_POD.multipliedBy(all.size()).toNanos());
+            }
+            return status.nextAvailable()
+                    .map(time -> Next.after(Duration.between(now, time)))
+                    .orElse(Next.change());
+        }
+
+        private void correct(T owner, List<Pod> active, int missing) {
+            if (missing > 0) {
+                Pod pod = PodControl.pod(owner, adapter.spec(owner).getTemplate());
+                maker.create(owner, Collections.nCopies(Math.min(missing, MOST_AT_ONCE), pod));
+            } else if (missing < 0) {
+                List<Pod> surplus = DeletionOrder.first(
+                        active, Math.min(-missing, MOST_AT_ONCE), neighbours.of(owner), cluster.now());
+                maker.delete(owner, surplus);
+            }
+        }
+
+        private List<Pod> active(List<Pod> all) {
+            return all.stream()
+                    .filter(pod -> !PodStates.hasEnded(pod) && !pods.isDeleted(pod))
+                    .toList();
+        }
+
+        private List<Pod> terminating(List<Pod> all) {
+            return all.stream()
+                    .filter(pod -> !PodStates.hasEnded(pod) && pods.isDeleted(pod))
+                    .toList();
+        }
+    }
+
+    /** The active pods of the same Deployment, by node. Pods on nodes with more replicas are deleted first. */
+    private static final class Neighbours {
+
+        private final InformerCache<ReplicaSet> sets;
+        private final InformerCache<Pod> pods;
+
+        Neighbours(Cluster cluster) {
+            this.sets = ControlledObjects.byController(cluster, ReplicaSet.class);
+            this.pods = ControlledObjects.byController(cluster, Pod.class);
+        }
+
+        List<Pod> of(HasMetadata owner) {
+            Stream<String> uids = ControllerRefs.controllerOf(owner)
+                    .map(deployment -> ControlledObjects.controlled(sets, deployment.getUid()).stream()
+                            .map(set -> set.getMetadata().getUid()))
+                    .orElseGet(() -> Stream.of(owner.getMetadata().getUid()));
+            return uids.flatMap(uid -> ControlledObjects.controlled(pods, uid).stream())
+                    .filter(pod -> !PodStates.hasEnded(pod)
+                            && Objects.isNull(pod.getMetadata().getDeletionTimestamp()))
+                    .toList();
+        }
+    }
+}

@@ -1,0 +1,227 @@
+package io.davit.controllers.workloads.revisions;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.SerializationFeature;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.davit.controllers.workloads.ControlledObjects;
+import io.davit.controllers.workloads.ControllerClient;
+import io.davit.controllers.workloads.ControllerRefs;
+import io.davit.operator.runtime.api.ApiClient;
+import io.davit.operator.runtime.api.Kind;
+import io.davit.operator.runtime.controller.Cluster;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.LabelSelector;
+import io.fabric8.kubernetes.api.model.PodTemplateSpec;
+import io.fabric8.kubernetes.api.model.apps.ControllerRevision;
+import io.fabric8.kubernetes.api.model.apps.ControllerRevisionBuilder;
+import io.fabric8.kubernetes.api.model.apps.DaemonSet;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Manages the ControllerRevisions of one kind of owner. */
+public final class ControllerHistory<O extends HasMetadata> {
+
+    /** On the pods of StatefulSets and DaemonSets, and on the revisions of DaemonSets. */
+    public static final String REVISION_HASH = "controller-revision-hash";
+
+    private static final String HASH = "controller.kubernetes.io/hash";
+    private static final String DIGITS = "456789bcdf";
+    private static final ObjectMapper SORTED =
+            new ObjectMapper().enable(SerializationFeature.ORDER_MAP_ENTRIES_BY_KEYS);
+
+    private final ApiClient api;
+    private final ControllerClient controllerClient;
+    private final ControlledObjects<O, ControllerRevision> revisions;
+    private final Function<O, PodTemplateSpec> template;
+
+    public ControllerHistory(
+            Cluster cluster,
+            Class<O> owner,
+            Function<O, @Nullable LabelSelector> selector,
+            Function<O, PodTemplateSpec> template) {
+        this.api = cluster.api();
+        this.controllerClient = new ControllerClient(api);
+        this.revisions = new ControlledObjects<>(cluster, owner, ControllerRevision.class, selector);
+        this.template = template;
+    }
+
+    /**
+     * The revision of the owner's current template, and all of its revisions.
+     *
+     * @param all oldest first
+     * @param collisions the number of name collisions so far
+     */
+    public record Revisions(ControllerRevision update, List<ControllerRevision> all, int collisions) {
+
+        public Optional<ControllerRevision> named(String name) {
+            return all.stream()
+                    .filter(each -> each.getMetadata().getName().equals(name))
+                    .findFirst();
+        }
+    }
+
+    /**
+     * Finds or creates the revision of the owner's current template. One that was used before gets the highest number again.
+     *
+     * @param owner not a terminating one: the garbage collector would delete each new revision, and the owner would never be deleted
+     */
+    public Revisions of(O owner, int collisions) {
+        List<ControllerRevision> all = new ArrayList<>(revisions.of(owner));
+        all.replaceAll(each -> labelled(owner, each));
+        all.sort(Comparator.comparing(ControllerRevision::getRevision)
+                .thenComparing(each -> each.getMetadata().getName()));
+        ObjectNode data = data(owner);
+        long next = all.isEmpty() ? 1 : all.getLast().getRevision() + 1;
+        Optional<ControllerRevision> same = all.reversed().stream()
+                .filter(each -> template(each).equals(template.apply(owner)))
+                .findFirst();
+        if (same.isEmpty()) {
+            return create(owner, data, all, next, collisions);
+        }
+        ControllerRevision update = same.get();
+        if (!update.equals(all.getLast())) {
+            all.remove(update);
+            update = revisions.recordWrite(
+                    owner,
+                    controllerClient.replace(new ControllerRevisionBuilder(update)
+                            .withRevision(next)
+                            .build()));
+            all.add(update);
+        }
+        return new Revisions(update, all, collisions);
+    }
+
+    /** Adds the label that the DaemonSet revisions of earlier releases lack. */
+    private ControllerRevision labelled(O owner, ControllerRevision revision) {
+        if (!(owner instanceof DaemonSet) || revision.getMetadata().getLabels().containsKey(REVISION_HASH)) {
+            return revision;
+        }
+        ObjectNode metadata = JsonNodeFactory.instance.objectNode();
+        metadata.putObject("labels").put(REVISION_HASH, hash(revision));
+        return revisions.recordWrite(owner, controllerClient.patchMetadata(revision, metadata));
+    }
+
+    private Revisions create(O owner, ObjectNode data, List<ControllerRevision> all, long number, int collisions) {
+        for (int taken = collisions; ; taken++) {
+            ControllerRevision wanted = revision(owner, data, number, taken);
+            try {
+                ControllerRevision created = revisions.recordWrite(owner, controllerClient.create(wanted));
+                all.add(created);
+                return new Revisions(created, all, taken);
+            } catch (KubernetesClientException e) {
+                if (!ControllerClient.isTaken(e)) {
+                    throw e;
+                }
+                Optional<ControllerRevision> present = api.get(
+                        Kind.of(ControllerRevision.class),
+                        wanted.getMetadata().getNamespace(),
+                        wanted.getMetadata().getName());
+                // It may have just been orphaned, or still belong to a deleted owner of the same name.
+                if (present.filter(each -> ControllerRefs.controls(owner, each)
+                                || template(each).equals(template.apply(owner)))
+                        .isPresent()) {
+                    all.add(present.get());
+                    return new Revisions(present.get(), all, taken);
+                }
+            }
+        }
+    }
+
+    private ControllerRevision revision(O owner, ObjectNode data, long number, int collisions) {
+        String hash = hash(data, collisions);
+        return new ControllerRevisionBuilder()
+                .withNewMetadata()
+                .withNamespace(owner.getMetadata().getNamespace())
+                .withName(ControllerRefs.revisionName(owner, hash))
+                .withLabels(template.apply(owner).getMetadata().getLabels())
+                .addToLabels(HASH, hash)
+                .addToLabels(owner instanceof DaemonSet ? Map.of(REVISION_HASH, hash) : Map.of())
+                .withAnnotations(annotations(owner))
+                .withOwnerReferences(ControllerRefs.reference(owner))
+                .endMetadata()
+                .withData(data)
+                .withRevision(number)
+                .build();
+    }
+
+    private static Map<String, String> annotations(HasMetadata owner) {
+        return Objects.requireNonNullElse(owner.getMetadata().getAnnotations(), Map.of());
+    }
+
+    /** Deletes the revisions beyond the limit that no pod uses, oldest first. */
+    public void cleanUp(Revisions present, Set<String> used, int limit) {
+        List<ControllerRevision> unused = present.all().stream()
+                .filter(each -> !used.contains(each.getMetadata().getName()) && !each.equals(present.update()))
+                .toList();
+        unused.stream().limit(Math.max(0, unused.size() - limit)).forEach(controllerClient::delete);
+    }
+
+    /** The value of {@link #REVISION_HASH} on the DaemonSet pods of a revision. */
+    public static String hash(ControllerRevision revision) {
+        Map<String, String> labels = revision.getMetadata().getLabels();
+        String name = revision.getMetadata().getName();
+        return labels.getOrDefault(HASH, labels.getOrDefault(REVISION_HASH, name.substring(name.lastIndexOf('-') + 1)));
+    }
+
+    /** The hashes of all revisions with the owner's current template. There are several if different controllers have each created one. */
+    public Set<String> currentHashes(O owner, Revisions present) {
+        return present.all().stream()
+                .filter(each -> each.equals(present.update()) || template(each).equals(template.apply(owner)))
+                .flatMap(each ->
+                        Stream.of(hash(each), each.getMetadata().getLabels().getOrDefault(REVISION_HASH, hash(each))))
+                .collect(Collectors.toSet());
+    }
+
+    public PodTemplateSpec template(ControllerRevision revision) {
+        JsonNode template = api.valueTree(revision.getData()).at("/spec/template");
+        if (template instanceof ObjectNode content) {
+            content.remove("$patch");
+        }
+        return api.value(template, PodTemplateSpec.class);
+    }
+
+    private ObjectNode data(O owner) {
+        ObjectNode data = JsonNodeFactory.instance.objectNode();
+        JsonNode content = api.valueTree(template.apply(owner));
+        ((ObjectNode) content).put("$patch", "replace");
+        data.putObject("spec").set("template", content);
+        return data;
+    }
+
+    private static String hash(ObjectNode data, int collisions) {
+        int hash = 0x811c9dc5;
+        for (byte each : (sorted(data) + collisions).getBytes(StandardCharsets.UTF_8)) {
+            hash = (hash * 0x01000193) ^ (each & 0xff);
+        }
+        StringBuilder name = new StringBuilder();
+        Integer.toUnsignedString(hash).chars().forEach(digit -> name.append(DIGITS.charAt(digit - '0')));
+        return name.toString();
+    }
+
+    /** Serializes the data as Go does, so that revision names match those of Kubernetes. */
+    private static String sorted(ObjectNode data) {
+        try {
+            return SORTED.writeValueAsString(SORTED.treeToValue(data, Map.class))
+                    .replace("<", "\\u003c")
+                    .replace(">", "\\u003e")
+                    .replace("&", "\\u0026");
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}

@@ -1,0 +1,48 @@
+package io.davit.controllers.workloads.statefulsets;
+
+import io.davit.controllers.workloads.ControllerRefs;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.OwnerReference;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Computes the owner references of a pod's PVC under the retention policy: the StatefulSet, the pod, or neither.
+ *
+ * @see <a
+ *     href="https://kubernetes.io/docs/concepts/workloads/controllers/statefulset/#persistentvolumeclaim-retention">PVC
+ *     retention</a>
+ */
+record PvcOwners(StatefulSet set, Pod pod) {
+
+    /** Returns whether another controller owns the PVC although the retention policy would manage it. */
+    boolean conflictWith(List<OwnerReference> present) {
+        var policy = set.getSpec().getPersistentVolumeClaimRetentionPolicy();
+        return ("Delete".equals(policy.getWhenDeleted()) || "Delete".equals(policy.getWhenScaled()))
+                && present.stream()
+                        .anyMatch(each -> isOf(set, each) || isOf(pod, each)
+                                ? !isOwn(each)
+                                : Boolean.TRUE.equals(each.getController()));
+    }
+
+    /** Returns the owner references with this owner. Other non-controller owners are kept. */
+    List<OwnerReference> with(Optional<HasMetadata> owner, List<OwnerReference> present) {
+        List<OwnerReference> owners =
+                new ArrayList<>(present.stream().filter(each -> !isOwn(each)).toList());
+        owner.map(ControllerRefs::reference).ifPresent(owners::add);
+        return owners;
+    }
+
+    private boolean isOwn(OwnerReference reference) {
+        return reference.getUid().equals(set.getMetadata().getUid())
+                || reference.getUid().equals(pod.getMetadata().getUid());
+    }
+
+    private static boolean isOf(HasMetadata object, OwnerReference reference) {
+        return object.getKind().equals(reference.getKind())
+                && object.getMetadata().getName().equals(reference.getName());
+    }
+}

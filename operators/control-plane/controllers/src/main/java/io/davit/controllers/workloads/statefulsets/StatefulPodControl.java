@@ -1,0 +1,168 @@
+package io.davit.controllers.workloads.statefulsets;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.davit.controllers.workloads.ControlledObjects;
+import io.davit.controllers.workloads.ControllerClient;
+import io.davit.operator.runtime.controller.Cluster;
+import io.davit.operator.runtime.event.EventRecorder;
+import io.davit.operator.runtime.informer.InformerCache;
+import io.davit.operator.runtime.watch.Key;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.OwnerReference;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaimBuilder;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Creates and deletes the pods of StatefulSets with their PVCs, and records Events for that. */
+final class StatefulPodControl {
+
+    private final Cluster cluster;
+    private final ControllerClient controllerClient;
+    private final ControlledObjects<StatefulSet, Pod> pods;
+    private final InformerCache<PersistentVolumeClaim> claims;
+
+    StatefulPodControl(
+            Cluster cluster, ControlledObjects<StatefulSet, Pod> pods, InformerCache<PersistentVolumeClaim> claims) {
+        this.cluster = cluster;
+        this.controllerClient = new ControllerClient(cluster.api());
+        this.pods = pods;
+        this.claims = claims;
+    }
+
+    boolean isDeleted(Pod pod) {
+        return pods.isDeleted(pod);
+    }
+
+    void replaceStatus(StatefulSet set) {
+        pods.replaceStatus(set);
+    }
+
+    /** Creates the missing PVCs and then the pod; empty if the pod has to wait. */
+    Optional<Pod> create(StatefulSet set, Pod pod, List<PersistentVolumeClaim> wanted) {
+        String name = pod.getMetadata().getName();
+        if (wanted.stream()
+                .flatMap(claim -> claims.get(Key.of(claim)).stream())
+                .anyMatch(claim -> isDoomed(set, claim, name))) {
+            return Optional.empty();
+        }
+        createClaims(set, pod, wanted);
+        String what = "Pod " + name;
+        try {
+            Pod created = pods.recordWrite(set, controllerClient.create(pod));
+            record(set, EventRecorder.Type.Normal, "SuccessfulCreate", "Create " + what, " successful");
+            return Optional.of(created);
+        } catch (KubernetesClientException e) {
+            if (ControllerClient.isTaken(e)) {
+                return Optional.empty(); // The previous pod still exists, or the cache is stale.
+            }
+            record(
+                    set,
+                    EventRecorder.Type.Warning,
+                    "FailedCreate",
+                    "Create " + what,
+                    " failed error: " + e.getMessage());
+            throw e;
+        }
+    }
+
+    /** Whether the PVC is terminating, or is about to be collected with an earlier pod of this name. A new pod must not use it. */
+    private static boolean isDoomed(StatefulSet set, PersistentVolumeClaim claim, String pod) {
+        var policy = set.getSpec().getPersistentVolumeClaimRetentionPolicy();
+        return claim.getMetadata().getDeletionTimestamp() != null
+                || (policy != null
+                        && "Delete".equals(policy.getWhenScaled())
+                        && claim.getMetadata().getOwnerReferences().stream()
+                                .anyMatch(owner -> owner.getKind().equals("Pod")
+                                        && owner.getName().equals(pod)));
+    }
+
+    /** Creates those of a pod's PVCs that do not exist. */
+    void createClaims(StatefulSet set, Pod pod, List<PersistentVolumeClaim> wanted) {
+        wanted.stream()
+                .filter(claim -> claims.get(Key.of(claim)).isEmpty())
+                .forEach(claim -> create(set, claim, pod.getMetadata().getName()));
+    }
+
+    private void create(StatefulSet set, PersistentVolumeClaim claim, String pod) {
+        String name = claim.getMetadata().getName();
+        try {
+            claims.wrote(controllerClient.create(claim));
+            record(
+                    set,
+                    EventRecorder.Type.Normal,
+                    "SuccessfulCreate",
+                    "Create Claim %s Pod %s".formatted(name, pod),
+                    " success");
+        } catch (KubernetesClientException e) {
+            if (!ControllerClient.isTaken(e)) {
+                record(
+                        set,
+                        EventRecorder.Type.Warning,
+                        "FailedCreate",
+                        "Create Claim %s for Pod %s".formatted(name, pod),
+                        " failed error: " + e.getMessage());
+                throw e;
+            }
+        }
+    }
+
+    /** Restores the identity labels of a pod that was adopted or edited. */
+    void label(StatefulSet set, int ordinal, Pod pod) {
+        Map<String, String> labels = PodIdentity.labels(set, ordinal);
+        if (isDeleted(pod) || pod.getMetadata().getLabels().entrySet().containsAll(labels.entrySet())) {
+            return;
+        }
+        ObjectNode metadata = JsonNodeFactory.instance.objectNode();
+        labels.forEach(metadata.putObject("labels")::put);
+        pods.recordWrite(set, controllerClient.patchMetadata(pod, metadata));
+    }
+
+    void delete(StatefulSet set, Pod pod) {
+        String what = "Delete Pod " + pod.getMetadata().getName();
+        if (pods.delete(set, pod)) {
+            record(set, EventRecorder.Type.Normal, "SuccessfulDelete", what, " successful");
+        }
+    }
+
+    /** Sets or removes the owner of a pod's PVCs, which determines whether they are deleted with it. */
+    void updateClaimOwners(StatefulSet set, int ordinal, Pod pod, Optional<HasMetadata> owner) {
+        PvcOwners owners = new PvcOwners(set, pod);
+        for (PersistentVolumeClaim wanted : PodIdentity.claims(set, ordinal)) {
+            claims.get(Key.of(wanted)).ifPresent(claim -> {
+                List<OwnerReference> before = claim.getMetadata().getOwnerReferences();
+                if (owners.conflictWith(before)) {
+                    String message =
+                            "PersistentVolumeClaim %s has a conflicting OwnerReference that acts as a manging controller, the retention policy is ignored for this claim"
+                                    .formatted(claim.getMetadata().getName());
+                    cluster.events()
+                            .record(
+                                    set,
+                                    StatefulSetController.NAME,
+                                    EventRecorder.Type.Warning,
+                                    "ConflictingController",
+                                    message);
+                    return;
+                }
+                List<OwnerReference> after = owners.with(owner, before);
+                if (!before.equals(after)) {
+                    controllerClient.replace(new PersistentVolumeClaimBuilder(claim)
+                            .editMetadata()
+                            .withOwnerReferences(after)
+                            .endMetadata()
+                            .build());
+                }
+            });
+        }
+    }
+
+    private void record(StatefulSet set, EventRecorder.Type type, String reason, String what, String result) {
+        String message = what + " in StatefulSet " + set.getMetadata().getName() + result;
+        cluster.events().record(set, StatefulSetController.NAME, type, reason, message);
+    }
+}

@@ -1,0 +1,69 @@
+package io.davit.controllers.workloads.statefulsets;
+
+import io.davit.controllers.workloads.ControlledObjects;
+import io.davit.controllers.workloads.ControllerClient;
+import io.davit.controllers.workloads.revisions.ControllerHistory;
+import io.davit.operator.runtime.controller.Cluster;
+import io.davit.operator.runtime.controller.Controller;
+import io.davit.operator.runtime.informer.InformerCache;
+import io.davit.operator.runtime.watch.Key;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import java.util.List;
+import java.util.stream.IntStream;
+
+/**
+ * Creates, updates and deletes the pods of StatefulSets in order.
+ *
+ * @see <a href="https://kubernetes.io/docs/concepts/workloads/controllers/statefulset/">StatefulSets</a>
+ */
+public final class StatefulSetController implements Controller {
+
+    static final String NAME = "statefulset-controller";
+
+    @Override
+    public String name() {
+        return NAME;
+    }
+
+    @Override
+    public Reconcile start(Cluster cluster) {
+        InformerCache<StatefulSet> sets = cluster.watch(StatefulSet.class, Key::of);
+        ControlledObjects<StatefulSet, Pod> pods = new ControlledObjects<>(
+                cluster,
+                StatefulSet.class,
+                Pod.class,
+                set -> set.getSpec().getSelector(),
+                (set, pod) -> PodIdentity.ordinal(set, pod) >= 0);
+        InformerCache<PersistentVolumeClaim> claims =
+                cluster.watchAll(PersistentVolumeClaim.class, claim -> namedIn(claim, sets));
+        // A pod of another owner, or of none, may hold the name that a StatefulSet waits for.
+        cluster.watchAll(Pod.class, pod -> namedIn(pod, sets));
+        ControllerHistory<StatefulSet> history = new ControllerHistory<>(
+                cluster,
+                StatefulSet.class,
+                set -> set.getSpec().getSelector(),
+                set -> set.getSpec().getTemplate());
+        StatefulPodControl control = new StatefulPodControl(cluster, pods, claims);
+        return ControllerClient.retrying(key -> sets.get(key)
+                .filter(set -> !set.isMarkedForDeletion())
+                .map(set -> new StatefulSetSync(cluster, set, pods.of(set), history, control).take())
+                .orElse(Next.change()));
+    }
+
+    /** The StatefulSets whose pod or PVC could have this object's name, which is {@code [template-]set-ordinal}. */
+    private static List<Key> namedIn(HasMetadata object, InformerCache<StatefulSet> sets) {
+        String name = object.getMetadata().getName();
+        int end = name.lastIndexOf('-');
+        if (end < 0 || !name.chars().skip(end + 1L).allMatch(Character::isDigit)) {
+            return List.of();
+        }
+        return IntStream.range(0, end)
+                .filter(start -> start == 0 || name.charAt(start - 1) == '-')
+                .mapToObj(start -> new Key(object.getMetadata().getNamespace(), name.substring(start, end)))
+                .filter(key -> sets.get(key).isPresent())
+                .toList();
+    }
+}

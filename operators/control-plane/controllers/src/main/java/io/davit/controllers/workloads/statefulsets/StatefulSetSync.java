@@ -1,0 +1,235 @@
+package io.davit.controllers.workloads.statefulsets;
+
+import static io.davit.controllers.workloads.ReplicaCounts.orNull;
+import static io.davit.controllers.workloads.ReplicaCounts.orZero;
+
+import io.davit.controllers.workloads.PodStates;
+import io.davit.controllers.workloads.revisions.ControllerHistory;
+import io.davit.operator.runtime.controller.Cluster;
+import io.davit.operator.runtime.controller.Controller.Next;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.apps.ControllerRevision;
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import io.fabric8.kubernetes.api.model.apps.StatefulSetBuilder;
+import io.fabric8.kubernetes.api.model.apps.StatefulSetSpec;
+import io.fabric8.kubernetes.api.model.apps.StatefulSetStatus;
+import io.fabric8.kubernetes.api.model.apps.StatefulSetStatusBuilder;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+
+/** One sync of a StatefulSet: does what is possible now, and leaves the rest until its pods change. */
+final class StatefulSetSync {
+
+    private final StatefulSet set;
+    private final StatefulSetSpec spec;
+    private final ControllerHistory<StatefulSet> history;
+    private final StatefulPodControl control;
+    private final Instant now;
+    private final int first;
+    private final int end;
+
+    /** The pods by ordinal. */
+    private final TreeMap<Integer, Pod> pods = new TreeMap<>();
+
+    private final ControllerHistory.Revisions revisions;
+    private String current;
+
+    StatefulSetSync(
+            Cluster cluster,
+            StatefulSet set,
+            Collection<Pod> pods,
+            ControllerHistory<StatefulSet> history,
+            StatefulPodControl control) {
+        this.set = set;
+        this.spec = set.getSpec();
+        this.history = history;
+        this.control = control;
+        this.now = cluster.now();
+        this.first = spec.getOrdinals() == null ? 0 : orZero(spec.getOrdinals().getStart());
+        this.end = first + spec.getReplicas();
+        pods.stream()
+                .filter(pod -> PodIdentity.ordinal(set, pod) >= 0)
+                .forEach(pod -> this.pods.put(PodIdentity.ordinal(set, pod), pod));
+        this.revisions = history.of(set, orZero(status().getCollisionCount()));
+        this.current = Optional.ofNullable(status().getCurrentRevision())
+                .filter(name -> revisions.named(name).isPresent())
+                .orElseGet(this::update);
+    }
+
+    private StatefulSetStatus status() {
+        return set.getStatus() == null ? new StatefulSetStatus() : set.getStatus();
+    }
+
+    private String update() {
+        return revisions.update().getMetadata().getName();
+    }
+
+    Next take() {
+        pods.subMap(first, end).forEach((ordinal, pod) -> control.label(set, ordinal, pod));
+        applyRetentionPolicy(pods.subMap(first, end), false);
+        if (fill() && shrink() && isRolling()) {
+            roll();
+        }
+        report();
+        return pods.values().stream()
+                .flatMap(pod -> PodStates.availableFrom(pod, orZero(spec.getMinReadySeconds())).stream())
+                .filter(time -> time.isAfter(now))
+                .min(Comparator.naturalOrder())
+                .map(time -> Next.after(Duration.between(now, time)))
+                .orElse(Next.change());
+    }
+
+    private boolean isOrdered() {
+        return !"Parallel".equals(spec.getPodManagementPolicy());
+    }
+
+    private boolean isRolling() {
+        return !"OnDelete".equals(spec.getUpdateStrategy().getType());
+    }
+
+    private int partition() {
+        return spec.getUpdateStrategy().getRollingUpdate() == null
+                ? 0
+                : orZero(spec.getUpdateStrategy().getRollingUpdate().getPartition());
+    }
+
+    /** Creates the missing pods, lowest ordinal first. Returns false if the next step has to wait. */
+    private boolean fill() {
+        boolean complete = true;
+        for (int ordinal = first; ordinal < end; ordinal++) {
+            Pod pod = pods.get(ordinal);
+            if (pod == null) {
+                create(ordinal);
+                complete &= pods.containsKey(ordinal);
+            } else if (PodStates.hasEnded(pod) && !control.isDeleted(pod)) {
+                control.delete(set, pod);
+            } else if (isAvailable(pod)) {
+                continue;
+            } else if (PodStates.phase(pod).equals("Pending") && !control.isDeleted(pod)) {
+                control.createClaims(set, pod, PodIdentity.claims(set, ordinal));
+            }
+            if (isOrdered()) {
+                return false;
+            }
+        }
+        return complete;
+    }
+
+    private void create(int ordinal) {
+        // Without a partition, pods that the rolling update has not reached keep their revision.
+        int kept = spec.getUpdateStrategy().getRollingUpdate() == null
+                ? orZero(status().getCurrentReplicas())
+                : partition();
+        String name = ordinal < first + kept && isRolling() ? current : update();
+        ControllerRevision revision = revisions.named(name).orElse(revisions.update());
+        Pod pod = PodIdentity.pod(
+                set, history.template(revision), ordinal, revision.getMetadata().getName());
+        control.create(set, pod, PodIdentity.claims(set, ordinal)).ifPresent(created -> pods.put(ordinal, created));
+    }
+
+    /** Deletes the pods outside the range of ordinals, the highest first. In order, an unavailable one waits until all below it are available. */
+    private boolean shrink() {
+        TreeMap<Integer, Pod> outside = new TreeMap<>(pods);
+        outside.subMap(first, end).clear();
+        applyRetentionPolicy(outside, true);
+        List<Pod> condemned = List.copyOf(outside.descendingMap().values());
+        if (!isOrdered() || condemned.isEmpty()) {
+            condemned.stream().filter(pod -> !control.isDeleted(pod)).forEach(pod -> control.delete(set, pod));
+            return true;
+        }
+        Pod highest = condemned.getFirst();
+        if (!control.isDeleted(highest)
+                && (isAvailable(highest) || condemned.stream().skip(1).allMatch(this::isAvailable))) {
+            control.delete(set, highest);
+        }
+        return false;
+    }
+
+    /** Deletes the pod with the highest ordinal that has an old revision, once those above it are healthy. */
+    private void roll() {
+        for (int ordinal = end - 1; ordinal >= first + partition(); ordinal--) {
+            Pod pod = pods.get(ordinal);
+            if (pod == null) {
+                return;
+            }
+            if (!update().equals(revision(pod)) && !control.isDeleted(pod)) {
+                control.delete(set, pod);
+                return;
+            }
+            if (!isAvailable(pod)) {
+                return;
+            }
+        }
+    }
+
+    private boolean isAvailable(Pod pod) {
+        return !control.isDeleted(pod) && hasBeenReady(pod);
+    }
+
+    /** Whether the pod has been ready for {@code minReadySeconds}, even if it is terminating. */
+    private boolean hasBeenReady(Pod pod) {
+        return PodStates.phase(pod).equals("Running")
+                && PodStates.availableFrom(pod, orZero(spec.getMinReadySeconds()))
+                        .filter(time -> !time.isAfter(now))
+                        .isPresent();
+    }
+
+    private static String revision(Pod pod) {
+        return Objects.requireNonNullElse(pod.getMetadata().getLabels().get(PodIdentity.REVISION), "");
+    }
+
+    /** Makes the StatefulSet, a condemned pod or neither the owner of each pod's PVCs. */
+    private void applyRetentionPolicy(Map<Integer, Pod> some, boolean condemned) {
+        var policy = spec.getPersistentVolumeClaimRetentionPolicy();
+        if (policy == null || spec.getVolumeClaimTemplates().isEmpty()) {
+            return;
+        }
+        boolean withSet = "Delete".equals(policy.getWhenDeleted());
+        boolean withPod = "Delete".equals(policy.getWhenScaled());
+        some.forEach((ordinal, pod) -> {
+            Optional<HasMetadata> owner = condemned && withPod ? Optional.of(pod) : Optional.empty();
+            control.updateClaimOwners(set, ordinal, pod, owner.or(() -> withSet ? Optional.of(set) : Optional.empty()));
+        });
+    }
+
+    private void report() {
+        long ready = count(pod -> PodStates.phase(pod).equals("Running") && PodStates.isReady(pod));
+        long updated = count(pod -> !control.isDeleted(pod) && revision(pod).equals(update()));
+        if (isRolling() && updated == pods.size() && ready == pods.size() && pods.size() == spec.getReplicas()) {
+            current = update();
+        }
+        StatefulSetStatus status = new StatefulSetStatusBuilder(status())
+                .withObservedGeneration(set.getMetadata().getGeneration())
+                .withReplicas(pods.size())
+                .withReadyReplicas(orNull((int) ready))
+                .withAvailableReplicas((int) count(this::hasBeenReady))
+                .withCurrentReplicas(orNull((int)
+                        count(pod -> !control.isDeleted(pod) && revision(pod).equals(current))))
+                .withUpdatedReplicas(orNull((int) updated))
+                .withCurrentRevision(current)
+                .withUpdateRevision(update())
+                .withCollisionCount(revisions.collisions())
+                .build();
+        if (!status.equals(set.getStatus())) {
+            control.replaceStatus(new StatefulSetBuilder(set).withStatus(status).build());
+        }
+        TreeSet<String> used = new TreeSet<>();
+        used.add(current);
+        pods.values().forEach(pod -> used.add(revision(pod)));
+        history.cleanUp(revisions, used, Objects.requireNonNullElse(spec.getRevisionHistoryLimit(), 10));
+    }
+
+    private long count(Predicate<Pod> condition) {
+        return pods.values().stream().filter(condition).count();
+    }
+}

@@ -1,0 +1,65 @@
+package io.davit.controllers.nodes;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.fabric8.kubernetes.api.model.Node;
+import io.fabric8.kubernetes.api.model.NodeBuilder;
+import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
+import io.fabric8.kubernetes.api.model.coordination.v1.LeaseBuilder;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+class NodeHeartbeatMonitorTest {
+
+    private static final Instant START = Instant.parse("2026-01-01T00:00:00Z");
+    private static final Node NODE =
+            new NodeBuilder().withNewMetadata().withName("node1").endMetadata().build();
+
+    private Duration passed = Duration.ZERO;
+    private final NodeHeartbeatMonitor monitor = new NodeHeartbeatMonitor(() -> passed.toNanos());
+
+    private static Optional<Lease> renewed(Instant time) {
+        return Optional.of(new LeaseBuilder()
+                .withNewSpec()
+                .withRenewTime(time.atZone(ZoneOffset.UTC))
+                .endSpec()
+                .build());
+    }
+
+    private Duration patience(Instant renewed, int seconds) {
+        return monitor.remainingGracePeriod(NODE, renewed(renewed), START.plusSeconds(seconds));
+    }
+
+    @Test
+    void aNodeIsSilentAfterFiftySecondsAndOneMore() {
+        assertThat(patience(START, 0)).isEqualTo(Duration.ofSeconds(50));
+        assertThat(patience(START, 20)).isEqualTo(Duration.ofSeconds(30));
+        assertThat(patience(START, 50)).isEqualTo(Duration.ofSeconds(1));
+        passed = Duration.ofSeconds(1);
+        assertThat(patience(START, 51)).isZero();
+    }
+
+    @Test
+    void aJumpOfTheClockLeavesTimeToReport() {
+        patience(START, 0);
+        assertThat(patience(START, 3600)).isEqualTo(Duration.ofSeconds(1));
+        assertThat(patience(START.plusSeconds(3600), 3600)).isEqualTo(Duration.ofSeconds(50));
+    }
+
+    @Test
+    void aLongerLeaseLeavesMoreTime() {
+        Optional<Lease> lease = renewed(START);
+        lease.orElseThrow().getSpec().setLeaseDurationSeconds(40);
+        assertThat(monitor.remainingGracePeriod(NODE, lease, START)).isEqualTo(Duration.ofSeconds(50));
+        lease.orElseThrow().getSpec().setLeaseDurationSeconds(400);
+        assertThat(monitor.remainingGracePeriod(NODE, lease, START)).isEqualTo(Duration.ofSeconds(410));
+    }
+
+    @Test
+    void aNodeThatNeverReportedHasAMinute() {
+        assertThat(monitor.remainingGracePeriod(NODE, Optional.empty(), START)).isEqualTo(Duration.ofSeconds(60));
+    }
+}

@@ -1,0 +1,59 @@
+package io.davit.controllers.replicas;
+
+import io.fabric8.kubernetes.client.KubernetesClient;
+import java.util.Map;
+import java.util.Random;
+import java.util.concurrent.ConcurrentHashMap;
+
+/** Makes, changes and deletes lamps until it is stopped. */
+final class LoadGenerator {
+
+    private static final int NAMES = 40;
+    private static final long PAUSE = 50;
+
+    private final KubernetesClient client;
+    private final Random random = new Random(4);
+    private final Map<String, String> colours = new ConcurrentHashMap<>();
+    private final Thread thread = Thread.ofPlatform().name("traffic").unstarted(this::run);
+    private volatile boolean stopped;
+
+    LoadGenerator(KubernetesClient client) {
+        this.client = client;
+    }
+
+    void start() {
+        thread.start();
+    }
+
+    /** Returns the colours of the lamps that are left. */
+    Map<String, String> stop() throws InterruptedException {
+        stopped = true;
+        thread.join();
+        return colours;
+    }
+
+    private void run() {
+        for (int i = 0; !stopped; i++) {
+            Lamp lamp = new Lamp();
+            lamp.getMetadata().setNamespace("default");
+            lamp.getMetadata().setName("lamp-" + random.nextInt(NAMES));
+            if (random.nextInt(5) == 0) {
+                client.resource(lamp).delete();
+                colours.remove(lamp.getMetadata().getName());
+            } else {
+                lamp.setSpec(new Lamp.Spec("colour-" + i));
+                client.resource(lamp).serverSideApply();
+                colours.put(lamp.getMetadata().getName(), lamp.getSpec().colour());
+            }
+            pause();
+        }
+    }
+
+    private static void pause() {
+        try {
+            Thread.sleep(PAUSE);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+}

@@ -1,0 +1,24 @@
+package io.davit.controllers.workloads;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.fabric8.kubernetes.api.model.StatusBuilder;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import org.junit.jupiter.api.Test;
+
+class ControllerClientTest {
+
+    private static KubernetesClientException refused(String reason) {
+        return new KubernetesClientException(
+                new StatusBuilder().withCode(409).withReason(reason).build());
+    }
+
+    /** A quota that somebody else has just changed answers 409, too. */
+    @Test
+    void tellsATakenNameFromOtherConflicts() {
+        assertThat(ControllerClient.isTaken(refused("AlreadyExists"))).isTrue();
+        assertThat(ControllerClient.isTaken(refused("Conflict"))).isFalse();
+        assertThat(ControllerClient.isTaken(new KubernetesClientException("no answer")))
+                .isFalse();
+    }
+}

@@ -1,0 +1,181 @@
+package io.davit.controllers.workloads.statefulsets;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.davit.controllers.workloads.WorkloadFixture;
+import io.davit.test.DavitExtension;
+import io.davit.test.RunningDavit;
+import io.fabric8.kubernetes.api.model.DeletionPropagation;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.OwnerReference;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.apps.ControllerRevision;
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+@ExtendWith(DavitExtension.class)
+class StatefulSetControllerTest {
+
+    private WorkloadFixture cluster;
+
+    @BeforeEach
+    void createNamespace(RunningDavit davit) {
+        cluster = new WorkloadFixture(davit);
+    }
+
+    @AfterEach
+    void stopControllers() {
+        cluster.close();
+    }
+
+    private static final String CLAIMS = """
+            persistentVolumeClaimRetentionPolicy: {whenScaled: Delete}, volumeClaimTemplates: [{metadata: {name: data},
+              spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}}]""";
+
+    private HasMetadata create(String spec) {
+        return cluster.create("""
+                {apiVersion: apps/v1, kind: StatefulSet, metadata: {name: db}, spec: {%s, selector: {matchLabels: {app: db}},
+                 template: {metadata: {labels: {app: db}}, spec: {nodeName: node, containers: [{name: app, image: one}]}}}}
+                """.formatted(spec));
+    }
+
+    private void startReadyPods(int count) {
+        cluster.start(new StatefulSetController());
+        for (int i = 1; i <= count; i++) {
+            cluster.ready(cluster.awaitActivePods(i).getLast());
+        }
+        cluster.eventually(
+                () -> assertThat(cluster.only(StatefulSet.class).getStatus().getAvailableReplicas())
+                        .isEqualTo(count));
+    }
+
+    @Test
+    void createsNoRevisionWhileItIsBeingDeleted() {
+        cluster.client()
+                .resource(create("replicas: 1"))
+                .withPropagationPolicy(DeletionPropagation.FOREGROUND)
+                .delete();
+
+        cluster.start(new StatefulSetController());
+
+        cluster.eventually(() -> assertThat(cluster.list(StatefulSet.class)).hasSize(1));
+        assertThat(cluster.list(ControllerRevision.class)).isEmpty();
+    }
+
+    @Test
+    void anUnreadyPodIsNotScaledDownWhileALowerOneIsUnready() {
+        HasMetadata set = create("replicas: 3");
+        startReadyPods(3);
+        List<Pod> pods = cluster.activePods();
+        cluster.status(pods.get(1), "Running", "False", "");
+        cluster.status(pods.get(2), "Running", "False", "");
+        cluster.eventually(
+                () -> assertThat(cluster.only(StatefulSet.class).getStatus().getReadyReplicas())
+                        .isOne());
+
+        cluster.patch(set, "{spec: {replicas: 1}}");
+        cluster.eventually(
+                () -> assertThat(cluster.only(StatefulSet.class).getStatus().getObservedGeneration())
+                        .isEqualTo(2));
+        assertThat(cluster.activePods()).hasSize(3);
+
+        cluster.ready(pods.get(1));
+        cluster.awaitActivePods(2);
+    }
+
+    @Test
+    void aTerminatingPodCountsAsAvailableWhileItIsReady() {
+        HasMetadata set = create("replicas: 1");
+        startReadyPods(1);
+
+        cluster.patch(set, "{spec: {replicas: 0}}");
+
+        cluster.eventually(
+                () -> assertThat(cluster.only(StatefulSet.class).getStatus().getCurrentReplicas())
+                        .isNull());
+        assertThat(cluster.only(StatefulSet.class).getStatus().getAvailableReplicas())
+                .isOne();
+    }
+
+    @Test
+    void restoresTheIdentityLabelsOfAPod() {
+        create("replicas: 1");
+        startReadyPods(1);
+        Pod pod = cluster.only(Pod.class);
+
+        cluster.patch(
+                pod,
+                "{metadata: {labels: {statefulset.kubernetes.io/pod-name: a, apps.kubernetes.io/pod-index: '7'}}}");
+
+        cluster.eventually(
+                () -> assertThat(cluster.only(Pod.class).getMetadata().getLabels())
+                        .isEqualTo(pod.getMetadata().getLabels()));
+    }
+
+    @Test
+    void createsAPodOnceItsNameIsFree() {
+        Pod other = (Pod) cluster.create(
+                "{apiVersion: v1, kind: Pod, metadata: {name: db-0}, spec: {containers: [{name: app, image: other}]}}");
+        create("replicas: 1");
+        cluster.start(new StatefulSetController());
+        cluster.eventually(
+                () -> assertThat(cluster.only(StatefulSet.class).getStatus().getObservedGeneration())
+                        .isOne());
+
+        cluster.remove(other);
+
+        cluster.eventually(
+                () -> assertThat(cluster.only(StatefulSet.class).getStatus().getReplicas())
+                        .isOne());
+    }
+
+    @Test
+    void aPodOwnsItsPvcOnlyWhenItsTurnToBeScaledDownHasCome() {
+        HasMetadata set = create("replicas: 1, " + CLAIMS);
+        startReadyPods(1);
+
+        cluster.patch(set, "{spec: {ordinals: {start: 1}}}");
+        Pod next = cluster.awaitActivePods(2).getLast();
+        assertThat(cluster.list(PersistentVolumeClaim.class)
+                        .getFirst()
+                        .getMetadata()
+                        .getOwnerReferences())
+                .isEmpty();
+
+        cluster.ready(next);
+        cluster.awaitActivePods(1);
+        assertThat(cluster.list(PersistentVolumeClaim.class)
+                        .getFirst()
+                        .getMetadata()
+                        .getOwnerReferences())
+                .extracting(OwnerReference::getName)
+                .containsExactly("db-0");
+    }
+
+    @Test
+    void aNewPodWaitsUntilThePvcOfAScaledDownOneIsDeleted() {
+        HasMetadata set = create("replicas: 1, " + CLAIMS);
+        startReadyPods(1);
+        cluster.patch(set, "{spec: {replicas: 0}}");
+        cluster.eventually(() -> assertThat(cluster.activePods()).isEmpty());
+        cluster.remove(cluster.only(Pod.class));
+
+        cluster.patch(set, "{spec: {replicas: 1}}");
+        cluster.eventually(
+                () -> assertThat(cluster.only(StatefulSet.class).getStatus().getObservedGeneration())
+                        .isEqualTo(3));
+        assertThat(cluster.list(Pod.class)).isEmpty();
+
+        PersistentVolumeClaim claim = cluster.only(PersistentVolumeClaim.class);
+        cluster.patch(claim, "{metadata: {finalizers: []}}");
+        cluster.client().resource(claim).delete();
+        cluster.awaitActivePods(1);
+        assertThat(cluster.only(PersistentVolumeClaim.class).getMetadata().getOwnerReferences())
+                .isEmpty();
+    }
+}

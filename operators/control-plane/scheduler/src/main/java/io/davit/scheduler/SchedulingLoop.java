@@ -1,0 +1,256 @@
+package io.davit.scheduler;
+
+import io.davit.operator.runtime.controller.Cluster;
+import io.davit.operator.runtime.informer.InformerCache;
+import io.davit.operator.runtime.informer.ObjectChange;
+import io.davit.scheduler.cluster.ClusterSnapshot;
+import io.davit.scheduler.cluster.Listers;
+import io.davit.scheduler.cluster.NodeInfo;
+import io.davit.scheduler.cluster.ObjectLister;
+import io.davit.scheduler.cluster.PodInfo;
+import io.davit.scheduler.cluster.SchedulerCache;
+import io.davit.scheduler.decision.Decision;
+import io.davit.scheduler.decision.SchedulerRandom;
+import io.davit.scheduler.plugin.devices.ClaimAssumeCache;
+import io.davit.scheduler.plugin.devices.DevicePlan;
+import io.davit.scheduler.plugin.devices.DynamicResourcesFilter;
+import io.davit.scheduler.plugin.devices.PodResourceClaims;
+import io.davit.scheduler.plugin.volumes.VolumeBindingFilter;
+import io.davit.scheduler.plugin.volumes.VolumePlan;
+import io.davit.scheduler.profile.Profile;
+import io.fabric8.kubernetes.api.model.Node;
+import io.fabric8.kubernetes.api.model.PersistentVolume;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.resource.v1.DeviceClass;
+import io.fabric8.kubernetes.api.model.resource.v1.ResourceClaim;
+import io.fabric8.kubernetes.api.model.resource.v1.ResourceSlice;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.locks.ReentrantLock;
+
+/** Runs the scheduling cycle for one pod at a time, against an up-to-date cache of the cluster. */
+final class SchedulingLoop {
+
+    private final InformerCache<Pod> pods;
+    private final InformerCache<Node> nodes;
+    private final ClaimAssumeCache promised;
+    private final Listers known;
+    private final SchedulingQueue queue;
+    private final SchedulerRandom schedulerRandom;
+    private final SchedulerCache schedulerCache = new SchedulerCache();
+    private boolean complete;
+
+    /** Held during a scheduling decision. Watch events that arrive meanwhile are queued. */
+    private final ReentrantLock deciding = new ReentrantLock();
+
+    private final Queue<Runnable> news = new ConcurrentLinkedQueue<>();
+
+    /**
+     * @param deviceClaims the ResourceClaim cache, which may lag behind scheduling decisions
+     */
+    SchedulingLoop(
+            Cluster cluster,
+            InformerCache<Pod> pods,
+            InformerCache<ResourceClaim> deviceClaims,
+            SchedulingQueue queue,
+            SchedulerRandom schedulerRandom) {
+        this.pods = pods;
+        this.promised = new ClaimAssumeCache(ObjectLister.of(deviceClaims));
+        this.nodes = cluster.watch(Node.class, node -> null);
+        this.known = Listers.of(cluster).withResourceClaims(promised);
+        this.queue = queue;
+        this.schedulerRandom = schedulerRandom;
+        pods.onChange(this::podChanged);
+        nodes.onChange(this::nodeChanged);
+        cluster.watch(PersistentVolume.class, volume -> null).onChange(change -> queue.roomChanged());
+        cluster.watch(PersistentVolumeClaim.class, claim -> null)
+                .onChange(change -> queue.claimChanged(change.object()));
+        cluster.watch(ResourceSlice.class, slice -> null).onChange(change -> queue.devicesChanged());
+        cluster.watch(DeviceClass.class, type -> null).onChange(change -> queue.devicesChanged());
+        deviceClaims.onChange(change -> queue.deviceClaimChanged(change.object()));
+    }
+
+    /** Selects a node for the pod and assumes the pod on it, which reserves its resources. */
+    Decision decide(Pod pod, Profile profile) {
+        deciding.lock();
+        try {
+            readNews();
+            PodInfo demand = PodInfo.of(pod);
+            schedulerCache.take(demand.uid()); // its resources stay reserved while its volumes are provisioned
+            promised.forget(demand.uid());
+            ClusterSnapshot cluster = schedulerCache.state(known);
+            Decision decision = Decision.of(demand, cluster, profile, schedulerRandom);
+            switch (decision) {
+                case Decision.Chosen(String node) -> {
+                    if (PodResourceClaims.areUsed(pod)) {
+                        node(node)
+                                .ifPresent(chosen ->
+                                        promised.promise(demand.uid(), DevicePlan.of(demand, chosen, cluster)));
+                    }
+                    schedulerCache.place(demand, node);
+                }
+                case Decision.Preempting preempting -> schedulerCache.nominate(demand, preempting.node());
+                case Decision.Unschedulable _, Decision.Failed _ -> schedulerCache.remove(demand.uid());
+                case Decision.Waiting _ -> {
+                    // Its resources stay reserved on that node.
+                }
+            }
+            return decision;
+        } finally {
+            deciding.unlock();
+        }
+    }
+
+    /** Returns the volume bindings and provisioning that the pod needs on the node. */
+    VolumePlan volumes(Pod pod, String node) {
+        deciding.lock();
+        try {
+            ClusterSnapshot cluster = schedulerCache.state(known);
+            List<PersistentVolumeClaim> claims = VolumeBindingFilter.delayed(PodInfo.of(pod), cluster);
+            return claims.isEmpty()
+                    ? VolumePlan.NOTHING
+                    : node(node)
+                            .map(each -> VolumePlan.on(each, claims, VolumePlan.candidates(claims, cluster), cluster))
+                            .orElse(VolumePlan.NOTHING);
+        } finally {
+            deciding.unlock();
+        }
+    }
+
+    private Optional<NodeInfo> node(String name) {
+        return schedulerCache.nodes().stream()
+                .filter(each -> each.name().equals(name))
+                .findFirst();
+    }
+
+    /** Returns why the pod is waiting for its claims, or an empty string if it can be scheduled. */
+    String waitsForClaims(Pod pod) {
+        return PodResourceClaims.of(pod, promised).problem();
+    }
+
+    /** Returns the pod's ResourceClaims as stored in the API server. */
+    List<ResourceClaim> claims(Pod pod) {
+        return PodResourceClaims.of(pod, promised).all();
+    }
+
+    /** Returns the ResourceClaims that must be updated before the pod is bound to its selected node. */
+    List<ResourceClaim> promised(Pod pod) {
+        return promised.of(pod.getMetadata().getUid());
+    }
+
+    /** Records that the pod's assumed ResourceClaims have been written. */
+    void kept(Pod pod) {
+        promised.forget(pod.getMetadata().getUid());
+    }
+
+    /** Returns an allocated but unused ResourceClaim that keeps the pod off nodes where it would fit. */
+    Optional<ResourceClaim> idleClaim(Pod pod) {
+        if (!PodResourceClaims.areUsed(pod)) {
+            return Optional.empty();
+        }
+        deciding.lock();
+        try {
+            return DynamicResourcesFilter.idle(PodInfo.of(pod), schedulerCache.state(known));
+        } finally {
+            deciding.unlock();
+        }
+    }
+
+    /** Returns the lower-priority pods that are nominated to the node and lose their nomination to this pod. */
+    List<PodInfo> displaced(Pod by, String node) {
+        int priority = PodInfo.of(by).priority();
+        deciding.lock();
+        try {
+            return node(node).stream()
+                    .flatMap(each -> each.nominated().stream())
+                    .filter(other -> other.priority() < priority)
+                    .toList();
+        } finally {
+            deciding.unlock();
+        }
+    }
+
+    /** Forgets an assumed pod that was not bound. */
+    void undo(Pod pod) {
+        promised.forget(pod.getMetadata().getUid());
+        tell(() -> schedulerCache.remove(pod.getMetadata().getUid()));
+    }
+
+    private void tell(Runnable change) {
+        news.add(change);
+        if (deciding.tryLock()) {
+            try {
+                if (complete) {
+                    readNews();
+                } else {
+                    news.clear(); // the first decision reads everything
+                }
+            } finally {
+                deciding.unlock();
+            }
+        }
+    }
+
+    private void readNews() {
+        if (!complete) {
+            nodes.all().forEach(schedulerCache::put);
+            pods.all().forEach(schedulerCache::put);
+            complete = true;
+        }
+        for (Runnable change = news.poll(); change != null; change = news.poll()) {
+            change.run();
+        }
+    }
+
+    private void podChanged(ObjectChange<Pod> change) {
+        Pod after = change.after();
+        Pod before = change.before();
+        if (after == null) {
+            promised.forget(change.object().getMetadata().getUid());
+        }
+        boolean isOn = after != null && SchedulerCache.takesRoom(after);
+        boolean wasOn = before != null && SchedulerCache.takesRoom(before);
+        tell(() -> {
+            if (after == null) {
+                schedulerCache.remove(change.object().getMetadata().getUid());
+            } else {
+                schedulerCache.put(after);
+            }
+        });
+        if (wasOn && !isOn) {
+            queue.roomChanged();
+        } else if (isOn && !wasOn) {
+            queue.podPlaced();
+        }
+    }
+
+    private void nodeChanged(ObjectChange<Node> change) {
+        Node after = change.after();
+        tell(() -> {
+            if (after == null) {
+                schedulerCache.removeNode(change.object().getMetadata().getName());
+            } else {
+                schedulerCache.put(after);
+            }
+        });
+        if (after != null && (change.before() == null || differ(change.before(), after))) {
+            queue.roomChanged();
+        }
+    }
+
+    /** Returns whether the node changed in more than its heartbeat. */
+    private static boolean differ(Node before, Node after) {
+        return !Objects.equals(before.getSpec(), after.getSpec())
+                || !Objects.equals(
+                        before.getMetadata().getLabels(), after.getMetadata().getLabels())
+                || !Objects.equals(
+                        before.getStatus().getAllocatable(), after.getStatus().getAllocatable())
+                || !Objects.equals(
+                        before.getStatus().getDeclaredFeatures(),
+                        after.getStatus().getDeclaredFeatures());
+    }
+}

@@ -1,0 +1,61 @@
+package io.davit.scheduler.binding;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.davit.operator.runtime.api.Kind;
+import io.davit.operator.runtime.controller.Cluster;
+import io.davit.operator.runtime.event.EventRecorder;
+import io.davit.scheduler.cluster.PodInfo;
+import io.fabric8.kubernetes.api.model.DeleteOptions;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.Preconditions;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.util.List;
+
+/** Deletes the victims of a preemption, and records the reason on each. */
+public final class VictimEvictor {
+
+    private final Cluster cluster;
+    private final PodStatusPatch status;
+
+    public VictimEvictor(Cluster cluster, PodStatusPatch status) {
+        this.cluster = cluster;
+        this.status = status;
+    }
+
+    public void remove(List<PodInfo> victims, Pod by, String node) {
+        String scheduler = by.getSpec().getSchedulerName();
+        for (PodInfo victim : victims) {
+            if (!victim.isLeaving()) {
+                remove(victim.pod(), scheduler);
+                cluster.events()
+                        .record(
+                                victim.pod(),
+                                scheduler,
+                                EventRecorder.Type.Normal,
+                                "Preempted",
+                                "Preempted by pod %s on node %s"
+                                        .formatted(by.getMetadata().getUid(), node));
+            }
+        }
+    }
+
+    private void remove(Pod victim, String scheduler) {
+        status.condition(
+                victim,
+                PodInfo.DISRUPTED,
+                "True",
+                PodInfo.PREEMPTED,
+                scheduler + ": preempting to accommodate a higher priority pod");
+        DeleteOptions options = new DeleteOptions();
+        options.setPreconditions(new Preconditions(null, victim.getMetadata().getUid()));
+        String path = Kind.of(Pod.class)
+                .path(victim.getMetadata().getNamespace(), victim.getMetadata().getName());
+        try {
+            cluster.api().send("DELETE", path, "application/json", options, JsonNode.class);
+        } catch (KubernetesClientException e) {
+            if (!cluster.api().isGone(victim, e)) {
+                throw e;
+            }
+        }
+    }
+}

@@ -1,0 +1,66 @@
+package io.davit.scheduler.cluster;
+
+import io.davit.operator.runtime.match.Selectors;
+import io.fabric8.kubernetes.api.model.Affinity;
+import io.fabric8.kubernetes.api.model.PodAffinityTerm;
+import io.fabric8.kubernetes.api.model.PodSpec;
+import io.fabric8.kubernetes.api.model.WeightedPodAffinityTerm;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** A pod's affinity and anti-affinity terms. */
+public record AffinityTerms(
+        List<PodAffinityTerm> near,
+        List<PodAffinityTerm> apart,
+        List<WeightedPodAffinityTerm> ratherNear,
+        List<WeightedPodAffinityTerm> ratherApart) {
+
+    private static final AffinityTerms NONE = new AffinityTerms(List.of(), List.of(), List.of(), List.of());
+
+    public static AffinityTerms of(PodSpec spec) {
+        Affinity affinity = spec.getAffinity();
+        if (affinity == null || (affinity.getPodAffinity() == null && affinity.getPodAntiAffinity() == null)) {
+            return NONE;
+        }
+        var near = Optional.ofNullable(affinity.getPodAffinity());
+        var apart = Optional.ofNullable(affinity.getPodAntiAffinity());
+        return new AffinityTerms(
+                near.map(each -> each.getRequiredDuringSchedulingIgnoredDuringExecution())
+                        .orElse(List.of()),
+                apart.map(each -> each.getRequiredDuringSchedulingIgnoredDuringExecution())
+                        .orElse(List.of()),
+                near.map(each -> each.getPreferredDuringSchedulingIgnoredDuringExecution())
+                        .orElse(List.of()),
+                apart.map(each -> each.getPreferredDuringSchedulingIgnoredDuringExecution())
+                        .orElse(List.of()));
+    }
+
+    boolean isEmpty() {
+        return near.isEmpty() && apart.isEmpty() && !prefer();
+    }
+
+    public boolean prefer() {
+        return !ratherNear.isEmpty() || !ratherApart.isEmpty();
+    }
+
+    /** Returns all preferred terms. */
+    public List<PodAffinityTerm> rather() {
+        return Stream.concat(ratherNear.stream(), ratherApart.stream())
+                .map(WeightedPodAffinityTerm::getPodAffinityTerm)
+                .toList();
+    }
+
+    /**
+     * Returns whether a term of one pod matches the other pod. A term without namespaces applies to its pod's
+     * namespace.
+     */
+    public static boolean mean(PodAffinityTerm term, PodInfo pod, PodInfo other, ClusterSnapshot cluster) {
+        boolean own = term.getNamespaces().isEmpty() && term.getNamespaceSelector() == null;
+        boolean within = own
+                ? other.namespace().equals(pod.namespace())
+                : term.getNamespaces().contains(other.namespace())
+                        || Selectors.match(term.getNamespaceSelector(), cluster.namespaceLabels(other.namespace()));
+        return within && Selectors.match(term.getLabelSelector(), other.labels());
+    }
+}

@@ -1,0 +1,45 @@
+package io.davit.scheduler.cluster;
+
+import io.davit.operator.runtime.watch.Key;
+import io.fabric8.kubernetes.api.model.PersistentVolume;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
+import io.fabric8.kubernetes.api.model.storage.StorageClass;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The snapshot of the cluster on which a scheduling decision is based.
+ *
+ * @param nodes sorted by name
+ * @param pods the pods on these nodes
+ */
+public record ClusterSnapshot(List<NodeInfo> nodes, Topology topology, PodIndex pods, Listers known) {
+
+    public static ClusterSnapshot of(List<NodeInfo> nodes, Listers known) {
+        return new ClusterSnapshot(nodes, new Topology(nodes), PodIndex.of(nodes), known);
+    }
+
+    Map<String, String> namespaceLabels(String namespace) {
+        return known.namespaces()
+                .get(new Key(null, namespace))
+                .map(found -> found.getMetadata().getLabels())
+                .orElse(Map.of());
+    }
+
+    /** Finds a PVC in the pod's namespace. */
+    public Optional<PersistentVolumeClaim> claim(PodInfo pod, String name) {
+        return known.claims().get(new Key(pod.namespace(), name));
+    }
+
+    public Optional<PersistentVolume> volume(@Nullable String name) {
+        return name == null ? Optional.empty() : known.volumes().get(new Key(null, name));
+    }
+
+    /** Finds the StorageClass of a PVC. */
+    public Optional<StorageClass> storageClass(PersistentVolumeClaim claim) {
+        String name = claim.getSpec().getStorageClassName();
+        return name == null ? Optional.empty() : known.storageClasses().get(new Key(null, name));
+    }
+}

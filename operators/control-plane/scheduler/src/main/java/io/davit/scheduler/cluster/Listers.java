@@ -1,0 +1,76 @@
+package io.davit.scheduler.cluster;
+
+import io.davit.operator.runtime.controller.Cluster;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.Namespace;
+import io.fabric8.kubernetes.api.model.PersistentVolume;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
+import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
+import io.fabric8.kubernetes.api.model.resource.v1.DeviceClass;
+import io.fabric8.kubernetes.api.model.resource.v1.ResourceClaim;
+import io.fabric8.kubernetes.api.model.resource.v1.ResourceSlice;
+import io.fabric8.kubernetes.api.model.storage.CSIDriver;
+import io.fabric8.kubernetes.api.model.storage.CSINode;
+import io.fabric8.kubernetes.api.model.storage.CSIStorageCapacity;
+import io.fabric8.kubernetes.api.model.storage.StorageClass;
+
+/** The listers for the objects, other than pods and nodes, that scheduling depends on. */
+public record Listers(
+        ObjectLister<Namespace> namespaces,
+        ObjectLister<PodDisruptionBudget> budgets,
+        ObjectLister<PersistentVolumeClaim> claims,
+        ObjectLister<PersistentVolume> volumes,
+        ObjectLister<StorageClass> storageClasses,
+        ObjectLister<CSINode> csiNodes,
+        ObjectLister<CSIDriver> csiDrivers,
+        ObjectLister<CSIStorageCapacity> capacities,
+        ObjectLister<ResourceClaim> resourceClaims,
+        ObjectLister<ResourceSlice> resourceSlices,
+        ObjectLister<DeviceClass> deviceClasses) {
+
+    /** Provides a lister for each kind. */
+    public interface Source {
+        <T extends HasMetadata> ObjectLister<T> objects(Class<T> kind);
+    }
+
+    /** Returns a copy with a different lister for ResourceClaims. */
+    public Listers withResourceClaims(ObjectLister<ResourceClaim> other) {
+        return new Listers(
+                namespaces,
+                budgets,
+                claims,
+                volumes,
+                storageClasses,
+                csiNodes,
+                csiDrivers,
+                capacities,
+                other,
+                resourceSlices,
+                deviceClasses);
+    }
+
+    /** Returns listers backed by the informers of a running cluster. */
+    public static Listers of(Cluster cluster) {
+        return from(new Source() {
+            @Override
+            public <T extends HasMetadata> ObjectLister<T> objects(Class<T> kind) {
+                return ObjectLister.of(cluster.watch(kind, object -> null));
+            }
+        });
+    }
+
+    public static Listers from(Source source) {
+        return new Listers(
+                source.objects(Namespace.class),
+                source.objects(PodDisruptionBudget.class),
+                source.objects(PersistentVolumeClaim.class),
+                source.objects(PersistentVolume.class),
+                source.objects(StorageClass.class),
+                source.objects(CSINode.class),
+                source.objects(CSIDriver.class),
+                source.objects(CSIStorageCapacity.class),
+                source.objects(ResourceClaim.class),
+                source.objects(ResourceSlice.class),
+                source.objects(DeviceClass.class));
+    }
+}

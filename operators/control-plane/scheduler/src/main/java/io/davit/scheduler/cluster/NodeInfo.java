@@ -1,0 +1,187 @@
+package io.davit.scheduler.cluster;
+
+import io.davit.operator.runtime.match.PodRequests;
+import io.fabric8.kubernetes.api.model.Node;
+import io.fabric8.kubernetes.api.model.Taint;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** A node with its assigned and nominated pods, like kube-scheduler's {@code NodeInfo}. */
+public final class NodeInfo {
+
+    private final Node node;
+    private final Map<String, String> labels;
+    private final List<Taint> taints;
+    private final ResourceAmounts allocatable;
+    private final boolean unschedulable;
+    private final Map<String, Long> images;
+    private final NodeInfo origin;
+    private final Map<String, PodInfo> pods = new LinkedHashMap<>();
+    private final Map<String, PodInfo> nominated;
+    private final ResourceAmounts requested;
+    private final ResourceAmounts weights;
+
+    // A decision reads these from hundreds of nodes, where each map lookup would be a CPU cache miss.
+    private long podsLeft;
+    private boolean everNominated;
+
+    public NodeInfo(Node node, Collection<PodInfo> pods) {
+        this.node = node;
+        this.labels = Objects.requireNonNullElse(node.getMetadata().getLabels(), Map.of());
+        this.taints =
+                node.getSpec() == null ? List.of() : List.copyOf(node.getSpec().getTaints());
+        this.allocatable = new ResourceAmounts()
+                .add(PodRequests.amounts(
+                        node.getStatus() == null ? null : node.getStatus().getAllocatable()));
+        this.unschedulable =
+                node.getSpec() != null && Boolean.TRUE.equals(node.getSpec().getUnschedulable());
+        this.images = images(node);
+        this.origin = this;
+        this.nominated = new LinkedHashMap<>();
+        this.requested = new ResourceAmounts();
+        this.weights = new ResourceAmounts();
+        this.podsLeft = allocatable.of(ResourceAmounts.PODS);
+        pods.forEach(this::add);
+    }
+
+    private NodeInfo(NodeInfo other) {
+        this.node = other.node;
+        this.labels = other.labels;
+        this.taints = other.taints;
+        this.allocatable = other.allocatable;
+        this.unschedulable = other.unschedulable;
+        this.images = other.images;
+        this.origin = other.origin;
+        this.nominated = other.nominated;
+        this.pods.putAll(other.pods);
+        this.podsLeft = other.podsLeft;
+        this.requested = other.requested.copy();
+        this.weights = other.weights.copy();
+    }
+
+    private static Map<String, Long> images(Node node) {
+        Map<String, Long> images = new HashMap<>();
+        if (node.getStatus() != null) {
+            node.getStatus()
+                    .getImages()
+                    .forEach(image -> image.getNames()
+                            .forEach(name -> images.put(name, Objects.requireNonNullElse(image.getSizeBytes(), 0L))));
+        }
+        return Map.copyOf(images);
+    }
+
+    /** Returns a copy on which pods can be added or removed for a simulation. */
+    public NodeInfo copy() {
+        return new NodeInfo(this);
+    }
+
+    /** Returns the original node of a copy. */
+    public NodeInfo origin() {
+        return origin;
+    }
+
+    public Node node() {
+        return node;
+    }
+
+    public String name() {
+        return node.getMetadata().getName();
+    }
+
+    public Map<String, String> labels() {
+        return labels;
+    }
+
+    /** Returns the value of a label, or null if the node does not have it. */
+    @Nullable
+    public String label(String key) {
+        return labels.get(key);
+    }
+
+    public List<Taint> taints() {
+        return taints;
+    }
+
+    public boolean isUnschedulable() {
+        return unschedulable;
+    }
+
+    public Collection<PodInfo> pods() {
+        return pods.values();
+    }
+
+    /** Returns whether the node has reached its pod limit. */
+    public boolean isFull() {
+        return podsLeft <= 0;
+    }
+
+    /** Returns the sizes of the node's images, by image name. */
+    public Map<String, Long> images() {
+        return images;
+    }
+
+    public long allocatable(String resource) {
+        return allocatable.of(resource);
+    }
+
+    public long requested(String resource) {
+        return requested.of(resource);
+    }
+
+    /** Returns the unrequested amount of a resource. */
+    public long free(String resource) {
+        return allocatable(resource) - requested(resource);
+    }
+
+    /** Returns the requested amount for scoring, where containers without requests count with a default. */
+    public long weight(String resource) {
+        return weights.of(resource);
+    }
+
+    public void add(PodInfo pod) {
+        remove(pod.uid());
+        pods.put(pod.uid(), pod);
+        podsLeft--;
+        requested.add(pod.requests());
+        weights.add(pod.weights());
+    }
+
+    public void remove(String uid) {
+        PodInfo gone = pods.remove(uid);
+        if (gone != null) {
+            podsLeft++;
+            requested.subtract(gone.requests());
+            weights.subtract(gone.weights());
+        }
+    }
+
+    /** Nominates a pod to this node. It may still be scheduled elsewhere. */
+    public void nominate(PodInfo pod) {
+        nominated.put(pod.uid(), pod);
+        origin.everNominated = true;
+    }
+
+    void forget(String uid) {
+        nominated.remove(uid);
+    }
+
+    public Collection<PodInfo> nominated() {
+        return nominated.values();
+    }
+
+    /** Returns the other nominated pods of equal or higher priority. */
+    public List<PodInfo> expected(PodInfo pod) {
+        return !origin.everNominated || nominated.isEmpty()
+                ? List.of()
+                : nominated.values().stream()
+                        .filter(other -> other.priority() >= pod.priority()
+                                && !other.uid().equals(pod.uid())
+                                && !pods.containsKey(other.uid()))
+                        .toList();
+    }
+}

@@ -1,0 +1,106 @@
+package io.davit.scheduler.cluster;
+
+import io.davit.operator.runtime.match.HostPort;
+import io.davit.operator.runtime.match.PodRequests;
+import io.fabric8.kubernetes.api.model.OwnerReference;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.PodSpec;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+
+/**
+ * A pod with its precomputed scheduling requirements, like kube-scheduler's {@code PodInfo}.
+ *
+ * @param requests its resource requests
+ * @param weights its requests for scoring, with defaults for containers that have none
+ * @param terms its pod affinity and anti-affinity terms
+ * @param controller the UID of its controller; empty for a bare pod
+ */
+public record PodInfo(
+        Pod pod,
+        Map<String, Long> requests,
+        Map<String, Long> weights,
+        List<HostPort> ports,
+        AffinityTerms terms,
+        List<PvcReference> claims,
+        String controller) {
+
+    /** The condition type of a disrupted pod, and its reason for a preemption by the scheduler. */
+    public static final String DISRUPTED = "DisruptionTarget";
+
+    public static final String PREEMPTED = "PreemptionByScheduler";
+
+    private static final Map<String, Long> UNNAMED = Map.of(PodRequests.CPU, 100L, PodRequests.MEMORY, 200L << 20);
+
+    public static PodInfo of(Pod pod) {
+        PodSpec spec = pod.getSpec();
+        return new PodInfo(
+                pod,
+                new LinkedHashMap<>(PodRequests.of(spec, Map.of())),
+                new LinkedHashMap<>(PodRequests.of(spec, UNNAMED)),
+                HostPort.of(spec),
+                AffinityTerms.of(spec),
+                PvcReference.of(pod),
+                controller(pod));
+    }
+
+    public String uid() {
+        return pod.getMetadata().getUid();
+    }
+
+    public String name() {
+        return pod.getMetadata().getName();
+    }
+
+    public String namespace() {
+        return pod.getMetadata().getNamespace();
+    }
+
+    public Map<String, String> labels() {
+        return Objects.requireNonNullElse(pod.getMetadata().getLabels(), Map.of());
+    }
+
+    private static String controller(Pod pod) {
+        return pod.getMetadata().getOwnerReferences().stream()
+                .filter(owner -> Boolean.TRUE.equals(owner.getController()))
+                .map(OwnerReference::getUid)
+                .findFirst()
+                .orElse("");
+    }
+
+    public boolean isLeaving() {
+        return pod.getMetadata().getDeletionTimestamp() != null;
+    }
+
+    public int priority() {
+        return Objects.requireNonNullElse(pod.getSpec().getPriority(), 0);
+    }
+
+    /** Returns the start time as a sort key. A pod that has not started sorts last. */
+    public String started() {
+        String time = pod.getStatus() == null ? null : pod.getStatus().getStartTime();
+        return Objects.requireNonNullElse(time, "~");
+    }
+
+    /** Returns the nominated node, or an empty string. */
+    public String nominatedNode() {
+        return nominatedNode(pod);
+    }
+
+    public static String nominatedNode(Pod pod) {
+        String node = pod.getStatus() == null ? null : pod.getStatus().getNominatedNodeName();
+        return Objects.requireNonNullElse(node, "");
+    }
+
+    /** Returns whether the pod is terminating because it was preempted. */
+    public boolean isPreempted() {
+        return isLeaving()
+                && pod.getStatus() != null
+                && pod.getStatus().getConditions().stream()
+                        .anyMatch(each -> DISRUPTED.equals(each.getType())
+                                && PREEMPTED.equals(each.getReason())
+                                && "True".equals(each.getStatus()));
+    }
+}

@@ -1,0 +1,53 @@
+package io.davit.scheduler.cluster;
+
+import io.davit.operator.runtime.match.PodRequests;
+import java.util.HashMap;
+import java.util.Map;
+
+/**
+ * A quantity per resource. The three common resources are fields, because a decision reads them from hundreds of nodes.
+ */
+final class ResourceAmounts {
+
+    static final String PODS = "pods";
+
+    private long cpu;
+    private long memory;
+    private long pods;
+    private final Map<String, Long> others = new HashMap<>();
+
+    long of(String resource) {
+        return switch (resource) {
+            case PodRequests.CPU -> cpu;
+            case PodRequests.MEMORY -> memory;
+            case PODS -> pods;
+            default -> others.getOrDefault(resource, 0L);
+        };
+    }
+
+    ResourceAmounts add(Map<String, Long> amounts) {
+        amounts.forEach(this::change);
+        return this;
+    }
+
+    void subtract(Map<String, Long> amounts) {
+        amounts.forEach((resource, amount) -> change(resource, -amount));
+    }
+
+    ResourceAmounts copy() {
+        ResourceAmounts copy = new ResourceAmounts().add(others);
+        copy.cpu = cpu;
+        copy.memory = memory;
+        copy.pods = pods;
+        return copy;
+    }
+
+    private void change(String resource, long by) {
+        switch (resource) {
+            case PodRequests.CPU -> cpu += by;
+            case PodRequests.MEMORY -> memory += by;
+            case PODS -> pods += by;
+            default -> others.merge(resource, by, Long::sum);
+        }
+    }
+}

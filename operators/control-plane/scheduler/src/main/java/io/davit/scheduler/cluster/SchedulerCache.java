@@ -1,0 +1,141 @@
+package io.davit.scheduler.cluster;
+
+import io.davit.operator.runtime.api.Unreadable;
+import io.fabric8.kubernetes.api.model.Node;
+import io.fabric8.kubernetes.api.model.Pod;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/** The scheduler's cache of nodes and their pods, including assumed pods that are not bound yet. Not thread-safe. */
+public final class SchedulerCache {
+
+    private final Map<String, NodeInfo> nodes = new TreeMap<>();
+    private final PodIndex index = new PodIndex();
+    private List<NodeInfo> sorted = List.of();
+    private Topology topology = new Topology(sorted);
+
+    /** The node of each pod, by pod UID, even if the node is not in the cache. */
+    private final Map<String, Placed> placed = new HashMap<>();
+
+    /** The nominated node of each preempting pod, by pod UID. */
+    private final Map<String, Placed> nominated = new HashMap<>();
+
+    private record Placed(String node, PodInfo pod) {}
+
+    /** Returns the nodes, sorted by name. */
+    public List<NodeInfo> nodes() {
+        if (sorted.isEmpty()) {
+            sorted = List.copyOf(nodes.values());
+            topology = new Topology(sorted);
+        }
+        return sorted;
+    }
+
+    /** Returns a view of the cluster, which is valid until the cache changes. */
+    public ClusterSnapshot state(Listers known) {
+        return new ClusterSnapshot(nodes(), topology, index, known);
+    }
+
+    public void put(Node node) {
+        String name = node.getMetadata().getName();
+        if (Unreadable.of(node).isPresent()) {
+            // Its taints may be missing, so no pods are scheduled on it.
+            removeNode(name);
+            return;
+        }
+        NodeInfo before = nodes.get(name);
+        NodeInfo after = new NodeInfo(node, before != null ? List.copyOf(before.pods()) : on(name, placed));
+        (before != null ? before.nominated() : on(name, nominated)).forEach(after::nominate);
+        nodes.put(name, after);
+        index.add(after); // replaces the previous state
+        sorted = List.of();
+    }
+
+    private static Collection<PodInfo> on(String node, Map<String, Placed> pods) {
+        return pods.values().stream()
+                .filter(each -> each.node().equals(node))
+                .map(Placed::pod)
+                .toList();
+    }
+
+    public void removeNode(String name) {
+        NodeInfo gone = nodes.remove(name);
+        if (gone != null) {
+            gone.pods().forEach(index::remove);
+        }
+        sorted = List.of();
+    }
+
+    /** Adds or updates a pod. */
+    public void put(Pod pod) {
+        String uid = pod.getMetadata().getUid();
+        if (takesRoom(pod)) {
+            forget(uid);
+            place(PodInfo.of(pod), pod.getSpec().getNodeName());
+        } else if (hasEnded(pod)) {
+            remove(uid);
+        } else if (!placed.containsKey(uid)) { // otherwise it is already assumed on a node
+            PodInfo demand = PodInfo.of(pod);
+            forget(uid);
+            if (!demand.nominatedNode().isEmpty()) {
+                nominate(demand, demand.nominatedNode());
+            }
+        }
+    }
+
+    /** Returns whether the pod is bound and not terminated. */
+    public static boolean takesRoom(Pod pod) {
+        String node = pod.getSpec().getNodeName();
+        return node != null && !node.isEmpty() && !hasEnded(pod);
+    }
+
+    public void place(PodInfo pod, String node) {
+        take(pod.uid());
+        placed.put(pod.uid(), new Placed(node, pod));
+        @Nullable NodeInfo state = nodes.get(node);
+        if (state != null) {
+            state.add(pod);
+            index.add(state, pod);
+        }
+    }
+
+    /** Records the pod's nominated node. */
+    public void nominate(PodInfo pod, String node) {
+        forget(pod.uid());
+        nominated.put(pod.uid(), new Placed(node, pod));
+        @Nullable NodeInfo state = nodes.get(node);
+        if (state != null) {
+            state.nominate(pod);
+        }
+    }
+
+    public void remove(String uid) {
+        take(uid);
+        forget(uid);
+    }
+
+    /** Removes a pod from its node, but keeps its nomination. */
+    public void take(String uid) {
+        Placed gone = placed.remove(uid);
+        if (gone != null && nodes.containsKey(gone.node())) {
+            nodes.get(gone.node()).remove(uid);
+            index.remove(gone.pod());
+        }
+    }
+
+    private void forget(String uid) {
+        Placed gone = nominated.remove(uid);
+        if (gone != null && nodes.containsKey(gone.node())) {
+            nodes.get(gone.node()).forget(uid);
+        }
+    }
+
+    private static boolean hasEnded(Pod pod) {
+        String phase = pod.getStatus() == null ? null : pod.getStatus().getPhase();
+        return "Succeeded".equals(phase) || "Failed".equals(phase);
+    }
+}

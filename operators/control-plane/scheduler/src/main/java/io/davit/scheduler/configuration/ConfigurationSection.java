@@ -1,0 +1,98 @@
+package io.davit.scheduler.configuration;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+
+/**
+ * An object within the configuration file.
+ *
+ * @param path the object's field path, for messages; empty for the root
+ */
+record ConfigurationSection(String path, JsonNode node) {
+
+    ConfigurationSection {
+        if (!node.isObject() && !node.isMissingNode() && !node.isNull()) {
+            throw new ConfigurationException((path.isEmpty() ? "the file" : path) + " must be an object");
+        }
+    }
+
+    ConfigurationException problem(String field, String what) {
+        return new ConfigurationException(at(field) + " " + what);
+    }
+
+    String at(String field) {
+        return path.isEmpty() ? field : path + "." + field;
+    }
+
+    boolean has(String field) {
+        return node.hasNonNull(field);
+    }
+
+    /** Rejects all other fields, which are misspelled or unsupported. */
+    ConfigurationSection only(String... known) {
+        Set<String> names = new TreeSet<>(Set.of(known));
+        node.fieldNames().forEachRemaining(name -> {
+            if (!names.contains(name)) {
+                throw problem(name, "is not supported; supported fields: " + String.join(", ", names));
+            }
+        });
+        return this;
+    }
+
+    ConfigurationSection part(String field) {
+        return new ConfigurationSection(at(field), node.path(field));
+    }
+
+    List<ConfigurationSection> parts(String field) {
+        JsonNode list = node.path(field);
+        if (!list.isArray() && has(field)) {
+            throw problem(field, "must be a list");
+        }
+        List<ConfigurationSection> parts = new ArrayList<>();
+        for (JsonNode each : list) {
+            parts.add(new ConfigurationSection(at(field) + "[" + parts.size() + "]", each));
+        }
+        return parts;
+    }
+
+    String text(String field, String usual) {
+        JsonNode value = node.path(field);
+        if (has(field) && !value.isTextual()) {
+            throw problem(field, "must be a string, not " + value);
+        }
+        return value.asText(usual);
+    }
+
+    String needed(String field) {
+        String value = text(field, "");
+        if (value.isEmpty()) {
+            throw problem(field, "is missing");
+        }
+        return value;
+    }
+
+    int number(String field, int usual, int least, int most) {
+        JsonNode value = node.path(field);
+        if (!has(field)) {
+            return usual;
+        }
+        if (!value.canConvertToInt()
+                || !value.isIntegralNumber()
+                || value.intValue() < least
+                || value.intValue() > most) {
+            throw problem(field, "must be an integer from %d to %d, not %s".formatted(least, most, value));
+        }
+        return value.intValue();
+    }
+
+    boolean flag(String field) {
+        JsonNode value = node.path(field);
+        if (has(field) && !value.isBoolean()) {
+            throw problem(field, "must be true or false, not " + value);
+        }
+        return value.asBoolean(false);
+    }
+}

@@ -1,0 +1,56 @@
+package io.davit.scheduler.decision;
+
+import io.davit.scheduler.cluster.NodeInfo;
+import io.davit.scheduler.cluster.PodInfo;
+import io.davit.scheduler.plugin.FilterPlugin.Reason;
+import io.davit.scheduler.plugin.FilterRunner;
+import io.davit.scheduler.profile.Extender;
+import io.davit.scheduler.profile.Profile;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * The result of filtering nodes for a pod.
+ *
+ * @param fitting the feasible nodes, up to the number to score
+ * @param rejected all nodes with their reasons, if none is feasible
+ */
+record FilterResult(List<NodeInfo> fitting, Map<NodeInfo, List<Reason>> rejected) {
+
+    static FilterResult of(
+            PodInfo pod,
+            List<NodeInfo> nodes,
+            FilterRunner filterRunner,
+            Profile profile,
+            SchedulerRandom schedulerRandom) {
+        String nominated = pod.nominatedNode();
+        if (!nominated.isEmpty()) {
+            for (NodeInfo node : nodes) {
+                if (node.name().equals(nominated) && filterRunner.isGiven(node)) {
+                    return new FilterResult(List.of(node), Map.of());
+                }
+            }
+        }
+        List<NodeInfo> fitting = new ArrayList<>();
+        Map<NodeInfo, List<Reason>> rejected = new LinkedHashMap<>();
+        int enough = profile.enough(nodes.size());
+        int start = schedulerRandom.start(nodes.size());
+        int seen = 0;
+        while (seen < nodes.size() && fitting.size() < enough) {
+            NodeInfo node = nodes.get((start + seen++) % nodes.size());
+            List<Reason> reasons = filterRunner.reasons(node);
+            if (reasons.isEmpty()) {
+                fitting.add(node);
+            } else {
+                rejected.put(node, reasons);
+            }
+        }
+        schedulerRandom.lookedAt(seen);
+        for (Extender extender : profile.extenders()) {
+            fitting = extender.filter(pod, fitting, rejected);
+        }
+        return new FilterResult(fitting, rejected);
+    }
+}

@@ -1,0 +1,219 @@
+package io.davit.scheduler.explanation;
+
+import static java.util.stream.Collectors.joining;
+import static java.util.stream.Collectors.toCollection;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.type.CollectionType;
+import io.davit.operator.runtime.api.Kind;
+import io.davit.operator.runtime.api.KubernetesJson;
+import io.davit.operator.runtime.explain.TextTable;
+import io.davit.operator.runtime.watch.Key;
+import io.davit.scheduler.cluster.ClusterSnapshot;
+import io.davit.scheduler.cluster.Listers;
+import io.davit.scheduler.cluster.NodeInfo;
+import io.davit.scheduler.cluster.ObjectLister;
+import io.davit.scheduler.cluster.PodInfo;
+import io.davit.scheduler.cluster.SchedulerCache;
+import io.davit.scheduler.configuration.SchedulerConfiguration;
+import io.davit.scheduler.decision.Decision;
+import io.davit.scheduler.decision.SchedulerRandom;
+import io.davit.scheduler.plugin.FilterPlugin;
+import io.davit.scheduler.plugin.FilterPlugin.Reason;
+import io.davit.scheduler.plugin.FilterRunner;
+import io.davit.scheduler.profile.Profile;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.Node;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.PodBuilder;
+import io.fabric8.kubernetes.api.model.PodSchedulingGate;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/** Explains, for each node, whether a pod could be scheduled on it now and how it scores. Read-only. */
+public final class SchedulingExplanation {
+
+    private final Pod pod;
+    private final PodInfo demand;
+    private final ClusterSnapshot cluster;
+    private final Profile profile;
+    private final FilterRunner filterRunner;
+
+    /** Reads from an API server. */
+    @FunctionalInterface
+    public interface Server {
+
+        /** Returns the JSON response for a path. */
+        InputStream read(String path);
+    }
+
+    /** Lists all objects of a kind. */
+    interface Source {
+        <T extends HasMetadata> List<T> list(Class<T> kind);
+    }
+
+    private record Lists(Server server) implements Source {
+
+        private static final ObjectMapper JSON = new KubernetesJson().mapper();
+
+        @Override
+        public <T extends HasMetadata> List<T> list(Class<T> kind) {
+            try (InputStream answer = server.read(Kind.of(kind).path(null))) {
+                CollectionType list = JSON.getTypeFactory().constructCollectionType(List.class, kind);
+                return JSON.convertValue(JSON.readTree(answer).path("items"), list);
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        }
+    }
+
+    private SchedulingExplanation(Pod pod, ClusterSnapshot cluster, Profile profile) {
+        this.pod = pod;
+        this.demand = free(pod);
+        this.cluster = cluster;
+        this.profile = profile;
+        this.filterRunner = FilterRunner.of(demand, cluster, profile.filters());
+    }
+
+    /** Returns the pod as if it were unscheduled. */
+    private static PodInfo free(Pod pod) {
+        return PodInfo.of(
+                new PodBuilder(pod).editSpec().withNodeName(null).endSpec().build());
+    }
+
+    /**
+     * Returns the explanation, or empty if the pod does not exist.
+     *
+     * @param configuration the scheduler's configuration; its first profile is used if none matches the pod
+     */
+    public static Optional<String> of(
+            String namespace, String name, SchedulerConfiguration configuration, Server server) {
+        Source source = new Lists(server);
+        return source.list(Pod.class).stream()
+                .filter(pod -> Key.of(pod).equals(new Key(namespace, name)))
+                .findFirst()
+                .map(pod -> of(pod, configuration, source));
+    }
+
+    static String of(Pod pod, SchedulerConfiguration configuration, Source source) {
+        List<Profile> profiles = Profile.of(configuration);
+        return of(
+                pod,
+                profiles.stream()
+                        .filter(each ->
+                                each.schedulerName().equals(pod.getSpec().getSchedulerName()))
+                        .findFirst()
+                        .orElse(profiles.getFirst()),
+                source);
+    }
+
+    private static String of(Pod pod, Profile profile, Source source) {
+        SchedulerCache schedulerCache = new SchedulerCache();
+        source.list(Node.class).forEach(schedulerCache::put);
+        source.list(Pod.class).forEach(schedulerCache::put);
+        schedulerCache.remove(pod.getMetadata().getUid());
+        ClusterSnapshot cluster = schedulerCache.state(Listers.from(new Listers.Source() {
+            @Override
+            public <T extends HasMetadata> ObjectLister<T> objects(Class<T> kind) {
+                return ObjectLister.of(source.list(kind));
+            }
+        }));
+        return new SchedulingExplanation(pod, cluster, profile).text();
+    }
+
+    private String text() {
+        List<NodeInfo> fitting = new ArrayList<>();
+        Map<NodeInfo, Map<String, List<Reason>>> rejected = new LinkedHashMap<>();
+        String refusal = filterRunner.rejection().orElse("");
+        for (NodeInfo node : cluster.nodes()) {
+            Map<String, List<Reason>> reasons = filterRunner.all(node);
+            if (reasons.isEmpty()) {
+                fitting.add(node);
+            } else {
+                rejected.put(node, reasons);
+            }
+        }
+        StringBuilder text = new StringBuilder();
+        text.append(Key.of(pod)).append(state());
+        text.append("It fits %d of %d nodes.%n"
+                .formatted(fitting.size(), cluster.nodes().size()));
+        if (!refusal.isEmpty()) {
+            return text.append("It cannot be scheduled on any node: ")
+                    .append(refusal)
+                    .append(".\n")
+                    .toString();
+        }
+        if (!fitting.isEmpty()) {
+            text.append('\n').append(new ScoreTable(demand, fitting, cluster, profile.scores()));
+        } else {
+            text.append(wayOut());
+        }
+        if (!rejected.isEmpty()) {
+            text.append('\n').append(reasons(rejected));
+        }
+        return text.append('\n').append(passed(rejected)).toString();
+    }
+
+    /** Describes the pod's current scheduling state. */
+    private String state() {
+        String node = pod.getSpec().getNodeName();
+        if (node != null && !node.isEmpty()) {
+            return " is on " + node + ". This is how it would be scheduled now.\n";
+        }
+        if (!pod.getSpec().getSchedulingGates().isEmpty()) {
+            return " is blocked by scheduling gates: "
+                    + pod.getSpec().getSchedulingGates().stream()
+                            .map(PodSchedulingGate::getName)
+                            .collect(joining(", "))
+                    + ".\n";
+        }
+        String scheduler = pod.getSpec().getSchedulerName();
+        return profile.schedulerName().equals(scheduler)
+                ? " is not scheduled yet.\n"
+                : " is not scheduled yet. It uses the scheduler %s, which may decide differently from %s.%n"
+                        .formatted(scheduler, profile.schedulerName());
+    }
+
+    private static String reasons(Map<NodeInfo, Map<String, List<Reason>>> rejected) {
+        TextTable table = new TextTable();
+        table.add(List.of("NODE", "REJECTED BY", "BECAUSE"));
+        rejected.forEach((node, reasons) -> {
+            String name = node.name();
+            for (Map.Entry<String, List<Reason>> each : reasons.entrySet()) {
+                table.add(List.of(
+                        name,
+                        each.getKey(),
+                        each.getValue().stream().map(Reason::text).collect(joining(", "))));
+                name = "";
+            }
+        });
+        return table.toString();
+    }
+
+    /** Describes which pods could be preempted for this pod. */
+    private String wayOut() {
+        return Decision.of(demand, cluster, profile, new SchedulerRandom(0)) instanceof Decision.Preempting preempting
+                ? "It would preempt %s on %s.%n"
+                        .formatted(
+                                preempting.victims().stream()
+                                        .map(victim -> Key.of(victim.pod()).toString())
+                                        .collect(joining(", ")),
+                                preempting.node())
+                : "";
+    }
+
+    private String passed(Map<NodeInfo, Map<String, List<Reason>>> rejected) {
+        Set<String> passed =
+                profile.filters().stream().map(FilterPlugin.Named::plugin).collect(toCollection(LinkedHashSet::new));
+        rejected.values().forEach(reasons -> passed.removeAll(reasons.keySet()));
+        return "No node is rejected by " + String.join(", ", passed) + ".\n";
+    }
+}

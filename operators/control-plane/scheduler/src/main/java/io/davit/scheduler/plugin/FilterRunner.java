@@ -1,0 +1,94 @@
+package io.davit.scheduler.plugin;
+
+import io.davit.scheduler.cluster.ClusterSnapshot;
+import io.davit.scheduler.cluster.NodeInfo;
+import io.davit.scheduler.cluster.PodInfo;
+import io.davit.scheduler.plugin.FilterPlugin.Check;
+import io.davit.scheduler.plugin.FilterPlugin.Reason;
+import io.davit.scheduler.plugin.FilterPlugin.Rejection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Runs the filter plugins for one pod. */
+public final class FilterRunner {
+
+    private final PodInfo pod;
+    private final List<Prepared> checks;
+    private final Check[] asked;
+
+    private record Prepared(String plugin, Check check) {}
+
+    private FilterRunner(PodInfo pod, List<Prepared> checks) {
+        this.pod = pod;
+        this.checks = checks;
+        this.asked = checks.stream()
+                .map(Prepared::check)
+                .filter(check -> check != FilterPlugin.ANY_NODE)
+                .toArray(Check[]::new);
+    }
+
+    public static FilterRunner of(PodInfo pod, ClusterSnapshot cluster, List<FilterPlugin.Named> filters) {
+        return new FilterRunner(
+                pod,
+                filters.stream()
+                        .map(each -> new Prepared(each.plugin(), each.filter().prepare(pod, cluster)))
+                        .toList());
+    }
+
+    /** Returns why the pod is unschedulable on any node, if it is. */
+    public Optional<String> rejection() {
+        return checks.stream()
+                .map(Prepared::check)
+                .filter(Rejection.class::isInstance)
+                .map(check -> ((Rejection) check).message())
+                .findFirst();
+    }
+
+    public boolean isGiven(NodeInfo node) {
+        return reasons(node).isEmpty();
+    }
+
+    /**
+     * Returns the reasons of the first filter that rejects the node, or an empty list. The pod must fit both with and
+     * without the nominated pods, which may still be scheduled elsewhere.
+     */
+    public List<Reason> reasons(NodeInfo node) {
+        List<PodInfo> expected = node.expected(pod);
+        List<Reason> reasons = expected.isEmpty() ? List.of() : first(full(node, expected));
+        return reasons.isEmpty() ? first(node) : reasons;
+    }
+
+    /** Returns the reasons of every filter that rejects the node, by plugin name. */
+    public Map<String, List<Reason>> all(NodeInfo node) {
+        List<PodInfo> expected = node.expected(pod);
+        NodeInfo full = expected.isEmpty() ? node : full(node, expected);
+        Map<String, List<Reason>> all = new LinkedHashMap<>();
+        for (Prepared each : checks) {
+            List<Reason> reasons = each.check().reasons(node);
+            List<Reason> later =
+                    reasons.isEmpty() && full != node ? each.check().reasons(full) : reasons;
+            if (!later.isEmpty()) {
+                all.put(each.plugin(), later);
+            }
+        }
+        return all;
+    }
+
+    private static NodeInfo full(NodeInfo node, List<PodInfo> expected) {
+        NodeInfo full = node.copy();
+        expected.forEach(full::add);
+        return full;
+    }
+
+    private List<Reason> first(NodeInfo node) {
+        for (Check each : asked) {
+            List<Reason> reasons = each.reasons(node);
+            if (!reasons.isEmpty()) {
+                return reasons;
+            }
+        }
+        return List.of();
+    }
+}

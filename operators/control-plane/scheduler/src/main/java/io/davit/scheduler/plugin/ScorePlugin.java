@@ -1,0 +1,41 @@
+package io.davit.scheduler.plugin;
+
+import io.davit.scheduler.cluster.ClusterSnapshot;
+import io.davit.scheduler.cluster.NodeInfo;
+import io.davit.scheduler.cluster.PodInfo;
+import java.util.List;
+import java.util.function.ToLongFunction;
+
+/** A score plugin, which ranks the feasible nodes from 0 to 100. */
+@FunctionalInterface
+public interface ScorePlugin {
+
+    long MOST = 100;
+
+    /**
+     * Scores the nodes.
+     *
+     * @param nodes the feasible nodes
+     * @return one score per node
+     */
+    long[] of(PodInfo pod, List<NodeInfo> nodes, ClusterSnapshot cluster);
+
+    /**
+     * @param plugin the plugin's name in kube-scheduler
+     * @param weight the multiplier of its scores
+     */
+    record Weighted(String plugin, int weight, ScorePlugin score) {
+
+        public Weighted weighing(int other) {
+            return new Weighted(plugin, other, score);
+        }
+    }
+
+    public static long[] each(List<NodeInfo> nodes, ToLongFunction<NodeInfo> value) {
+        long[] values = new long[nodes.size()];
+        for (int i = 0; i < values.length; i++) {
+            values[i] = value.applyAsLong(nodes.get(i));
+        }
+        return values;
+    }
+}

@@ -1,0 +1,111 @@
+package io.davit.scheduler.plugin.devices;
+
+import io.fabric8.kubernetes.api.model.NodeSelector;
+import io.fabric8.kubernetes.api.model.NodeSelectorBuilder;
+import io.fabric8.kubernetes.api.model.NodeSelectorRequirement;
+import io.fabric8.kubernetes.api.model.NodeSelectorTerm;
+import io.fabric8.kubernetes.api.model.NodeSelectorTermBuilder;
+import io.fabric8.kubernetes.api.model.resource.v1.AllocationResult;
+import io.fabric8.kubernetes.api.model.resource.v1.AllocationResultBuilder;
+import io.fabric8.kubernetes.api.model.resource.v1.DeviceAllocationConfiguration;
+import io.fabric8.kubernetes.api.model.resource.v1.DeviceClaimConfiguration;
+import io.fabric8.kubernetes.api.model.resource.v1.DeviceRequestAllocationResult;
+import io.fabric8.kubernetes.api.model.resource.v1.DeviceRequestAllocationResultBuilder;
+import io.fabric8.kubernetes.api.model.resource.v1.ResourceClaim;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Builds the allocation result for a ResourceClaim's status.
+ *
+ * @param node the pod's selected node
+ */
+record AllocationResults(
+        ResourceClaim claim, List<DeviceAllocator.Choice> choices, DeviceAllocationState stock, String node) {
+
+    AllocationResult result() {
+        return new AllocationResultBuilder()
+                .withNewDevices()
+                .withResults(choices.stream().map(AllocationResults::result).toList())
+                .withConfig(configuration())
+                .endDevices()
+                .withNodeSelector(nodes())
+                .build();
+    }
+
+    private static DeviceRequestAllocationResult result(DeviceAllocator.Choice choice) {
+        CandidateDevice.Id id = choice.device().id();
+        return new DeviceRequestAllocationResultBuilder()
+                .withRequest(choice.wish().name())
+                .withDriver(id.driver())
+                .withPool(id.pool())
+                .withDevice(id.device())
+                .withAdminAccess(choice.wish().admin() ? true : null)
+                .withTolerations(choice.wish().tolerations())
+                .withBindingConditions(choice.device().device().getBindingConditions())
+                .withBindingFailureConditions(choice.device().device().getBindingFailureConditions())
+                .build();
+    }
+
+    /** Returns the configuration of the DeviceClasses, then that of the claim. An entry for all requests lists none. */
+    private List<DeviceAllocationConfiguration> configuration() {
+        Map<String, List<String>> classes = new LinkedHashMap<>();
+        for (RequestAlternative alternative :
+                choices.stream().map(DeviceAllocator.Choice::wish).distinct().toList()) {
+            classes.computeIfAbsent(alternative.className(), any -> new ArrayList<>())
+                    .add(alternative.name());
+        }
+        List<DeviceAllocationConfiguration> all = new ArrayList<>();
+        classes.forEach((name, requests) -> stock.deviceClass(name)
+                .ifPresent(type -> type.getSpec().getConfig().stream()
+                        .map(each -> new DeviceAllocationConfiguration(each.getOpaque(), orAll(requests), "FromClass"))
+                        .forEach(all::add)));
+        for (DeviceClaimConfiguration each : claim.getSpec().getDevices().getConfig()) {
+            if (choices.stream().anyMatch(choice -> choice.wish().isAmong(each.getRequests()))) {
+                all.add(new DeviceAllocationConfiguration(each.getOpaque(), orAll(each.getRequests()), "FromClaim"));
+            }
+        }
+        return all;
+    }
+
+    private List<String> orAll(List<String> requests) {
+        return requests.size() == claim.getSpec().getDevices().getRequests().size() ? List.of() : requests;
+    }
+
+    /** Returns the selector of the nodes that can access all allocated devices, or null for all nodes. */
+    private @Nullable NodeSelector nodes() {
+        NodeSelectorTerm all = new NodeSelectorTerm();
+        for (DeviceAllocator.Choice choice : choices) {
+            boolean staysHere = Boolean.TRUE.equals(choice.device().device().getBindsToNode());
+            String name = staysHere ? node : choice.device().nodeName();
+            if (name != null) {
+                return selector(new NodeSelectorTermBuilder()
+                        .addToMatchFields(new NodeSelectorRequirement("metadata.name", "In", List.of(name)))
+                        .build());
+            }
+            NodeSelector nodes = choice.device().nodes();
+            if (nodes != null) {
+                all = with(all, nodes.getNodeSelectorTerms().getFirst());
+            }
+        }
+        return all.getMatchExpressions().isEmpty() && all.getMatchFields().isEmpty() ? null : selector(all);
+    }
+
+    private static NodeSelector selector(NodeSelectorTerm term) {
+        return new NodeSelectorBuilder().withNodeSelectorTerms(term).build();
+    }
+
+    private static NodeSelectorTerm with(NodeSelectorTerm term, NodeSelectorTerm more) {
+        NodeSelectorTermBuilder both = new NodeSelectorTermBuilder(term);
+        more.getMatchExpressions().stream()
+                .filter(each -> !term.getMatchExpressions().contains(each))
+                .forEach(both::addToMatchExpressions);
+        more.getMatchFields().stream()
+                .filter(each -> !term.getMatchFields().contains(each))
+                .forEach(both::addToMatchFields);
+        return both.build();
+    }
+}

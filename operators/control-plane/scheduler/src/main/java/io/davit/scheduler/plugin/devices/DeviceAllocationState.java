@@ -1,0 +1,46 @@
+package io.davit.scheduler.plugin.devices;
+
+import io.davit.operator.runtime.watch.Key;
+import io.davit.scheduler.cluster.Listers;
+import io.davit.scheduler.cluster.ObjectLister;
+import io.fabric8.kubernetes.api.model.resource.v1.DeviceClass;
+import io.fabric8.kubernetes.api.model.resource.v1.DeviceRequestAllocationResult;
+import io.fabric8.kubernetes.api.model.resource.v1.ResourceClaim;
+import java.util.HashSet;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * The cluster's devices and their allocation state.
+ *
+ * @param counters the shared counters that remain after the allocations
+ */
+record DeviceAllocationState(
+        DeviceInventory inventory,
+        Set<CandidateDevice.Id> taken,
+        SharedCounters counters,
+        ObjectLister<DeviceClass> classes) {
+
+    static DeviceAllocationState of(Listers known) {
+        DeviceInventory inventory = new DeviceInventory(known.resourceSlices().all());
+        Set<CandidateDevice.Id> taken = new HashSet<>();
+        SharedCounters counters = inventory.counters();
+        for (ResourceClaim claim : known.resourceClaims().all()) {
+            if (PodResourceClaims.isAllocated(claim)) {
+                for (DeviceRequestAllocationResult each :
+                        claim.getStatus().getAllocation().getDevices().getResults()) {
+                    CandidateDevice.Id id = CandidateDevice.Id.of(each);
+                    CandidateDevice device = inventory.find(id);
+                    if (!Boolean.TRUE.equals(each.getAdminAccess()) && taken.add(id) && device != null) {
+                        counters.take(device);
+                    }
+                }
+            }
+        }
+        return new DeviceAllocationState(inventory, taken, counters, known.deviceClasses());
+    }
+
+    Optional<DeviceClass> deviceClass(String name) {
+        return classes.get(new Key(null, name));
+    }
+}

@@ -1,0 +1,207 @@
+package io.davit.scheduler.plugin.devices;
+
+import io.davit.cel.Value;
+import io.davit.operator.runtime.match.Taints;
+import io.davit.operator.runtime.watch.Key;
+import io.davit.scheduler.cluster.NodeInfo;
+import io.fabric8.kubernetes.api.model.Quantity;
+import io.fabric8.kubernetes.api.model.TaintBuilder;
+import io.fabric8.kubernetes.api.model.TolerationBuilder;
+import io.fabric8.kubernetes.api.model.resource.v1.DeviceCapacity;
+import io.fabric8.kubernetes.api.model.resource.v1.DeviceClass;
+import io.fabric8.kubernetes.api.model.resource.v1.DeviceConstraint;
+import io.fabric8.kubernetes.api.model.resource.v1.DeviceRequest;
+import io.fabric8.kubernetes.api.model.resource.v1.DeviceTaint;
+import io.fabric8.kubernetes.api.model.resource.v1.ResourceClaim;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Allocates the devices of one node to unallocated ResourceClaims.
+ *
+ * <p>It tries devices in the order in which drivers list them, and backtracks when the remaining requests cannot be
+ * satisfied. The first solution wins, and one is found if any exists.
+ */
+final class DeviceAllocator {
+
+    /** The maximum number of devices per claim. */
+    private static final int MOST_DEVICES = 32;
+
+    /** Bounds the search, because a claim can have billions of combinations. */
+    private static final int MOST_STEPS = 100_000;
+
+    private final List<ResourceClaim> claims;
+    private final NodeInfo node;
+    private final DeviceAllocationState state;
+    private final List<CandidateDevice> devices;
+    private final SharedCounters counters;
+    private final Map<RequestAlternative, List<CandidateDevice>> matching = new HashMap<>();
+    private final Map<CandidateDevice, Value> facts = new IdentityHashMap<>();
+    private final List<Choice> chosen = new ArrayList<>();
+    private int steps;
+
+    /**
+     * @param claim the index of the claim that gets the device
+     */
+    record Choice(int claim, RequestAlternative wish, CandidateDevice device) {}
+
+    DeviceAllocator(List<ResourceClaim> claims, NodeInfo node, DeviceAllocationState state) {
+        this.claims = claims;
+        this.node = node;
+        this.state = state;
+        this.devices = state.inventory().of(node);
+        this.counters = state.counters().copy();
+    }
+
+    /** Returns the allocated devices, or empty if the node cannot satisfy the claims. */
+    Optional<List<Choice>> find() {
+        return fulfil(0, 0) ? Optional.of(List.copyOf(chosen)) : Optional.empty();
+    }
+
+    private boolean fulfil(int claim, int request) {
+        if (claim == claims.size()) {
+            return true;
+        }
+        List<DeviceRequest> requests = claims.get(claim).getSpec().getDevices().getRequests();
+        if (request == requests.size()) {
+            return fulfil(claim + 1, 0);
+        }
+        for (RequestAlternative alternative : RequestAlternative.of(requests.get(request))) {
+            List<CandidateDevice> candidates =
+                    matching.computeIfAbsent(alternative, each -> matching(each, claims.get(claim)));
+            long count = alternative.all() ? candidates.size() : alternative.count();
+            if (count > 0
+                    && count <= candidates.size()
+                    && count + given(claim) <= MOST_DEVICES
+                    && choose(claim, request, alternative, count, candidates, 0)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private long given(int claim) {
+        return chosen.stream().filter(each -> each.claim() == claim).count();
+    }
+
+    private boolean choose(
+            int claim,
+            int request,
+            RequestAlternative alternative,
+            long count,
+            List<CandidateDevice> candidates,
+            int from) {
+        if (count == 0) {
+            return fulfil(claim, request + 1);
+        }
+        for (int i = from; i + count <= candidates.size() && steps++ < MOST_STEPS; i++) {
+            Choice choice = new Choice(claim, alternative, candidates.get(i));
+            if (isFree(choice) && isAllowed(choice) && (alternative.admin() || counters.take(choice.device()))) {
+                chosen.add(choice);
+                if (choose(claim, request, alternative, count - 1, candidates, i + 1)) {
+                    return true;
+                }
+                chosen.removeLast();
+                if (!alternative.admin()) {
+                    counters.giveBack(choice.device());
+                }
+            }
+        }
+        return false;
+    }
+
+    private boolean isFree(Choice choice) {
+        boolean mine = chosen.stream()
+                .filter(other -> other.device().id().equals(choice.device().id()))
+                .anyMatch(other -> !choice.wish().admin() || other.claim() == choice.claim());
+        return !mine
+                && (choice.wish().admin()
+                        || !state.taken().contains(choice.device().id()));
+    }
+
+    /** Returns whether the device satisfies the claim's constraints, given the devices already chosen. */
+    private boolean isAllowed(Choice choice) {
+        return claims.get(choice.claim()).getSpec().getDevices().getConstraints().stream()
+                .allMatch(constraint -> isAllowed(choice, constraint));
+    }
+
+    private boolean isAllowed(Choice choice, DeviceConstraint constraint) {
+        if (!choice.wish().isAmong(constraint.getRequests())) {
+            return true;
+        }
+        boolean same = constraint.getMatchAttribute() != null;
+        String name = same ? constraint.getMatchAttribute() : constraint.getDistinctAttribute();
+        Object value = choice.device().attribute(name);
+        return value != null
+                && chosen.stream()
+                        .filter(other ->
+                                other.claim() == choice.claim() && other.wish().isAmong(constraint.getRequests()))
+                        .allMatch(other -> value.equals(other.device().attribute(name)) == same);
+    }
+
+    /** Returns the node's devices that match a request, whether allocated or not. */
+    private List<CandidateDevice> matching(RequestAlternative alternative, ResourceClaim claim) {
+        if (alternative.all() && state.inventory().isChanging(node)) {
+            return List.of(); // the complete set of devices is unknown
+        }
+        DeviceClass type = state.deviceClass(alternative.className()).orElse(null);
+        if (type == null) {
+            return List.of();
+        }
+        return devices.stream()
+                .filter(device -> hasCapacity(device, alternative) && toleratesTaints(device, alternative))
+                .filter(device -> {
+                    Value known =
+                            facts.computeIfAbsent(device, each -> each.facts().value());
+                    return DeviceSelectorEvaluator.match(
+                                    type.getSpec().getSelectors(),
+                                    device,
+                                    known,
+                                    "class " + type.getMetadata().getName())
+                            && DeviceSelectorEvaluator.match(
+                                    alternative.selectors(), device, known, "claim " + Key.of(claim));
+                })
+                .toList();
+    }
+
+    private static boolean hasCapacity(CandidateDevice device, RequestAlternative alternative) {
+        Map<String, DeviceCapacity> capacity =
+                Objects.requireNonNullElse(device.device().getCapacity(), Map.of());
+        return alternative.capacity().entrySet().stream().allMatch(needed -> {
+            DeviceCapacity there = capacity.get(needed.getKey());
+            return there != null && isEnough(there.getValue(), needed.getValue());
+        });
+    }
+
+    private static boolean isEnough(@Nullable Quantity there, Quantity needed) {
+        return there != null && there.getNumericalAmount().compareTo(needed.getNumericalAmount()) >= 0;
+    }
+
+    private static boolean toleratesTaints(CandidateDevice device, RequestAlternative alternative) {
+        return device.device().getTaints().stream()
+                .filter(taint -> List.of(Taints.NO_SCHEDULE, Taints.NO_EXECUTE).contains(taint.getEffect()))
+                .allMatch(taint -> isTolerated(taint, alternative));
+    }
+
+    private static boolean isTolerated(DeviceTaint taint, RequestAlternative alternative) {
+        return alternative.tolerations().stream()
+                .anyMatch(each -> Taints.tolerates(
+                        new TolerationBuilder()
+                                .withKey(each.getKey())
+                                .withOperator(each.getOperator())
+                                .withValue(each.getValue())
+                                .withEffect(each.getEffect())
+                                .build(),
+                        new TaintBuilder()
+                                .withKey(taint.getKey())
+                                .withValue(taint.getValue())
+                                .withEffect(taint.getEffect())
+                                .build()));
+    }
+}

@@ -1,0 +1,81 @@
+package io.davit.scheduler.plugin.devices;
+
+import io.davit.cel.Budget;
+import io.davit.cel.Compilation;
+import io.davit.cel.Compiler;
+import io.davit.cel.DeviceFacts;
+import io.davit.cel.Outcome;
+import io.davit.cel.Value;
+import io.davit.scheduler.plugin.SchedulingException;
+import io.fabric8.kubernetes.api.model.resource.v1.DeviceSelector;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/** Evaluates the CEL expressions of device selectors. */
+final class DeviceSelectorEvaluator {
+
+    private static final int MOST = 200;
+
+    /** An LRU cache of compiled expressions. */
+    private static final Map<String, Compilation> COMPILED =
+            Collections.synchronizedMap(new LinkedHashMap<>(16, 0.75f, true) {
+                private static final long serialVersionUID = 1;
+
+                @Override
+                protected boolean removeEldestEntry(Map.Entry<String, Compilation> eldest) {
+                    return size() > MOST;
+                }
+            });
+
+    private DeviceSelectorEvaluator() {}
+
+    /**
+     * Returns whether the device matches all selectors.
+     *
+     * @param owner the selectors' source, for messages, such as {@code class gpu}
+     * @throws SchedulingException if a selector cannot be evaluated
+     */
+    static boolean match(List<DeviceSelector> selectors, CandidateDevice device, Value facts, String owner) {
+        for (int i = 0; i < selectors.size(); i++) {
+            String place = "%s: selector #%d".formatted(owner, i);
+            if (selectors.get(i).getCel() == null) {
+                throw failure(place + ": CEL expression empty (unsupported selector type?)");
+            }
+            if (!matches(selectors.get(i).getCel().getExpression(), device, facts, place)) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private static boolean matches(String expression, CandidateDevice device, Value facts, String place) {
+        return switch (COMPILED.computeIfAbsent(expression, DeviceSelectorEvaluator::compile)) {
+            case Compilation.Compiled compiled -> {
+                Outcome outcome = compiled.program().evaluate(Map.of(DeviceFacts.DEVICE, facts), Budget.perObject());
+                yield switch (outcome) {
+                    case Outcome.Result(Value value) -> value.isTrue();
+                    case Outcome.Failed(String message) ->
+                        throw failure("%s on device %s: CEL runtime error: %s".formatted(place, device.id(), message));
+                    case Outcome.OverBudget _ ->
+                        throw failure("%s on device %s: CEL runtime error: %s"
+                                .formatted(place, device.id(), Outcome.OverBudget.STOPPED));
+                };
+            }
+            case Compilation.Rejected rejected ->
+                throw failure("%s: CEL compile error: %s".formatted(place, rejected.message()));
+            case Compilation.Mistyped mistyped ->
+                throw failure("%s: CEL compile error: must evaluate to bool or the unknown type, not %s"
+                        .formatted(place, mistyped.found()));
+        };
+    }
+
+    private static Compilation compile(String expression) {
+        return Compiler.compile(expression, DeviceFacts.DECLARATIONS, DeviceFacts.RESULTS);
+    }
+
+    static SchedulingException failure(String message) {
+        return new SchedulingException("running \"DynamicResources\" filter plugin: " + message);
+    }
+}

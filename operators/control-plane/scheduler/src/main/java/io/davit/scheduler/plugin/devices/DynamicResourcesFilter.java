@@ -1,0 +1,106 @@
+package io.davit.scheduler.plugin.devices;
+
+import io.davit.scheduler.cluster.ClusterSnapshot;
+import io.davit.scheduler.cluster.NodeInfo;
+import io.davit.scheduler.cluster.PodInfo;
+import io.davit.scheduler.plugin.FilterPlugin;
+import io.davit.scheduler.plugin.FilterPlugin.Check;
+import io.davit.scheduler.plugin.FilterPlugin.Reason;
+import io.davit.scheduler.plugin.FilterPlugin.Rejection;
+import io.fabric8.kubernetes.api.model.NodeSelector;
+import io.fabric8.kubernetes.api.model.resource.v1.DeviceRequest;
+import io.fabric8.kubernetes.api.model.resource.v1.ResourceClaim;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The {@code DynamicResources} filter: accepts nodes that can access the devices that the pod's ResourceClaims request
+ * or are allocated.
+ *
+ * @see <a href="https://kubernetes.io/docs/concepts/scheduling-eviction/dynamic-resource-allocation/">Dynamic resource
+ *     allocation</a>
+ */
+public final class DynamicResourcesFilter {
+
+    private static final int MOST_PODS = 256;
+
+    private DynamicResourcesFilter() {}
+
+    public static Check of(PodInfo pod, ClusterSnapshot cluster) {
+        PodResourceClaims claims =
+                PodResourceClaims.of(pod.pod(), cluster.known().resourceClaims());
+        if (!claims.problem().isEmpty()) {
+            return new Rejection(claims.problem());
+        }
+        if (claims.all().isEmpty()) {
+            return FilterPlugin.ANY_NODE;
+        }
+        if (claims.all().stream().anyMatch(claim -> isFull(pod, claim))) {
+            return new Rejection("resourceclaim in use");
+        }
+        DeviceAllocationState state = DeviceAllocationState.of(cluster.known());
+        List<ResourceClaim> open = open(claims);
+        Optional<String> problem = open.stream()
+                .flatMap(claim -> claim.getSpec().getDevices().getRequests().stream())
+                .flatMap(request -> missingClass(request, state).stream())
+                .findFirst();
+        return problem.isPresent() ? new Rejection(problem.get()) : node -> reasons(node, claims, open, state);
+    }
+
+    private static List<Reason> reasons(
+            NodeInfo node, PodResourceClaims claims, List<ResourceClaim> open, DeviceAllocationState state) {
+        if (!open.isEmpty() && new DeviceAllocator(open, node, state).find().isEmpty()) {
+            return Reason.lasting("cannot allocate all claims");
+        }
+        return claims.all().stream().allMatch(claim -> isAvailable(claim, node))
+                ? List.of()
+                : Reason.lasting("resourceclaim not available on the node");
+    }
+
+    static List<ResourceClaim> open(PodResourceClaims claims) {
+        return claims.all().stream()
+                .filter(claim -> !PodResourceClaims.isAllocated(claim))
+                .toList();
+    }
+
+    private static boolean isFull(PodInfo pod, ResourceClaim claim) {
+        return claim.getStatus() != null
+                && claim.getStatus().getReservedFor().size() >= MOST_PODS
+                && !PodResourceClaims.isReservedFor(pod.pod(), claim);
+    }
+
+    private static Optional<String> missingClass(DeviceRequest request, DeviceAllocationState state) {
+        return RequestAlternative.of(request).stream()
+                .filter(alternative ->
+                        state.deviceClass(alternative.className()).isEmpty())
+                .map(alternative -> "request %s: device class %s does not exist"
+                        .formatted(alternative.name(), alternative.className()))
+                .findFirst();
+    }
+
+    /** Returns whether the node can access the claim's allocated devices, if any. */
+    private static boolean isAvailable(ResourceClaim claim, NodeInfo node) {
+        NodeSelector nodes = PodResourceClaims.isAllocated(claim)
+                ? claim.getStatus().getAllocation().getNodeSelector()
+                : null;
+        return nodes == null || DeviceInventory.isSelected(node, nodes);
+    }
+
+    /** Returns an allocated claim that no other pod uses and that restricts the pod to nodes where it does not fit. */
+    public static Optional<ResourceClaim> idle(PodInfo pod, ClusterSnapshot cluster) {
+        return PodResourceClaims.of(pod.pod(), cluster.known().resourceClaims()).all().stream()
+                .filter(claim -> PodResourceClaims.isAllocated(claim)
+                        && claim.getStatus().getReservedFor().stream()
+                                .allMatch(user -> pod.uid().equals(user.getUid()))
+                        && !cluster.nodes().stream().allMatch(node -> isAvailable(claim, node)))
+                .findFirst();
+    }
+
+    /** Returns the part of an unschedulable pod's message that is about its claims. */
+    public static String outlook(PodInfo pod, ClusterSnapshot cluster) {
+        if (!PodResourceClaims.areUsed(pod.pod())) {
+            return "no new claims to deallocate";
+        }
+        return idle(pod, cluster).isPresent() ? "deallocation of ResourceClaim completed" : "still not schedulable";
+    }
+}

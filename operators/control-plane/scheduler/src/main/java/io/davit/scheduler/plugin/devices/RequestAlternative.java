@@ -1,0 +1,86 @@
+package io.davit.scheduler.plugin.devices;
+
+import io.fabric8.kubernetes.api.model.Quantity;
+import io.fabric8.kubernetes.api.model.resource.v1.CapacityRequirements;
+import io.fabric8.kubernetes.api.model.resource.v1.DeviceRequest;
+import io.fabric8.kubernetes.api.model.resource.v1.DeviceSelector;
+import io.fabric8.kubernetes.api.model.resource.v1.DeviceSubRequest;
+import io.fabric8.kubernetes.api.model.resource.v1.DeviceToleration;
+import io.fabric8.kubernetes.api.model.resource.v1.ExactDeviceRequest;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One alternative for satisfying a device request of a claim.
+ *
+ * @param request the request's name
+ * @param name the request's name, or {@code request/subrequest}
+ * @param count the number of devices; ignored if all are requested
+ * @param admin whether it requests admin access, which leaves the device available to others
+ */
+record RequestAlternative(
+        String request,
+        String name,
+        String className,
+        List<DeviceSelector> selectors,
+        boolean all,
+        long count,
+        boolean admin,
+        List<DeviceToleration> tolerations,
+        Map<String, Quantity> capacity) {
+
+    /** Returns the request's alternatives, in order of preference. */
+    static List<RequestAlternative> of(DeviceRequest request) {
+        ExactDeviceRequest exactly = request.getExactly();
+        return exactly != null
+                ? List.of(of(request.getName(), exactly))
+                : request.getFirstAvailable().stream()
+                        .map(each -> of(request.getName(), each))
+                        .toList();
+    }
+
+    private static RequestAlternative of(String name, ExactDeviceRequest request) {
+        return new RequestAlternative(
+                name,
+                name,
+                request.getDeviceClassName(),
+                request.getSelectors(),
+                isAll(request.getAllocationMode()),
+                count(request.getCount()),
+                Boolean.TRUE.equals(request.getAdminAccess()),
+                request.getTolerations(),
+                capacity(request.getCapacity()));
+    }
+
+    private static RequestAlternative of(String name, DeviceSubRequest request) {
+        return new RequestAlternative(
+                name,
+                name + "/" + request.getName(),
+                request.getDeviceClassName(),
+                request.getSelectors(),
+                isAll(request.getAllocationMode()),
+                count(request.getCount()),
+                false,
+                request.getTolerations(),
+                capacity(request.getCapacity()));
+    }
+
+    private static boolean isAll(@Nullable String mode) {
+        return "All".equals(mode);
+    }
+
+    private static long count(@Nullable Long count) {
+        return Objects.requireNonNullElse(count, 1L);
+    }
+
+    private static Map<String, Quantity> capacity(@Nullable CapacityRequirements needed) {
+        return needed == null || needed.getRequests() == null ? Map.of() : needed.getRequests();
+    }
+
+    /** Returns whether the list of request names includes this one. An empty list includes all. */
+    boolean isAmong(List<String> requests) {
+        return requests.isEmpty() || requests.contains(request) || requests.contains(name);
+    }
+}

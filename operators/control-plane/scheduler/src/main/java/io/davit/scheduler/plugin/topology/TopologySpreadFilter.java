@@ -1,0 +1,96 @@
+package io.davit.scheduler.plugin.topology;
+
+import io.davit.scheduler.cluster.ClusterSnapshot;
+import io.davit.scheduler.cluster.NodeInfo;
+import io.davit.scheduler.cluster.PodInfo;
+import io.davit.scheduler.plugin.FilterPlugin;
+import io.davit.scheduler.plugin.FilterPlugin.Check;
+import io.davit.scheduler.plugin.FilterPlugin.Reason;
+import io.fabric8.kubernetes.api.model.TopologySpreadConstraint;
+import java.util.List;
+import java.util.Objects;
+
+/**
+ * Enforces topology spread constraints with {@code DoNotSchedule}.
+ *
+ * @see <a href="https://kubernetes.io/docs/concepts/scheduling-eviction/topology-spread-constraints/">Pod topology
+ *     spread constraints</a>
+ */
+public final class TopologySpreadFilter {
+
+    private static final String MESSAGE = "node(s) didn't match pod topology spread constraints";
+
+    private TopologySpreadFilter() {}
+
+    /**
+     * @param own whether the constraint's selector matches the pod itself
+     */
+    private record Spread(
+            PodInfo pod,
+            TopologySpreadConstraint constraint,
+            List<String> keys,
+            DomainPods pods,
+            int fewest,
+            boolean own) {
+
+        static Spread of(
+                PodInfo pod,
+                TopologySpreadConstraint constraint,
+                List<TopologySpreadConstraint> all,
+                ClusterSnapshot cluster) {
+            DomainPods pods = DomainPods.of(pod, constraint, all, cluster);
+            return new Spread(
+                    pod,
+                    constraint,
+                    all.stream().map(TopologySpreadConstraint::getTopologyKey).toList(),
+                    pods,
+                    pods.fewest(),
+                    DomainPods.matches(constraint, pod, pod));
+        }
+
+        boolean allows(NodeInfo node, String domain) {
+            int difference = node == node.origin() || !DomainPods.counts(node, pod, constraint, keys)
+                    ? 0
+                    : matching(node) - matching(node.origin());
+            int least = difference == 0 ? fewest : pods.with(domain, difference).fewest();
+            boolean tooFew = pods.domains().size() < Objects.requireNonNullElse(constraint.getMinDomains(), 1);
+            return pods.in(domain) + difference + (own ? 1 : 0) - (tooFew ? 0 : least) <= constraint.getMaxSkew();
+        }
+
+        private int matching(NodeInfo node) {
+            int count = 0;
+            for (PodInfo other : node.pods()) {
+                count += DomainPods.matches(constraint, pod, other) ? 1 : 0;
+            }
+            return count;
+        }
+    }
+
+    public static Check of(PodInfo pod, ClusterSnapshot cluster) {
+        List<TopologySpreadConstraint> constraints = constraints(pod, "DoNotSchedule");
+        if (constraints.isEmpty()) {
+            return FilterPlugin.ANY_NODE;
+        }
+        List<Spread> spreads = constraints.stream()
+                .map(constraint -> Spread.of(pod, constraint, constraints, cluster))
+                .toList();
+        return node -> {
+            for (Spread each : spreads) {
+                String domain = node.label(each.constraint().getTopologyKey());
+                if (domain == null) {
+                    return Reason.lasting(MESSAGE + " (missing required label)");
+                }
+                if (!each.allows(node, domain)) {
+                    return Reason.solvable(MESSAGE);
+                }
+            }
+            return List.of();
+        };
+    }
+
+    static List<TopologySpreadConstraint> constraints(PodInfo pod, String whenUnsatisfiable) {
+        return pod.pod().getSpec().getTopologySpreadConstraints().stream()
+                .filter(constraint -> constraint.getWhenUnsatisfiable().equals(whenUnsatisfiable))
+                .toList();
+    }
+}

@@ -1,0 +1,140 @@
+package io.davit.scheduler.autoscaler;
+
+import io.davit.scheduler.Scheduler;
+import io.davit.scheduler.cluster.Listers;
+import io.davit.scheduler.cluster.ObjectLister;
+import io.davit.scheduler.profile.Profile;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.Node;
+import io.fabric8.kubernetes.api.model.NodeBuilder;
+import io.fabric8.kubernetes.api.model.ObjectMeta;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.PodBuilder;
+import io.fabric8.kubernetes.api.model.PodSpec;
+import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
+import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/** Groups of nodes, of which some nodes are there, with pods on them. */
+final class NodeGroupFixture {
+
+    private static final KubernetesSerialization YAML = new KubernetesSerialization();
+
+    final List<NodeGroup> groups = new ArrayList<>();
+    final List<Node> nodes = new ArrayList<>();
+    final List<Pod> pods = new ArrayList<>();
+    final List<PodDisruptionBudget> budgets = new ArrayList<>();
+    private int made;
+
+    /**
+     * Adds a group.
+     *
+     * @param described such as {@code worker 1-5 cpu 4}: from one to five nodes with four cores each
+     * @param present how many there are
+     */
+    NodeGroupFixture group(String described, int present) {
+        String[] parts = described.split("[ -]");
+        List<Node> all = IntStream.rangeClosed(1, Integer.parseInt(parts[2]))
+                .mapToObj(number -> YAML.unmarshal("""
+                        apiVersion: v1
+                        kind: Node
+                        metadata: {name: %1$s%2$d, labels: {kubernetes.io/hostname: %1$s%2$d, group: %1$s}}
+                        spec: {}
+                        status: {allocatable: {cpu: "%3$s", memory: 16Gi, pods: "110"}}
+                        """.formatted(parts[0], number, parts[4]), Node.class))
+                .toList();
+        groups.add(new NodeGroup(parts[0], Integer.parseInt(parts[1]), all));
+        nodes.addAll(all.subList(0, present));
+        return this;
+    }
+
+    /**
+     * Adds a pod to a node.
+     *
+     * @param more of its YAML that replaces what a pod of a ReplicaSet usually has, such as {@code spec: {priority: -20}}
+     */
+    NodeGroupFixture pod(String node, String cpu, String more) {
+        pods.add(new PodBuilder(waiting(cpu, more))
+                .editSpec()
+                .withNodeName(node)
+                .endSpec()
+                .build());
+        return this;
+    }
+
+    /** A pod without a node. */
+    Pod waiting(String cpu, String more) {
+        String name = "p" + ++made;
+        Pod usual = YAML.unmarshal("""
+                apiVersion: v1
+                kind: Pod
+                metadata:
+                  labels: {app: web}
+                  ownerReferences: [{apiVersion: apps/v1, kind: ReplicaSet, name: web, uid: r, controller: true}]
+                spec: {containers: [{name: c, image: i, resources: {requests: {cpu: "%s"}}}]}
+                """.formatted(cpu), Pod.class);
+        Pod wanted =
+                more.isEmpty() ? usual : YAML.unmarshal("--- {apiVersion: v1, kind: Pod, " + more + "}", Pod.class);
+        ObjectMeta metadata = wanted.getMetadata() == null ? usual.getMetadata() : wanted.getMetadata();
+        PodSpec spec = wanted.getSpec() == null ? usual.getSpec() : wanted.getSpec();
+        spec.setContainers(usual.getSpec().getContainers());
+        metadata.setName(name);
+        metadata.setUid(name);
+        metadata.setNamespace(Objects.requireNonNullElse(metadata.getNamespace(), "default"));
+        return new PodBuilder(wanted).withMetadata(metadata).withSpec(spec).build();
+    }
+
+    NodeGroupFixture annotate(String node, String key, String value) {
+        nodes.replaceAll(each -> each.getMetadata().getName().equals(node)
+                ? new NodeBuilder(each)
+                        .editMetadata()
+                        .addToAnnotations(key, value)
+                        .endMetadata()
+                        .build()
+                : each);
+        return this;
+    }
+
+    NodeGroupFixture budget(int allowed) {
+        budgets.add(YAML.unmarshal("""
+                apiVersion: policy/v1
+                kind: PodDisruptionBudget
+                metadata: {name: web, namespace: default}
+                spec: {selector: {matchLabels: {app: web}}}
+                status: {disruptionsAllowed: %d}
+                """.formatted(allowed), PodDisruptionBudget.class));
+        return this;
+    }
+
+    SchedulingSimulation room() {
+        return new SchedulingSimulation(
+                nodes,
+                pods,
+                Listers.from(new Listers.Source() {
+                    @Override
+                    public <T extends HasMetadata> ObjectLister<T> objects(Class<T> kind) {
+                        return ObjectLister.of(List.of());
+                    }
+                }),
+                Profile.usual(Scheduler.DEFAULT).filters());
+    }
+
+    ScaleUp grow(List<Pod> waiting) {
+        Set<String> present =
+                nodes.stream().map(node -> node.getMetadata().getName()).collect(Collectors.toSet());
+        return ScaleUp.of(waiting, present, groups, this::room);
+    }
+
+    /** What is idle, or why a node is kept. */
+    String idle(String node) {
+        UnneededNodes found = UnneededNodes.of(nodes, pods, groups, budgets, room());
+        return Optional.ofNullable(found.kept().get(node))
+                .orElse(found.idle().containsKey(node) ? "idle" : "of no group");
+    }
+}

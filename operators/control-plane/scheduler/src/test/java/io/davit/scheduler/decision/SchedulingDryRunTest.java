@@ -1,0 +1,43 @@
+package io.davit.scheduler.decision;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.davit.scheduler.Scheduler;
+import io.davit.scheduler.configuration.SchedulerConfiguration;
+import io.fabric8.kubernetes.api.model.Node;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+class SchedulingDryRunTest {
+
+    private static List<Optional<String>> placed(int pods, long seed) {
+        ClusterFixture clusterFixture = new ClusterFixture();
+        List<Node> nodes = IntStream.range(0, 150)
+                .mapToObj(number -> clusterFixture.node("n" + number).node())
+                .toList();
+        SchedulingDryRun schedulingDryRun =
+                new SchedulingDryRun(SchedulerConfiguration.usual(Scheduler.DEFAULT), nodes, List.of(), seed);
+        return IntStream.range(0, pods)
+                .mapToObj(_ -> schedulingDryRun.place(
+                        clusterFixture.pod("", ClusterFixture.cpu("3")).pod()))
+                .toList();
+    }
+
+    @Test
+    void goesTheSameWayEachTime() {
+        assertThat(placed(20, 1)).isEqualTo(placed(20, 1)).isNotEqualTo(placed(20, 2));
+    }
+
+    @Test
+    void looksAtOtherNodesNextTime() {
+        List<Optional<String>> placed = placed(151, 1);
+
+        assertThat(new HashSet<>(placed))
+                .as("each node once, and nothing for the last pod")
+                .hasSize(151);
+        assertThat(placed.getLast()).isEmpty();
+    }
+}

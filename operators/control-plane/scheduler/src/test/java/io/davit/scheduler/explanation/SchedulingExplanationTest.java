@@ -1,0 +1,82 @@
+package io.davit.scheduler.explanation;
+
+import static io.davit.scheduler.decision.ClusterFixture.cpu;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.davit.scheduler.Scheduler;
+import io.davit.scheduler.cluster.PodInfo;
+import io.davit.scheduler.configuration.SchedulerConfiguration;
+import io.davit.scheduler.decision.ClusterFixture;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.PodBuilder;
+import org.junit.jupiter.api.Test;
+
+class SchedulingExplanationTest {
+
+    private final ClusterFixture clusterFixture = new ClusterFixture();
+
+    private static Pod on(String node, PodInfo pod) {
+        return new PodBuilder(pod.pod()).editSpec().withNodeName(node).endSpec().build();
+    }
+
+    private String explain(Pod pod) {
+        clusterFixture.nodes.forEach(node -> clusterFixture.add(node.node()));
+        clusterFixture.add(pod);
+        return SchedulingExplanation.of(pod, SchedulerConfiguration.usual(Scheduler.DEFAULT), clusterFixture::all);
+    }
+
+    @Test
+    void showsWhatEachNodeSaysAndHowWellItFits() {
+        clusterFixture.node("busy");
+        clusterFixture.node("free");
+        clusterFixture.node("old", "taints: [{key: old, effect: NoSchedule}]", "");
+        clusterFixture.node("closed", "unschedulable: true, taints: [{key: old, effect: NoSchedule}]", "");
+        clusterFixture.add(on("busy", clusterFixture.pod("", cpu("2"))));
+
+        String text = explain(clusterFixture
+                .pod("", cpu("1") + "\nschedulerName: default-scheduler")
+                .pod());
+
+        assertThat(text.indexOf("free ")).as("the best first").isLessThan(text.indexOf("busy "));
+        assertThat(text.lines().map(line -> line.replaceAll(" +", " ")))
+                .startsWith("default/p2 is not scheduled yet.", "It fits 2 of 4 nodes.", "")
+                .contains(
+                        "NODE REJECTED BY BECAUSE",
+                        "old TaintToleration node(s) had untolerated taint(s)",
+                        "closed NodeUnschedulable node(s) were unschedulable",
+                        " TaintToleration node(s) had untolerated taint(s)")
+                .anyMatch(line -> line.startsWith("NODE TOTAL NodeResourcesFit ×1"))
+                .anyMatch(line -> line.startsWith("Same score on all nodes: TaintToleration 100, NodeAffinity 0"))
+                .anyMatch(line -> line.startsWith("No node is rejected by NodeName, NodeAffinity,"));
+    }
+
+    @Test
+    void forgetsWhereThePodIs() {
+        clusterFixture.node("a");
+        clusterFixture.node("b");
+
+        assertThat(explain(on("a", clusterFixture.pod("", cpu("3")))))
+                .startsWith("default/p1 is on a. This is how it would be scheduled now.\nIt fits 2 of 2 nodes.\n");
+    }
+
+    @Test
+    void saysWhoWouldHaveToLeave() {
+        clusterFixture.node("a");
+        clusterFixture.add(on("a", clusterFixture.pod("", cpu("3"))));
+
+        assertThat(explain(clusterFixture.pod("", cpu("3") + "\npriority: 5").pod()))
+                .contains("It would preempt default/p1 on a.");
+    }
+
+    @Test
+    void saysWhatIsWrongWithThePodItself() {
+        clusterFixture.node("a");
+
+        assertThat(explain(clusterFixture
+                        .pod("", "volumes: [{name: v, persistentVolumeClaim: {claimName: gone}}]")
+                        .pod()))
+                .contains(
+                        "It fits 0 of 1 nodes.",
+                        "It cannot be scheduled on any node: persistentvolumeclaim \"gone\" not found.");
+    }
+}

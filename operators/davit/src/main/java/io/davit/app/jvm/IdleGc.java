@@ -1,0 +1,89 @@
+package io.davit.app.jvm;
+
+import com.sun.management.HotSpotDiagnosticMXBean;
+import com.sun.management.ThreadMXBean;
+import com.sun.management.VMOption;
+import java.lang.management.ManagementFactory;
+import java.time.Duration;
+
+/**
+ * Triggers G1 collections when the process goes idle, to return memory to the operating system. Collections cost CPU,
+ * so only a few run after startup or a burst of work, and none while the process stays idle. Also reports the load to
+ * {@link HeapHeadroom}.
+ */
+public final class IdleGc {
+
+    private static final String INTERVAL = "G1PeriodicGCInterval";
+    private static final Duration AFTER_START = Duration.ofSeconds(2);
+    private static final Duration AFTER_WORK = Duration.ofSeconds(10);
+    private static final Duration START = Duration.ofSeconds(6);
+    private static final Duration BETWEEN_CHECKS = Duration.ofSeconds(1);
+
+    /** The number of idle checks after which the collections have had time to run. */
+    private static final int CHECKS = 45;
+
+    private static final int CHECKS_AFTER_START = 6;
+
+    /** Allocating more than this many bytes within that many checks counts as work. */
+    private static final long WORK = 32 << 20;
+
+    /* By the bytes allocated since the last check, the process is busy, quiet, or in between. */
+    private static final long BUSY = 24 << 20;
+    private static final long QUIET = 2 << 20;
+
+    private IdleGc() {}
+
+    public static void begin() {
+        Thread.ofPlatform().name("idle-collections").daemon().start(IdleGc::run);
+    }
+
+    private static void run() {
+        try {
+            Thread.sleep(AFTER_START);
+            HotSpotDiagnosticMXBean jvm = ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class);
+            if (jvm.getVMOption(INTERVAL).getOrigin() == VMOption.Origin.DEFAULT) {
+                follow(jvm, ManagementFactory.getPlatformMXBean(ThreadMXBean.class));
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        } catch (IllegalArgumentException e) {
+            // This JVM has no such flag.
+        }
+    }
+
+    private static void follow(HotSpotDiagnosticMXBean jvm, ThreadMXBean threads) throws InterruptedException {
+        HeapHeadroom room = new HeapHeadroom(jvm);
+        MixedGcTrigger garbage = new MixedGcTrigger();
+        jvm.setVMOption(INTERVAL, Long.toString(AFTER_START.toMillis()));
+        Thread.sleep(START);
+        long checked = threads.getTotalThreadAllocatedBytes();
+        long lastCheck = checked;
+        boolean collecting = true;
+        for (int left = CHECKS_AFTER_START; ; left--) {
+            long allocated = threads.getTotalThreadAllocatedBytes();
+            if (allocated - lastCheck > BUSY) {
+                room.forWork();
+                garbage.worked();
+            } else if (collecting && allocated - lastCheck < QUIET) {
+                room.tight();
+                long own = threads.getCurrentThreadAllocatedBytes();
+                garbage.remove();
+                // This thread's own allocations do not count as work.
+                own = threads.getCurrentThreadAllocatedBytes() - own;
+                allocated += own;
+                checked += own;
+            } else {
+                room.usual();
+            }
+            lastCheck = allocated;
+            boolean worked = allocated - checked > WORK;
+            if (worked || left == 0) {
+                jvm.setVMOption(INTERVAL, worked ? Long.toString(AFTER_WORK.toMillis()) : "0");
+                collecting = worked;
+                checked = allocated;
+                left = CHECKS;
+            }
+            Thread.sleep(BETWEEN_CHECKS);
+        }
+    }
+}

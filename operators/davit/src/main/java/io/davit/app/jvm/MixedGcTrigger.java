@@ -1,0 +1,70 @@
+package io.davit.app.jvm;
+
+import java.lang.management.GarbageCollectorMXBean;
+import java.lang.management.ManagementFactory;
+
+/**
+ * Triggers G1 mixed collections to reclaim old-generation garbage. They only run in the young collections after a
+ * marking cycle, which an idle process never has. {@code System.gc()} would pause a large heap for seconds.
+ */
+final class MixedGcTrigger {
+
+    private static final String MARKING = "G1 Concurrent GC";
+    private static final String YOUNG = "G1 Young Generation";
+    private static final String OLD_POOL = "G1 Old Gen";
+
+    /** A marking cycle has two pauses. */
+    private static final int STOPS_PER_MARKING = 2;
+
+    private static final int ARRAY_SIZE = 64 * 1024;
+
+    private long markingStopsAtWork;
+    private boolean due;
+
+    @SuppressWarnings("UnusedVariable") // keeps the compiler from removing the allocation
+    private byte[] allocated = {};
+
+    /** Records that work has produced garbage. */
+    void worked() {
+        markingStopsAtWork = count(MARKING);
+        due = true;
+    }
+
+    /**
+     * Triggers the mixed collections once after work, as soon as a marking cycle has completed. Does nothing unless the
+     * collector is G1.
+     */
+    void remove() {
+        if (!due || count(MARKING) < markingStopsAtWork + STOPS_PER_MARKING) {
+            return;
+        }
+        due = false;
+        collectYoung(); // the first collection only prepares the mixed ones
+        long before;
+        do {
+            before = oldBytes();
+            collectYoung();
+        } while (oldBytes() < before);
+    }
+
+    private void collectYoung() {
+        long before = count(YOUNG);
+        while (count(YOUNG) == before) {
+            allocated = new byte[ARRAY_SIZE];
+        }
+    }
+
+    private static long oldBytes() {
+        return ManagementFactory.getMemoryPoolMXBeans().stream()
+                .filter(pool -> pool.getName().equals(OLD_POOL))
+                .mapToLong(pool -> pool.getUsage().getUsed())
+                .sum();
+    }
+
+    private static long count(String collector) {
+        return ManagementFactory.getGarbageCollectorMXBeans().stream()
+                .filter(bean -> bean.getName().equals(collector))
+                .mapToLong(GarbageCollectorMXBean::getCollectionCount)
+                .sum();
+    }
+}

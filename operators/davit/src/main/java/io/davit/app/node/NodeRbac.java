@@ -1,0 +1,77 @@
+package io.davit.app.node;
+
+import io.davit.app.client.RawApiClient;
+import io.davit.containers.linux.NodeException;
+import io.davit.model.json.Json;
+import io.davit.node.NodeAccounts;
+import java.util.List;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/** The RBAC roles and bindings that real nodes need in addition to the Node authorizer. */
+public final class NodeRbac {
+
+    /** The group that join tokens authenticate as. */
+    static final String JOINING = "system:bootstrappers:davit:node";
+
+    private static final String RBAC = "rbac.authorization.k8s.io";
+    private static final String NETWORK = "davit:node-network";
+    private static final String REQUESTS = "system:certificates.k8s.io:certificatesigningrequests:";
+
+    private NodeRbac() {}
+
+    /** Allows nodes to read what kube-proxy, CoreDNS and a network plugin read, and to renew their certificates. */
+    public static void grantToNodes(RawApiClient api) {
+        ObjectNode role = object(RBAC + "/v1", "ClusterRole", NETWORK);
+        ArrayNode rules = role.putArray("rules");
+        watch(rules, "", "namespaces", "nodes", "persistentvolumes", "pods", "services");
+        watch(rules, "discovery.k8s.io", "endpointslices");
+        watch(rules, "networking.k8s.io", "networkpolicies");
+        require(api.apply("/apis/" + RBAC + "/v1/clusterroles/" + NETWORK, role));
+        bind(api, NETWORK, NETWORK, NodeAccounts.GROUP);
+        bind(api, "davit:node-certificate-renewal", REQUESTS + "selfnodeclient", NodeAccounts.GROUP);
+    }
+
+    /** Allows join tokens to request a node certificate and have it approved. */
+    static void grantToTokens(RawApiClient api) {
+        bind(api, "davit:node-bootstrap", "system:node-bootstrapper", JOINING);
+        bind(api, "davit:node-bootstrap-approval", REQUESTS + "nodeclient", JOINING);
+    }
+
+    static ObjectNode object(String version, String kind, String name) {
+        ObjectNode object = Json.object().put("apiVersion", version).put("kind", kind);
+        object.putObject("metadata").put("name", name);
+        return object;
+    }
+
+    static ObjectNode require(RawApiClient.Answer answer) {
+        if (answer.code() >= 300) {
+            throw new NodeException(
+                    answer.code() == 401
+                            ? "the server rejected the credentials: the token may have expired, or the server is not running with --runtime containerd or none"
+                            : answer.message());
+        }
+        return answer.body();
+    }
+
+    private static void watch(ArrayNode rules, String group, String... resources) {
+        ObjectNode rule = rules.addObject();
+        rule.putArray("apiGroups").add(group);
+        List.of(resources).forEach(rule.putArray("resources")::add);
+        rule.putArray("verbs").add("list").add("watch");
+    }
+
+    private static void bind(RawApiClient api, String name, String role, String group) {
+        ObjectNode binding = object(RBAC + "/v1", "ClusterRoleBinding", name);
+        binding.putObject("roleRef")
+                .put("apiGroup", RBAC)
+                .put("kind", "ClusterRole")
+                .put("name", role);
+        binding.putArray("subjects")
+                .addObject()
+                .put("apiGroup", RBAC)
+                .put("kind", "Group")
+                .put("name", group);
+        require(api.apply("/apis/" + RBAC + "/v1/clusterrolebindings/" + name, binding));
+    }
+}

@@ -1,0 +1,100 @@
+package io.davit.app.policy;
+
+import io.davit.admission.library.BuiltInPolicies;
+import io.davit.admission.library.TestedPolicy;
+import io.davit.admission.manifest.Manifest;
+import io.davit.admission.verdict.Action;
+import io.davit.admission.verdict.PolicyException;
+import io.davit.admission.verdict.PolicyFiles;
+import io.davit.admission.verdict.PolicyObjects;
+import io.davit.admission.verdict.PolicySet;
+import io.davit.app.cli.CommandException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import picocli.CommandLine.Option;
+
+/** Selects the policies and parameters for a command. */
+public final class PolicySelection {
+
+    private static final String NONE = "none";
+
+    @Option(
+            names = "--param",
+            paramLabel = "NAME=VALUE",
+            description =
+                    "A parameter for built-in policies: registries=registry.example.com,ghcr.io/acme, labels=owner,team or podSecurityVersion=v1.30.")
+    private Map<String, String> parameters = Map.of();
+
+    /** The {@code --policy} option, for commands whose positional arguments are not policies. */
+    static final class Named {
+
+        @Option(
+                names = {"-p", "--policy"},
+                paramLabel = "POLICY",
+                split = ",",
+                description =
+                        "A built-in policy, a file or directory of policies and exceptions, or none (default: those marked in davit policy list).")
+        List<String> policies = BuiltInPolicies.USUAL;
+    }
+
+    /**
+     * Loads the manifests of built-in policies, files and directories.
+     *
+     * @param action the validation action for policies without a binding
+     */
+    List<Manifest> manifests(List<String> named, Action action) {
+        Map<String, Action> ready = new LinkedHashMap<>();
+        List<Manifest> own = new ArrayList<>();
+        for (String each : named) {
+            if (!BuiltInPolicies.names().contains(each) && Files.exists(Path.of(each))) {
+                own.addAll(read(each));
+            } else if (!each.equals(NONE)) {
+                ready.put(each, action);
+            }
+        }
+        return PolicyObjects.allBound(
+                Stream.concat(BuiltInPolicies.chosen(ready, parameters).stream(), own.stream())
+                        .toList(),
+                action);
+    }
+
+    private static List<Manifest> read(String place) {
+        List<Manifest> found = TestedPolicy.withoutExamples(Path.of(place));
+        if (found.stream()
+                .map(Manifest::kind)
+                .noneMatch(kind -> PolicyObjects.contain(kind) || kind.equals(PolicyException.KIND))) {
+            throw new CommandException(
+                    place + " contains no ValidatingAdmissionPolicy, MutatingAdmissionPolicy or PolicyException");
+        }
+        return found;
+    }
+
+    /** Returns the name of a required parameter of a built-in policy that has no value. */
+    Optional<String> missingParameter(String policy) {
+        return BuiltInPolicies.names().contains(policy)
+                ? BuiltInPolicies.parameter(policy).filter(name -> !parameters.containsKey(name))
+                : Optional.empty();
+    }
+
+    /** Validates and compiles the policies. */
+    public PolicySet compiled(List<String> named) {
+        named.forEach(policy -> missingParameter(policy).ifPresent(name -> {
+            throw new CommandException(policy + " requires a parameter: --param " + name + "=…");
+        }));
+        PolicySet policies = new PolicySet(
+                PolicyFiles.validated(manifests(named, Action.Deny), BuiltInPolicies.JAVA),
+                BuiltInPolicies.JAVA,
+                Clock.systemUTC());
+        if (policies.validating().isEmpty()) {
+            throw new CommandException("there is no validating policy among " + String.join(", ", named));
+        }
+        return policies;
+    }
+}

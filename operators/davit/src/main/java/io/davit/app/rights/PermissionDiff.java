@@ -1,0 +1,144 @@
+package io.davit.app.rights;
+
+import io.davit.app.rights.AuditedRequest.Outcome;
+import io.davit.rbac.Action;
+import io.davit.rbac.Rule;
+import io.davit.rbac.usage.EverybodysRights;
+import io.davit.rbac.usage.HeldRule;
+import io.davit.rbac.usage.RightsInUse;
+import io.davit.rbac.usage.UnusedRight;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+
+/** Compares RBAC rules with requests to find missing and unused permissions. */
+final class PermissionDiff {
+
+    /** Caps the number of missing rules reported; a longer list would not be useful. */
+    private static final int MOST_MISSING = 1000;
+
+    /**
+     * Verbs that are only checked as part of another request, and so never appear in audit logs. The same applies to
+     * {@code update} on finalizers.
+     */
+    private static final Set<String> UNSEEN = Set.of("bind", "escalate", "approve", "sign", "impersonate", "use");
+
+    private static final Set<String> MAY_CREATE = Set.of("patch", "update");
+
+    private final String user;
+    private final RightsInUse rights;
+    private final Map<Rule, Missing> missing = new LinkedHashMap<>();
+    private long requests;
+    private String first = "";
+    private String last = "";
+
+    PermissionDiff(String user, Collection<HeldRule> rights) {
+        this.user = user;
+        this.rights = new RightsInUse(rights);
+    }
+
+    /** Counts the requests for one missing permission. */
+    static final class Missing {
+
+        private static final int MOST_NAMESPACES = 5;
+
+        private final Set<String> namespaces = new TreeSet<>();
+        private long requests;
+        private long refused;
+
+        private void add(Action action, boolean isRefused, boolean counts) {
+            requests += counts ? 1 : 0;
+            refused += counts && isRefused ? 1 : 0;
+            if (action instanceof Action.OnResource on && namespaces.size() < MOST_NAMESPACES) {
+                namespaces.add(on.namespace());
+            }
+        }
+
+        /** Returns the request count. A watch that is still open is not counted. */
+        long requests() {
+            return requests;
+        }
+
+        long refused() {
+            return refused;
+        }
+
+        /** Returns the first few namespaces; an empty string means cluster scope. */
+        Set<String> namespaces() {
+            return namespaces;
+        }
+    }
+
+    void add(AuditedRequest request) {
+        if (!request.user().equals(user)) {
+            return;
+        }
+        requests += request.ended() ? 1 : 0;
+        first = first.isEmpty() || request.time().compareTo(first) < 0 ? request.time() : first;
+        last = request.time().compareTo(last) > 0 ? request.time() : last;
+        Action action = request.action();
+        note(action, request.outcome() == Outcome.FORBIDDEN, request.ended());
+        boolean mayCreate = action instanceof Action.OnResource on
+                && MAY_CREATE.contains(on.verb())
+                && on.subresource().isEmpty();
+        Action creation = action.withVerb("create");
+        if (mayCreate && request.outcome() == Outcome.CREATED) {
+            note(creation, false, true);
+        } else if (mayCreate && request.outcome() == Outcome.REFUSED_LATER && !rights.use(creation)) {
+            note(creation, true, true);
+        }
+    }
+
+    private void note(Action action, boolean isRefused, boolean counts) {
+        if (rights.use(action) || EverybodysRights.allow(action)) {
+            return;
+        }
+        Rule exact = Rule.allowing(action);
+        Rule wanted = new Rule(exact.verbs(), exact.groups(), exact.resources(), List.of(), exact.paths());
+        if (missing.containsKey(wanted) || missing.size() < MOST_MISSING) {
+            missing.computeIfAbsent(wanted, any -> new Missing()).add(action, isRefused, counts);
+        }
+    }
+
+    /** Returns the number of requests by the user. */
+    long requests() {
+        return requests;
+    }
+
+    /** Returns the time of the first request, or an empty string if unknown. */
+    String first() {
+        return first;
+    }
+
+    String last() {
+        return last;
+    }
+
+    /** Returns the permissions that requests needed but no rule grants, one entry per verb and resource. */
+    Map<Rule, Missing> missing() {
+        return missing;
+    }
+
+    /**
+     * Returns the granted permissions that no request needed. Rules without a source are inherited from groups and are
+     * not reported.
+     */
+    List<UnusedRight> unused() {
+        return rights.unused().stream()
+                .filter(each -> !each.held().source().isEmpty())
+                .map(PermissionDiff::withoutUnseen)
+                .filter(each -> !each.verbs().isEmpty())
+                .toList();
+    }
+
+    /** Removes the verbs whose use an audit log cannot show. */
+    private static UnusedRight withoutUnseen(UnusedRight right) {
+        List<String> seen = right.verbs().stream()
+                .filter(verb -> !UNSEEN.contains(verb) && !right.resource().endsWith("/finalizers"))
+                .toList();
+        return new UnusedRight(right.held(), right.group(), right.resource(), seen);
+    }
+}

@@ -1,0 +1,75 @@
+package io.davit.app.rights;
+
+import io.davit.rbac.Binding;
+import io.davit.rbac.RoleRef;
+import io.davit.rbac.Rule;
+import io.davit.rbac.Subject;
+import io.davit.rbac.usage.HeldRule;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.IntFunction;
+import java.util.stream.Collectors;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/** An index of roles and bindings that resolves the rules granted to a service account. */
+final class RbacIndex {
+
+    private final Map<RoleRef, List<Placed>> roles = new HashMap<>();
+    private final List<Binding> bindings = new ArrayList<>();
+
+    private record Placed(Rule rule, String place) {}
+
+    /**
+     * Adds a role or a binding; other objects are ignored.
+     *
+     * @param place returns the source location of the rule at an index
+     */
+    void add(ObjectNode object, IntFunction<String> place) {
+        String kind = object.path("kind").asString("");
+        JsonNode metadata = object.path("metadata");
+        switch (kind) {
+            case "Role", "ClusterRole" -> {
+                String namespace =
+                        kind.equals("Role") ? metadata.path("namespace").asString("") : "";
+                List<Placed> rules = new ArrayList<>();
+                for (Rule rule : Rule.all(object.path("rules"))) {
+                    rules.add(new Placed(rule, place.apply(rules.size())));
+                }
+                roles.put(new RoleRef(namespace, metadata.path("name").asString("")), rules);
+            }
+            case "RoleBinding", "ClusterRoleBinding" -> bindings.add(Binding.of(object));
+            default -> {
+                // charts also contain non-RBAC objects
+            }
+        }
+    }
+
+    /** Returns a service account's rules. Rules granted only through a group have no source. */
+    List<HeldRule> of(ServiceAccount account) {
+        List<HeldRule> held = new ArrayList<>();
+        for (Binding binding : bindings) {
+            boolean isOwn = binding.subjects().stream().anyMatch(account::is);
+            if (isOwn || binding.subjects().stream().anyMatch(account::isMemberOf)) {
+                roles.getOrDefault(binding.role(), List.of())
+                        .forEach(each ->
+                                held.add(new HeldRule(each.rule(), binding.namespace(), isOwn ? each.place() : "")));
+            }
+        }
+        return held;
+    }
+
+    /** Returns the service accounts that are bound directly, as {@code NAMESPACE/NAME}. */
+    Set<String> accounts() {
+        return bindings.stream()
+                .flatMap(binding -> binding.subjects().stream())
+                .filter(Subject.ServiceAccount.class::isInstance)
+                .map(Subject.ServiceAccount.class::cast)
+                .map(each -> each.namespace() + "/" + each.name())
+                .collect(Collectors.toCollection(TreeSet::new));
+    }
+}

@@ -1,0 +1,28 @@
+package io.davit.app.server;
+
+import io.davit.app.cli.CommandException;
+import io.davit.storage.embedded.DamagedException;
+import java.nio.file.Path;
+import org.jspecify.annotations.Nullable;
+
+/** Adds recovery instructions to store corruption errors. */
+final class CorruptionHints {
+
+    private CorruptionHints() {}
+
+    /** Returns the failure, with recovery instructions added if corruption caused it. */
+    static RuntimeException explained(RuntimeException failure, @Nullable Path data) {
+        for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
+            if (cause instanceof DamagedException damaged) {
+                String where = data == null ? "" : " --data " + data;
+                return new CommandException(
+                        damaged.problem()
+                                + ". Nothing was changed. Restore a snapshot: ./davit snapshot restore"
+                                + " SNAPSHOT" + where + "; or continue from the last readable revision: ./davit up"
+                                + where + " --open-damaged",
+                        failure);
+            }
+        }
+        return failure;
+    }
+}

@@ -1,0 +1,278 @@
+package io.davit.app.server;
+
+import io.davit.apiserver.DavitServer;
+import io.davit.apiserver.DavitServerOptions;
+import io.davit.apiserver.discovery.HealthCheck;
+import io.davit.apiserver.files.DataDirectory;
+import io.davit.apiserver.security.StaticToken;
+import io.davit.app.cli.CommandException;
+import io.davit.app.cluster.ClusterMember;
+import io.davit.controllers.certificates.CsrSigningController;
+import io.davit.copies.location.DefaultLocation;
+import io.davit.operator.runtime.controller.Controller;
+import io.davit.pki.HostNames;
+import io.davit.pki.Keyring;
+import io.davit.storage.Store;
+import io.davit.storage.StoreException;
+import io.davit.storage.compaction.CompactionSchedule;
+import io.davit.storage.embedded.EmbeddedStore;
+import io.davit.storage.etcd.EtcdOptions;
+import io.davit.storage.etcd.EtcdStore;
+import io.davit.storage.memory.MemoryStore;
+import java.net.URI;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * A running Davit server. Opens the data directory, certificates, store and API server in that order, and closes them
+ * in reverse.
+ *
+ * <p>If startup fails, everything opened so far is closed.
+ */
+public final class RunningServer implements AutoCloseable {
+
+    /** The cluster IP of the {@code kubernetes} Service: the first address in the default Service CIDR. */
+    private static final String SERVICE_ADDRESS = "10.0.0.1";
+
+    /** How long to wait for etcd, which may start later when machines boot together. */
+    private static final Duration ETCD_PATIENCE = Duration.ofMinutes(1);
+
+    private static final Logger LOG = LoggerFactory.getLogger(RunningServer.class);
+
+    private final Deque<AutoCloseable> open = new ArrayDeque<>();
+    private final CompletableFuture<StoreException> lost = new CompletableFuture<>();
+    private final CompletableFuture<List<String>> startup = new CompletableFuture<>();
+    private @Nullable DavitServer running;
+    private @Nullable URI address;
+    private @Nullable Path kubeconfig;
+
+    private RunningServer() {}
+
+    /**
+     * The startup configuration.
+     *
+     * @param data the data directory; null to write nothing to disk, which requires {@code inMemory}
+     * @param kubeconfig where to write the admin kubeconfig; null for the data directory
+     * @param keep the history retention period
+     * @param controllers the controllers to run
+     * @param backups the default backup location; null to disable the backup operator
+     * @param damaged whether to open a corrupt store at its last readable revision
+     * @param settings all other server options
+     * @param sharing the etcd settings; null to store objects in the data directory
+     */
+    public record Plan(
+            @Nullable Path data,
+            boolean inMemory,
+            int port,
+            @Nullable Path kubeconfig,
+            Duration keep,
+            List<Controller> controllers,
+            @Nullable DefaultLocation backups,
+            boolean damaged,
+            ServerAddresses reach,
+            UnaryOperator<DavitServerOptions> settings,
+            @Nullable SharedStoreSettings sharing) {}
+
+    public static RunningServer of(Plan plan) {
+        RunningServer runningServer = new RunningServer();
+        try {
+            runningServer.start(plan, Clock.systemUTC());
+            return runningServer;
+        } catch (RuntimeException e) {
+            try {
+                runningServer.close();
+            } catch (RuntimeException alsoWrong) {
+                e.addSuppressed(alsoWrong);
+            }
+            if (CommandException.isNoAddressOfOurs(e)) {
+                throw new CommandException(
+                        "this machine has no address " + plan.reach().bind()
+                                + ": specify a local address with --bind-address",
+                        e);
+            }
+            if (CommandException.isPortInUse(e)) {
+                throw new CommandException(
+                        "port " + plan.port()
+                                + " is in use: stop the process that is listening on it, or choose another port with --port",
+                        e);
+            }
+            throw CorruptionHints.explained(e, plan.data());
+        }
+    }
+
+    public DavitServer server() {
+        return required(running);
+    }
+
+    public URI address() {
+        return required(address);
+    }
+
+    public Path kubeconfig() {
+        return required(kubeconfig);
+    }
+
+    /**
+     * Waits until the cluster is usable: the default ServiceAccount, the aggregated roles, the simulated nodes and the
+     * bundled CRDs exist, as far as their controllers run. {@code /readyz} fails until then.
+     *
+     * @return descriptions of what could not be created; empty if the cluster is ready
+     */
+    public List<String> awaitReady() {
+        return startup.applyToEither(lost.thenApply(cause -> List.of("the store")), missing -> missing)
+                .join();
+    }
+
+    /** Registers a callback for when the running server loses its store permanently. */
+    public void whenLost(Consumer<StoreException> then) {
+        var _ = lost.thenAccept(then);
+    }
+
+    /** Stops serving, closes the store, and then unlocks the data directory. */
+    @Override
+    public void close() {
+        while (!open.isEmpty()) {
+            try {
+                open.pop().close();
+            } catch (RuntimeException e) {
+                throw e;
+            } catch (Exception e) {
+                throw new CommandException("shutdown failed: " + e.getMessage(), e);
+            }
+        }
+    }
+
+    /** Returns the host names and addresses for the serving certificate. */
+    public static HostNames hosts(ServerAddresses serverAddresses) {
+        return HostNames.ofApiServer(SERVICE_ADDRESS).and(serverAddresses.hosts());
+    }
+
+    private void start(Plan plan, Clock clock) {
+        HostNames hosts = hosts(plan.reach());
+        Path given = plan.data();
+        DataDirectory directory = given == null ? null : opened(DataDirectory.open(given, "--data"));
+        EtcdOptions shared = plan.sharing() == null ? null : etcd(plan.sharing(), given);
+        CompletableFuture<Store> opening = opening(() -> open(plan, directory, shared));
+        Keyring keyring = directory == null
+                ? Keyring.inMemory(hosts, clock)
+                : Keyring.open(directory.certificates(), hosts, clock);
+        // Generate the admin key in the background: RSA is slow, and the kubeconfig only needs it at the end.
+        Thread.ofPlatform().name("administrator").daemon().start(keyring::administrator);
+        Store store = opening.join();
+        opened(
+                store instanceof EtcdStore etcd
+                        ? share(etcd, plan.keep())
+                        : CompactionSchedule.start(store, plan.keep()));
+        SharedMeters meters = new SharedMeters();
+        LeaderLeases leases =
+                plan.sharing() == null ? LeaderLeases.ALONE : plan.sharing().leases();
+        if (store.isShared()) {
+            // generate the signing key now, so that joining servers can copy it
+            keyring.accountKeys().signing();
+        }
+        RunningControllers controllers =
+                new RunningControllers(CsrSigningController.by(keyring.signer(), plan.controllers()), leases, meters);
+        RunningOperators operators =
+                plan.backups() == null ? null : new RunningOperators(plan.backups(), leases, meters);
+        List<StaticToken> tokens = new ArrayList<>(controllers.tokens());
+        if (operators != null) {
+            tokens.add(operators.token());
+        }
+        DavitServerOptions options = plan.settings()
+                .apply(new DavitServerOptions(store, plan.reach().bind(), plan.port(), keyring, tokens, clock)
+                        .withAdvertised(plan.reach().advertised()));
+        if (plan.sharing() != null && plan.sharing().member() != null) {
+            options = options.withBootstrapTokens(); // other servers join with a bootstrap token
+        }
+        DavitServer server = opened(DavitServer.start(options.withHealthCheck(HealthCheck.ofReadiness(
+                "poststarthook/start-controllers", () -> startup.isDone() ? "" : "not finished"))));
+        Path file = plan.kubeconfig() == null ? required(directory).kubeconfig() : plan.kubeconfig();
+        URI reached = plan.reach().isLocal() ? server.url() : server.advertisedUrl();
+        server.keepKubeconfig(file, reached);
+        if (options.bootstrapTokens()) {
+            ClusterInfo.publish(server, reached);
+        }
+        this.kubeconfig = file.toAbsolutePath().normalize();
+        this.address = reached;
+        this.running = server;
+        var _ = opened(controllers)
+                .start(server)
+                .thenCombine(
+                        operators == null
+                                ? CompletableFuture.completedFuture(List.<String>of())
+                                : opened(operators).start(server, store),
+                        (some, more) ->
+                                Stream.concat(some.stream(), more.stream()).toList())
+                .thenAccept(startup::complete);
+    }
+
+    private AutoCloseable share(EtcdStore store, Duration keep) {
+        store.whenLost(lost::complete);
+        return store.compactKeeping(keep);
+    }
+
+    /** Returns the etcd settings, starting the local member first if there is one. */
+    private EtcdOptions etcd(SharedStoreSettings sharing, @Nullable Path data) {
+        if (sharing.member() == null) {
+            return required(sharing.etcd());
+        }
+        ClusterMember member = opened(ClusterMember.start(sharing.member(), required(data), LOG::warn));
+        member.whenLost(lost::complete);
+        if (member.isImportPending()) {
+            LOG.warn("Importing the objects in {} into the new cluster", data);
+            try (EtcdStore cluster = EtcdStore.open(member.etcd())) {
+                StoreCopy.toEtcd(required(data).resolve("store"), cluster);
+            }
+            member.finishImport();
+        }
+        return member.etcd();
+    }
+
+    private static Store open(Plan plan, @Nullable DataDirectory directory, @Nullable EtcdOptions etcd) {
+        if (etcd != null) {
+            return EtcdStore.open(etcd, ETCD_PATIENCE, why -> LOG.warn("Waiting up to a minute for etcd: {}", why));
+        }
+        if (directory == null || plan.inMemory()) {
+            return MemoryStore.create();
+        }
+        return plan.damaged()
+                ? EmbeddedStore.openReadable(directory.store(), LOG::warn)
+                : EmbeddedStore.open(directory.store());
+    }
+
+    /** Opens the store asynchronously, in parallel with loading the certificates. */
+    private CompletableFuture<Store> opening(Supplier<Store> how) {
+        CompletableFuture<Store> opening = CompletableFuture.supplyAsync(
+                how, task -> Thread.ofPlatform().name("open-store").start(task));
+        open.push(() -> opening.handle((store, failed) -> Optional.ofNullable(store))
+                .join()
+                .ifPresent(Store::close));
+        return opening;
+    }
+
+    private <T extends AutoCloseable> T opened(T part) {
+        open.push(part);
+        return part;
+    }
+
+    private static <T> T required(@Nullable T part) {
+        if (part == null) {
+            throw new IllegalStateException("not started");
+        }
+        return part;
+    }
+}

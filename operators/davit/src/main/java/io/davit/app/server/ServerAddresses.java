@@ -1,0 +1,112 @@
+package io.davit.app.server;
+
+import io.davit.app.cli.CommandException;
+import io.davit.pki.HostNames;
+import java.io.IOException;
+import java.net.Inet4Address;
+import java.net.InetAddress;
+import java.net.NetworkInterface;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The addresses at which a server is reachable.
+ *
+ * @param bind the IP address to listen on
+ * @param advertised the IP address that other machines use; empty for a loopback-only server
+ * @param others additional names and addresses, such as a load balancer's
+ */
+public record ServerAddresses(String bind, String advertised, List<String> others) {
+
+    public ServerAddresses(String bind, String advertised) {
+        this(bind, advertised, List.of());
+    }
+
+    public static final ServerAddresses THIS_MACHINE = new ServerAddresses("127.0.0.1", "");
+
+    /**
+     * Creates the addresses from the options of {@code davit up}.
+     *
+     * @param advertised null to use the bind address, or an address of this machine when binding to all interfaces
+     */
+    public static ServerAddresses of(String bind, @Nullable String advertised) {
+        InetAddress listening = address("--bind-address", bind);
+        if (advertised != null) {
+            InetAddress told = address("--advertise-address", advertised);
+            if (told.isAnyLocalAddress() || told.isLoopbackAddress()) {
+                throw new CommandException(
+                        "--advertise-address must be an address that other machines can use, not " + advertised);
+            }
+            return new ServerAddresses(bind, advertised);
+        }
+        if (listening.isLoopbackAddress()) {
+            return new ServerAddresses(bind, "");
+        }
+        return new ServerAddresses(bind, listening.isAnyLocalAddress() ? ofThisMachine() : bind);
+    }
+
+    /** Returns a copy with additional names and addresses, such as a load balancer's. */
+    public ServerAddresses behind(List<String> names) {
+        for (String name : names) {
+            HostNames host = HostNames.of(List.of(name));
+            if (host.names().isEmpty() && host.addresses().isEmpty()) {
+                throw new CommandException("--tls-san must be a host name or an IP address, not \"" + name + "\"");
+            }
+        }
+        return new ServerAddresses(bind, advertised, List.copyOf(names));
+    }
+
+    /** Returns whether only local clients can connect directly. Others may still connect through a proxy. */
+    public boolean isLocal() {
+        return address("--bind-address", bind).isLoopbackAddress();
+    }
+
+    /** Returns the subject alternative names for the serving certificate. */
+    HostNames hosts() {
+        return HostNames.of(Stream.concat(Stream.of(bind, advertised), others.stream())
+                .filter(each -> !each.isEmpty())
+                .toList());
+    }
+
+    private static InetAddress address(String option, String text) {
+        try {
+            return InetAddress.ofLiteral(text);
+        } catch (IllegalArgumentException e) {
+            throw new CommandException(
+                    option + " must be an IP address, not \"" + text + "\"; use 0.0.0.0 for all interfaces", e);
+        }
+    }
+
+    /** Returns this machine's first externally usable address, preferring IPv4. Sends no traffic. */
+    private static String ofThisMachine() {
+        try {
+            List<InetAddress> usable = NetworkInterface.networkInterfaces()
+                    .filter(ServerAddresses::isUp)
+                    // On a node that runs containers, these interfaces carry the pod gateway address.
+                    .sorted(Comparator.comparing(each -> each.getName().matches("lo|veth.*")))
+                    .flatMap(NetworkInterface::inetAddresses)
+                    .filter(each -> !each.isLoopbackAddress() && !each.isLinkLocalAddress())
+                    .toList();
+            return usable.stream()
+                    .filter(Inet4Address.class::isInstance)
+                    .findFirst()
+                    .or(() -> usable.stream().findFirst())
+                    .map(InetAddress::getHostAddress)
+                    .map(address -> address.replaceAll("%.*", ""))
+                    .orElse("");
+        } catch (IOException e) {
+            throw new CommandException(
+                    "cannot determine this machine's address: specify it with --advertise-address", e);
+        }
+    }
+
+    private static boolean isUp(NetworkInterface network) {
+        try {
+            return network.isUp();
+        } catch (IOException e) {
+            return false;
+        }
+    }
+}

@@ -1,0 +1,62 @@
+package io.davit.app.up.flags;
+
+import io.davit.app.cli.CommandException;
+import io.davit.storage.etcd.EtcdOptions;
+import java.net.URI;
+import java.net.URISyntaxException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/** The etcd client options (TLS and key prefix), named after kube-apiserver's flags. */
+public final class EtcdClientFlags {
+
+    @Option(
+            names = "--etcd-cafile",
+            paramLabel = "FILE",
+            description = "The CA certificate for verifying etcd (default: the JVM's trust store).")
+    private @Nullable Path authorities;
+
+    @Option(names = "--etcd-certfile", paramLabel = "FILE", description = "The client certificate for etcd.")
+    private @Nullable Path certificate;
+
+    @Option(names = "--etcd-keyfile", paramLabel = "FILE", description = "The private key for --etcd-certfile.")
+    private @Nullable Path key;
+
+    @Option(
+            names = "--etcd-prefix",
+            paramLabel = "PREFIX",
+            description = "The prefix of all keys in etcd (default: /registry).")
+    private @Nullable String prefix;
+
+    /** Returns whether any of these options is set. */
+    boolean isGiven() {
+        return Stream.of(authorities, certificate, key, prefix).anyMatch(each -> each != null);
+    }
+
+    /**
+     * @param servers comma-separated URLs
+     */
+    public EtcdOptions to(String servers) {
+        return to(List.of(servers.split(",")));
+    }
+
+    EtcdOptions to(List<String> servers) {
+        return new EtcdOptions(
+                servers.stream().map(EtcdClientFlags::url).toList(),
+                authorities,
+                certificate,
+                key,
+                prefix == null ? EtcdOptions.DEFAULT_PREFIX : prefix);
+    }
+
+    private static URI url(String text) {
+        try {
+            return new URI(text.strip());
+        } catch (URISyntaxException e) {
+            throw new CommandException("--etcd-servers: " + text + " is not a URL such as https://10.0.0.1:2379", e);
+        }
+    }
+}

@@ -1,0 +1,64 @@
+package io.davit.app.up.flags;
+
+import io.davit.app.cli.CommandException;
+import io.davit.app.cli.DurationFlag;
+import io.davit.app.server.LeaderLeases;
+import io.davit.operator.runtime.lead.LeaseTimes;
+import picocli.CommandLine.Option;
+
+/** The leader election options, with kube-controller-manager's flag names and defaults. */
+final class LeaderElectionFlags {
+
+    @Option(
+            names = "--leader-elect",
+            arity = "0..1",
+            paramLabel = "BOOL",
+            fallbackValue = "true",
+            description =
+                    "Elects one of the servers that share an etcd to run the controllers; with false, this server always runs them (default: true).")
+    private boolean elect = true;
+
+    @Option(
+            names = "--leader-elect-lease-duration",
+            paramLabel = "TIME",
+            description = "How long candidates wait after the last Lease renewal before taking over (default: 15s).")
+    private String lease = "15s";
+
+    @Option(
+            names = "--leader-elect-renew-deadline",
+            paramLabel = "TIME",
+            description = "How long the leader tries to renew its Lease before it stops leading (default: 10s).")
+    private String deadline = "10s";
+
+    @Option(
+            names = "--leader-elect-retry-period",
+            paramLabel = "TIME",
+            description = "The interval between attempts to acquire or renew the Lease (default: 2s).")
+    private String retry = "2s";
+
+    /**
+     * @throws CommandException if the durations are inconsistent
+     */
+    LeaseTimes times() {
+        LeaseTimes times;
+        try {
+            times = new LeaseTimes(
+                    DurationFlag.positive("--leader-elect-lease-duration", lease),
+                    DurationFlag.positive("--leader-elect-renew-deadline", deadline),
+                    DurationFlag.positive("--leader-elect-retry-period", retry));
+        } catch (IllegalArgumentException e) {
+            throw new CommandException(
+                    "--leader-elect-retry-period must be less than --leader-elect-renew-deadline, which must be less"
+                            + " than --leader-elect-lease-duration, not " + retry + ", " + deadline + " and " + lease,
+                    e);
+        }
+        if (times.lease().toSeconds() < 1) {
+            throw new CommandException("--leader-elect-lease-duration must be 1s or more, not " + lease);
+        }
+        return times;
+    }
+
+    LeaderLeases leases(LeaseTimes times) {
+        return elect ? LeaderLeases.among(times) : LeaderLeases.ALONE;
+    }
+}

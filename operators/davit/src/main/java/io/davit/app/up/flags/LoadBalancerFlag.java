@@ -1,0 +1,38 @@
+package io.davit.app.up.flags;
+
+import io.davit.app.cli.CommandException;
+import io.davit.balancer.IngressController;
+import io.davit.balancer.LoadBalancerController;
+import io.davit.balancer.LoopbackRange;
+import io.davit.operator.runtime.controller.Controller;
+import java.util.List;
+import picocli.CommandLine.Option;
+
+/** The {@code davit up} option for the addresses of LoadBalancer Services and Ingresses. */
+public final class LoadBalancerFlag {
+
+    private static final String NONE = "none";
+
+    @Option(
+            names = "--load-balancer-range",
+            paramLabel = "CIDR",
+            description = "The loopback address range for LoadBalancer Services and Ingresses; none assigns no"
+                    + " addresses and disables node ports (default: " + LoopbackRange.USUAL + ").")
+    private String range = LoopbackRange.USUAL;
+
+    public boolean isOff() {
+        return range.equals(NONE);
+    }
+
+    public List<Controller> controllers() {
+        if (isOff()) {
+            return List.of();
+        }
+        try {
+            LoopbackRange addresses = LoopbackRange.parse(range);
+            return List.of(new LoadBalancerController(addresses), new IngressController(addresses));
+        } catch (IllegalArgumentException e) {
+            throw new CommandException("--load-balancer-range " + e.getMessage(), e);
+        }
+    }
+}

@@ -1,0 +1,142 @@
+package io.davit.app.server;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.davit.apiserver.discovery.Health;
+import io.davit.apiserver.files.UnusableFileException;
+import io.davit.app.cli.CommandException;
+import io.davit.operator.runtime.controller.Cluster;
+import io.davit.operator.runtime.controller.Controller;
+import io.davit.storage.compaction.CompactionSchedule;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+public class RunningServerTest {
+
+    @TempDir
+    Path temp;
+
+    @Test
+    void writesAKubeconfigForItsAddress() {
+        try (RunningServer runningServer = RunningServer.of(inData())) {
+            assertThat(runningServer.kubeconfig()).isEqualTo(temp.resolve("data/kubeconfig"));
+            assertThat(runningServer.kubeconfig()).content().contains("server: " + runningServer.address() + "\n");
+        }
+    }
+
+    @Test
+    void aSecondOneOnTheSameDataIsRefused() {
+        try (RunningServer first = RunningServer.of(inData())) {
+            assertThat(first.address().getPort()).isPositive();
+            assertThatThrownBy(() -> RunningServer.of(inData()))
+                    .isInstanceOf(UnusableFileException.class)
+                    .hasMessageContaining("is in use by another Davit");
+        }
+        RunningServer.of(inData()).close();
+    }
+
+    @Test
+    void aPortInUseIsOneLineAndReleasesTheData() {
+        try (RunningServer first = RunningServer.of(inMemory(0, "first"))) {
+            int port = first.address().getPort();
+            RunningServer.Plan second = plan(temp.resolve("data"), port, null);
+
+            assertThatThrownBy(() -> RunningServer.of(second))
+                    .isInstanceOf(CommandException.class)
+                    .hasMessage(
+                            "port " + port
+                                    + " is in use: stop the process that is listening on it, or choose another port with --port");
+        }
+        RunningServer.of(inData()).close();
+    }
+
+    @Test
+    void inMemoryOnesRunSideBySideAndLeaveOnlyTheirKubeconfig() throws IOException {
+        try (RunningServer first = RunningServer.of(inMemory(0, "first"));
+                RunningServer second = RunningServer.of(inMemory(0, "second"))) {
+            assertThat(first.address()).isNotEqualTo(second.address());
+        }
+        try (var files = Files.list(temp)) {
+            assertThat(files).containsExactlyInAnyOrder(temp.resolve("first"), temp.resolve("second"));
+        }
+    }
+
+    @Test
+    void somebodyElsesKubeconfigStopsTheStart() throws IOException {
+        Path theirs = Files.writeString(temp.resolve("config"), "kind: Config\ncontexts:\n- name: production\n");
+
+        assertThatThrownBy(() -> RunningServer.of(inMemory(0, "config")))
+                .hasMessageContaining(theirs + " has entries that Davit did not write");
+    }
+
+    @Test
+    void isNotReadyUntilTheStartupChecksOfControllersPass() {
+        AtomicBoolean created = new AtomicBoolean();
+        Controller slow = new Controller() {
+            @Override
+            public String name() {
+                return "slow";
+            }
+
+            @Override
+            public Reconcile start(Cluster cluster) {
+                cluster.addStartupCheck(() -> created.get() ? Optional.empty() : Optional.of("an object"));
+                return key -> Next.change();
+            }
+        };
+        RunningServer.Plan plan = new RunningServer.Plan(
+                null,
+                true,
+                0,
+                temp.resolve("kubeconfig"),
+                CompactionSchedule.DEFAULT_KEEP,
+                List.of(slow),
+                null,
+                false,
+                ServerAddresses.THIS_MACHINE,
+                UnaryOperator.identity(),
+                null);
+        try (RunningServer runningServer = RunningServer.of(plan)) {
+            assertThat(runningServer.server().health().results())
+                    .filteredOn(result -> !result.well())
+                    .containsExactly(new Health.Result("poststarthook/start-controllers", "readyz", false));
+
+            created.set(true);
+
+            assertThat(runningServer.awaitReady()).isEmpty();
+            assertThat(runningServer.server().health().results()).allMatch(Health.Result::well);
+        }
+    }
+
+    private RunningServer.Plan inData() {
+        return plan(temp.resolve("data"), 0, null);
+    }
+
+    private RunningServer.Plan inMemory(int port, String kubeconfig) {
+        return plan(null, port, temp.resolve(kubeconfig));
+    }
+
+    public static RunningServer.Plan plan(@Nullable Path data, int port, @Nullable Path kubeconfig) {
+        return new RunningServer.Plan(
+                data,
+                data == null,
+                port,
+                kubeconfig,
+                CompactionSchedule.DEFAULT_KEEP,
+                List.of(),
+                null,
+                false,
+                ServerAddresses.THIS_MACHINE,
+                UnaryOperator.identity(),
+                null);
+    }
+}

@@ -1,0 +1,45 @@
+package io.davit.app.server;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class ServerAddressesTest {
+
+    @Test
+    void theCertificateNamesWhatIsInFront() {
+        ServerAddresses serverAddresses =
+                ServerAddresses.of("0.0.0.0", "192.0.2.8").behind(List.of("api.example.com", "192.0.2.9"));
+        assertThat(serverAddresses.hosts().names()).contains("api.example.com");
+        assertThat(serverAddresses.hosts().addresses()).contains("192.0.2.8", "192.0.2.9");
+        assertThatThrownBy(() -> ServerAddresses.THIS_MACHINE.behind(List.of("not a name")))
+                .hasMessage("--tls-san must be a host name or an IP address, not \"not a name\"");
+    }
+
+    @Test
+    void nobodyElseReachesALoopbackAddress() {
+        assertThat(ServerAddresses.of("127.0.0.1", null)).isEqualTo(ServerAddresses.THIS_MACHINE);
+        assertThat(ServerAddresses.of("::1", null).advertised()).isEmpty();
+    }
+
+    @Test
+    void othersUseTheAddressToListenOnUnlessTheyAreToldAnother() {
+        assertThat(ServerAddresses.of("192.0.2.7", null).advertised()).isEqualTo("192.0.2.7");
+        assertThat(ServerAddresses.of("0.0.0.0", "192.0.2.8")).isEqualTo(new ServerAddresses("0.0.0.0", "192.0.2.8"));
+        assertThat(ServerAddresses.of("0.0.0.0", "192.0.2.8").hosts().addresses())
+                .contains("192.0.2.8");
+        assertThat(ServerAddresses.of("0.0.0.0", null).advertised())
+                .isNotEqualTo("0.0.0.0")
+                .doesNotStartWith("127.");
+    }
+
+    @Test
+    void whatIsNoAddressIsNamed() {
+        assertThatThrownBy(() -> ServerAddresses.of("localhost", null))
+                .hasMessage("--bind-address must be an IP address, not \"localhost\"; use 0.0.0.0 for all interfaces");
+        assertThatThrownBy(() -> ServerAddresses.of("0.0.0.0", "127.0.0.1"))
+                .hasMessage("--advertise-address must be an address that other machines can use, not 127.0.0.1");
+    }
+}

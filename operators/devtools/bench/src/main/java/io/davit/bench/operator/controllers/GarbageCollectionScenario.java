@@ -1,0 +1,74 @@
+package io.davit.bench.operator.controllers;
+
+import io.fabric8.kubernetes.api.model.ConfigMap;
+import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
+import io.fabric8.kubernetes.api.model.DeletionPropagation;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.Watcher;
+import io.fabric8.kubernetes.client.WatcherException;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+
+/** Many objects of one owner, which is deleted in the background. */
+final class GarbageCollectionScenario {
+
+    private static final long PATIENCE = 5;
+
+    private final KubernetesClient client;
+    private final String namespace;
+    private final int count;
+    private final ConfigMap owner;
+
+    GarbageCollectionScenario(KubernetesClient client, String namespace, int count) {
+        this.client = client;
+        this.namespace = namespace;
+        this.count = count;
+        NamespacePopulator.namespace(client, namespace);
+        owner = client.resource(map("owner")).create();
+        NamespacePopulator.with(client, count, number -> {
+            ConfigMap dependent = map("dependent-" + number);
+            dependent.addOwnerReference(owner);
+            return dependent;
+        });
+    }
+
+    /** Deletes the owner and returns the seconds until the last dependent is gone. */
+    double deleteOwner() throws InterruptedException {
+        CountDownLatch gone = new CountDownLatch(count + 1);
+        try (var _ = client.configMaps().inNamespace(namespace).watch(new Counter(gone))) {
+            long began = System.nanoTime();
+            client.resource(owner)
+                    .withPropagationPolicy(DeletionPropagation.BACKGROUND)
+                    .delete();
+            if (!gone.await(PATIENCE, TimeUnit.MINUTES)) {
+                throw new IllegalStateException(
+                        gone.getCount() + " dependents are left after " + PATIENCE + " minutes");
+            }
+            return (System.nanoTime() - began) / 1e9;
+        }
+    }
+
+    private ConfigMap map(String name) {
+        return new ConfigMapBuilder()
+                .withNewMetadata()
+                .withNamespace(namespace)
+                .withName(name)
+                .endMetadata()
+                .build();
+    }
+
+    private record Counter(CountDownLatch gone) implements Watcher<ConfigMap> {
+
+        @Override
+        public void eventReceived(Action action, ConfigMap map) {
+            if (action == Action.DELETED) {
+                gone.countDown();
+            }
+        }
+
+        @Override
+        public void onClose(WatcherException problem) {
+            // The latch then times out and reports the failure.
+        }
+    }
+}

@@ -1,0 +1,70 @@
+package io.davit.bench.operator.controllers;
+
+import io.fabric8.kubernetes.api.model.ConfigMap;
+import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.dsl.Replaceable;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+
+/** A client that continuously reads and updates its own object, and records each request's latency. */
+final class LatencyProbe implements AutoCloseable {
+
+    private static final long PAUSE = 2;
+
+    private final KubernetesClient client;
+    private final ConfigMap own;
+    private final Thread thread;
+    private volatile boolean over;
+    private final List<Double> millis = Collections.synchronizedList(new ArrayList<>());
+
+    LatencyProbe(KubernetesClient client) {
+        this.client = client;
+        this.own = new ConfigMapBuilder()
+                .withNewMetadata()
+                .withNamespace("default")
+                .withName("bystander")
+                .endMetadata()
+                .build();
+        this.thread = Thread.ofPlatform().daemon().name("bystander").start(this::run);
+    }
+
+    private void run() {
+        client.resource(own).createOr(Replaceable::update);
+        try {
+            for (int i = 0; !over; i++) {
+                String value = Integer.toString(i);
+                time(() -> client.resource(own).get());
+                time(() -> client.resource(new ConfigMapBuilder(own)
+                                .addToData("value", value)
+                                .build())
+                        .update());
+                Thread.sleep(PAUSE);
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private void time(Runnable request) {
+        long began = System.nanoTime();
+        request.run();
+        millis.add((System.nanoTime() - began) / 1e6);
+    }
+
+    /** Returns the latency since the last call. */
+    Latency latency() {
+        synchronized (millis) {
+            Latency latency = Latency.of(millis);
+            millis.clear();
+            return latency;
+        }
+    }
+
+    @Override
+    public void close() throws InterruptedException {
+        over = true;
+        thread.join();
+    }
+}

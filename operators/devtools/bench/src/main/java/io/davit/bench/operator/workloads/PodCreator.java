@@ -1,0 +1,154 @@
+package io.davit.bench.operator.workloads;
+
+import io.fabric8.kubernetes.api.model.PodSpec;
+import io.fabric8.kubernetes.api.model.PodSpecBuilder;
+import io.fabric8.kubernetes.client.Config;
+import io.fabric8.kubernetes.client.internal.SSLUtils;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.InputStreamReader;
+import java.io.OutputStream;
+import java.net.Proxy;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.security.GeneralSecurityException;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicInteger;
+import javax.net.ssl.HttpsURLConnection;
+import javax.net.ssl.SSLSocketFactory;
+
+/**
+ * Creates many small pods with sixteen concurrent requests. It uses raw JSON over the JDK's blocking connections,
+ * because it shares the machine with the server and fabric8 would use a fifth of the CPU.
+ */
+record PodCreator(String url, SSLSocketFactory tls) {
+
+    private static final int AT_ONCE = 16;
+    private static final int PATIENCE = 5;
+    private static final String NAME = "\"name\":\"";
+
+    /** A scheduler name that no scheduler handles. */
+    private static final String NOBODY = "nobody";
+
+    /**
+     * @param config a configuration with a client certificate
+     */
+    static PodCreator in(String namespace, Config config) {
+        try {
+            return new PodCreator(
+                    config.getMasterUrl() + "api/v1/namespaces/" + namespace + "/pods",
+                    SSLUtils.sslContext(SSLUtils.keyManagers(config), SSLUtils.trustManagers(config))
+                            .getSocketFactory());
+        } catch (GeneralSecurityException | IOException e) {
+            throw new IllegalStateException("the kubeconfig's certificates cannot be used: " + e, e);
+        }
+    }
+
+    static PodSpec spec() {
+        return new PodSpecBuilder()
+                .addNewContainer()
+                .withName("main")
+                .withImage("main:1")
+                .endContainer()
+                .build();
+    }
+
+    /** Creates the pods and returns how many became ready per second. */
+    double ready(String name, int count) throws InterruptedException {
+        try (InputStream events = open("?watch=true&labelSelector=of%3D" + name).getInputStream()) {
+            FutureTask<Integer> ready = new FutureTask<>(() -> countReady(events, count));
+            Thread.startVirtualThread(ready);
+            long began = System.nanoTime();
+            create(name, count, "default-scheduler");
+            int found = ready.get(PATIENCE, TimeUnit.MINUTES);
+            if (found < count) {
+                throw new IllegalStateException("the watch ended when " + found + " of " + count + " pods were ready");
+            }
+            return perSecond(count, began);
+        } catch (IOException | ExecutionException | TimeoutException e) {
+            throw new IllegalStateException("not all of " + count + " pods became ready: " + e, e);
+        }
+    }
+
+    /** Creates pods that are never scheduled, and returns how many were created per second. */
+    double onlyCreated(String name, int count) throws InterruptedException {
+        long began = System.nanoTime();
+        create(name, count, NOBODY);
+        return perSecond(count, began);
+    }
+
+    private HttpsURLConnection open(String query) throws IOException {
+        HttpsURLConnection request =
+                (HttpsURLConnection) URI.create(url + query).toURL().openConnection(Proxy.NO_PROXY);
+        request.setSSLSocketFactory(tls);
+        request.setRequestProperty("Accept", "application/json");
+        request.setReadTimeout((int) TimeUnit.MINUTES.toMillis(PATIENCE));
+        return request;
+    }
+
+    /**
+     * Counts ready pods in a watch stream. A pod's only container becomes ready in the same update as the pod, and the
+     * first name in an event is the pod's.
+     */
+    private static int countReady(InputStream events, int enough) throws IOException {
+        BufferedReader lines = new BufferedReader(new InputStreamReader(events, StandardCharsets.UTF_8));
+        Set<String> ready = new HashSet<>();
+        while (ready.size() < enough) {
+            String event = lines.readLine();
+            if (event == null) {
+                break;
+            }
+            if (event.contains("\"ready\":true")) {
+                int name = event.indexOf(NAME) + NAME.length();
+                ready.add(event.substring(name, event.indexOf('"', name)));
+            }
+        }
+        return ready.size();
+    }
+
+    private void create(String name, int count, String scheduler) throws InterruptedException {
+        String rest = """
+                ","labels":{"of":"%s"}},"spec":{"schedulerName":"%s","containers":[{"name":"main","image":"main:1"}]}}""".formatted(name, scheduler);
+        AtomicInteger next = new AtomicInteger();
+        Callable<Integer> client = () -> {
+            for (int number = next.getAndIncrement(); number < count; number = next.getAndIncrement()) {
+                post("{\"apiVersion\":\"v1\",\"kind\":\"Pod\",\"metadata\":{" + NAME + name + "-" + number + rest);
+            }
+            return count;
+        };
+        try (ExecutorService threads = Executors.newFixedThreadPool(AT_ONCE)) {
+            for (Future<Integer> each : threads.invokeAll(Collections.nCopies(AT_ONCE, client))) {
+                each.get();
+            }
+        } catch (ExecutionException e) {
+            throw new IllegalStateException("a pod was not created: " + e.getCause(), e);
+        }
+    }
+
+    private void post(String pod) throws IOException {
+        HttpsURLConnection request = open("");
+        request.setRequestProperty("Content-Type", "application/json");
+        request.setDoOutput(true);
+        try (OutputStream body = request.getOutputStream()) {
+            body.write(pod.getBytes(StandardCharsets.UTF_8));
+        }
+        try (InputStream answer = request.getInputStream()) {
+            answer.readAllBytes(); // the connection is reused only after the response is drained
+        }
+    }
+
+    private static double perSecond(int count, long began) {
+        return count * 1e9 / (System.nanoTime() - began);
+    }
+}

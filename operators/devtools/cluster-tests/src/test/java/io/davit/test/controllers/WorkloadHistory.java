@@ -1,0 +1,162 @@
+package io.davit.test.controllers;
+
+import io.davit.await.Await;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.KubernetesResourceList;
+import io.fabric8.kubernetes.api.model.ListOptionsBuilder;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.apps.ReplicaSet;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.Watch;
+import io.fabric8.kubernetes.client.Watcher;
+import io.fabric8.kubernetes.client.WatcherException;
+import io.fabric8.kubernetes.client.dsl.NonNamespaceOperation;
+import io.fabric8.kubernetes.client.dsl.Resource;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+
+/** The pods and ReplicaSets of a namespace as they were at each revision since some time. */
+final class WorkloadHistory implements AutoCloseable {
+
+    private final KubernetesClient client;
+    private final String namespace;
+    private final Map<String, HasMetadata> beginning = new HashMap<>();
+    private final TreeMap<Long, Event> events = new TreeMap<>();
+    private final List<Watch> watches = new ArrayList<>();
+
+    private record Event(Watcher.Action action, HasMetadata object) {}
+
+    private WorkloadHistory(KubernetesClient client, String namespace) {
+        this.client = client;
+        this.namespace = namespace;
+    }
+
+    static WorkloadHistory from(KubernetesClient client, String namespace) {
+        WorkloadHistory workloadHistory = new WorkloadHistory(client, namespace);
+        workloadHistory.watch(client.pods().inNamespace(namespace));
+        workloadHistory.watch(client.apps().replicaSets().inNamespace(namespace));
+        return workloadHistory;
+    }
+
+    private <T extends HasMetadata, L extends KubernetesResourceList<T>> void watch(
+            NonNamespaceOperation<T, L, ? extends Resource<T>> all) {
+        L present = all.list();
+        present.getItems().forEach(object -> beginning.put(key(object), object));
+        String revision = present.getMetadata().getResourceVersion();
+        watches.add(
+                all.watch(new ListOptionsBuilder().withResourceVersion(revision).build(), new Watcher<>() {
+                    @Override
+                    public void eventReceived(Action action, T object) {
+                        note(action, object);
+                    }
+
+                    @Override
+                    public void onClose(WatcherException cause) {
+                        // end() notices what is missing
+                    }
+                }));
+    }
+
+    private synchronized void note(Watcher.Action action, HasMetadata object) {
+        events.put(revision(object), new Event(action, object));
+    }
+
+    /** Waits until the watches have brought what there is now. */
+    void end() throws InterruptedException {
+        Collection<HasMetadata> last =
+                new ArrayList<>(client.pods().inNamespace(namespace).list().getItems());
+        last.addAll(client.apps().replicaSets().inNamespace(namespace).list().getItems());
+        Await.atMost(Duration.ofSeconds(30))
+                .alias("the watches catch up")
+                .until(() -> last.stream().allMatch(this::isKnown));
+    }
+
+    private synchronized boolean isKnown(HasMetadata object) {
+        HasMetadata first = beginning.get(key(object));
+        return events.containsKey(revision(object)) || (first != null && revision(first) == revision(object));
+    }
+
+    /** How many pods were made with this value of the label {@code app}. */
+    synchronized long made(String app) {
+        return events.values().stream()
+                .filter(event -> event.action() == Watcher.Action.ADDED && event.object() instanceof Pod)
+                .filter(event ->
+                        app.equals(event.object().getMetadata().getLabels().get("app")))
+                .count();
+    }
+
+    /** Shows each state, the oldest first. */
+    synchronized void replay(Consumer<Moment> judge) {
+        Map<String, HasMetadata> present = new HashMap<>(beginning);
+        events.forEach((revision, event) -> {
+            if (event.action() == Watcher.Action.DELETED) {
+                present.remove(key(event.object()));
+            } else {
+                present.put(key(event.object()), event.object());
+            }
+            judge.accept(new Moment(revision, present.values()));
+        });
+    }
+
+    /** What there was at a revision. */
+    record Moment(long revision, Collection<HasMetadata> objects) {
+
+        /** Those with the label {@code app}. */
+        <T extends HasMetadata> List<T> all(Class<T> kind, String app) {
+            return objects.stream()
+                    .filter(kind::isInstance)
+                    .map(kind::cast)
+                    .filter(each -> app.equals(each.getMetadata().getLabels().get("app")))
+                    .toList();
+        }
+
+        /** ReplicaSets with more pods that stay than they want, by name. One that has just shrunk may take its time. */
+        List<String> surplus(String app) {
+            return all(ReplicaSet.class, app).stream()
+                    .filter(set -> set.getStatus() != null
+                            && set.getMetadata()
+                                    .getGeneration()
+                                    .equals(set.getStatus().getObservedGeneration()))
+                    .filter(set -> all(Pod.class, app).stream()
+                                    .filter(pod -> pod.getMetadata().getDeletionTimestamp() == null
+                                            && pod.getMetadata()
+                                                    .getOwnerReferences()
+                                                    .getFirst()
+                                                    .getUid()
+                                                    .equals(set.getMetadata().getUid()))
+                                    .count()
+                            > set.getSpec().getReplicas())
+                    .map(set -> set.getMetadata().getName())
+                    .toList();
+        }
+
+        /** How many pods are ready and stay. */
+        int available(String app) {
+            return (int) all(Pod.class, app).stream()
+                    .filter(pod -> pod.getMetadata().getDeletionTimestamp() == null)
+                    .filter(pod -> pod.getStatus().getConditions().stream()
+                            .anyMatch(each -> each.getType().equals("Ready")
+                                    && each.getStatus().equals("True")))
+                    .count();
+        }
+    }
+
+    private static long revision(HasMetadata object) {
+        return Long.parseLong(object.getMetadata().getResourceVersion());
+    }
+
+    private static String key(HasMetadata object) {
+        return object.getKind() + " " + object.getMetadata().getName();
+    }
+
+    @Override
+    public void close() {
+        watches.forEach(Watch::close);
+    }
+}

@@ -1,0 +1,64 @@
+package io.davit.test.controllers;
+
+import io.davit.operator.runtime.api.ApiClient;
+import io.davit.operator.runtime.api.ClientVariant;
+import io.davit.operator.runtime.controller.Cluster;
+import io.davit.operator.runtime.controller.Controller;
+import io.davit.operator.runtime.leaderelection.LeaderWriteInterceptor;
+import io.davit.operator.runtime.leaderelection.Leadership;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import java.lang.reflect.Proxy;
+import java.util.concurrent.atomic.AtomicInteger;
+
+/** How many writes some controllers have left, together. After the last they can change nothing any more, as if their process had been killed. */
+final class WriteBudget implements Leadership {
+
+    private final AtomicInteger left;
+
+    WriteBudget(int writes) {
+        left = new AtomicInteger(writes);
+    }
+
+    /** Asked once before each write. */
+    @Override
+    public boolean isLeading() {
+        return left.getAndUpdate(writes -> Math.max(0, writes - 1)) > 0;
+    }
+
+    boolean isOver() {
+        return left.get() == 0;
+    }
+
+    @Override
+    public void start() {}
+
+    @Override
+    public void close() {}
+
+    Controller of(Controller controller) {
+        return new Controller() {
+            @Override
+            public String name() {
+                return controller.name();
+            }
+
+            @Override
+            public Reconcile start(Cluster cluster) {
+                return controller.start(mortal(cluster));
+            }
+        };
+    }
+
+    private Cluster mortal(Cluster cluster) {
+        KubernetesClient client = ClientVariant.of(cluster.client(), "leader", new LeaderWriteInterceptor(this));
+        ApiClient api = cluster.api().through(client);
+        return (Cluster) Proxy.newProxyInstance(
+                Cluster.class.getClassLoader(),
+                new Class<?>[] {Cluster.class},
+                (self, method, arguments) -> switch (method.getName()) {
+                    case "client" -> client;
+                    case "api" -> api;
+                    default -> method.invoke(cluster, arguments);
+                });
+    }
+}

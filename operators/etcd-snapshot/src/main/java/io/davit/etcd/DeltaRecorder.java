@@ -1,0 +1,183 @@
+package io.davit.etcd;
+
+import io.davit.copies.BackupException;
+import io.davit.copies.FailureCause;
+import io.davit.copies.location.LocationResolver;
+import io.davit.crds.backup.BackupLocation;
+import io.davit.crds.etcd.EtcdSnapshotSchedule;
+import io.davit.etcd.change.ChangeLog;
+import io.davit.etcd.change.ChangeRecorder;
+import io.davit.etcd.copy.EtcdSnapshotRepository;
+import io.davit.etcd.copy.SnapshotMetadata;
+import io.davit.etcd.copy.SnapshotSeries;
+import io.davit.etcd.member.EtcdException;
+import io.davit.etcd.member.EtcdException.Reason;
+import io.davit.etcd.member.MemberClient;
+import io.davit.operator.runtime.watch.Key;
+import io.davit.repository.Repository;
+import io.davit.repository.error.RepositoryException;
+import io.davit.repository.run.Run;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Records the changes that follow a schedule's snapshots, for as long as its settings are unchanged.
+ *
+ * <p>A running recording makes no request to the API server, which may depend on the etcd that is failing.
+ */
+final class DeltaRecorder {
+
+    private static final Logger LOG = LoggerFactory.getLogger(DeltaRecorder.class);
+
+    /**
+     * The minimum interval between status updates. Each update is itself a change if the etcd belongs to this cluster.
+     */
+    private static final Duration NEWS = Duration.ofMinutes(10);
+
+    private static final Duration SOON = Duration.ofSeconds(2);
+    private static final Duration LOOK = Duration.ofSeconds(30);
+
+    private final EtcdClientFactory factory;
+    private final LocationResolver locations;
+    private final EtcdMetrics meters;
+    private final InstantSource clock;
+    private final Map<Key, Settings> current = new ConcurrentHashMap<>();
+
+    DeltaRecorder(EtcdClientFactory factory, LocationResolver locations, EtcdMetrics meters, InstantSource clock) {
+        this.factory = factory;
+        this.locations = locations;
+        this.meters = meters;
+        this.clock = clock;
+    }
+
+    /**
+     * The progress of a recording.
+     *
+     * @param revision the last restorable revision; null if there is no snapshot
+     * @param snapshotNeededSince since when a new base snapshot has been needed; null if none is
+     * @param message the explanation for users
+     */
+    record RecorderStatus(@Nullable Long revision, @Nullable Instant snapshotNeededSince, String message) {}
+
+    /**
+     * The settings that a recording was started with.
+     *
+     * @param location null for the default location, and for one that does not exist
+     */
+    record Settings(EtcdSnapshotSchedule.Spec schedule, BackupLocation.@Nullable Spec location) {}
+
+    /** Stops the schedule's running recording if its settings differ. */
+    void configure(EtcdSnapshotSchedule schedule, Settings settings) {
+        current.put(Key.of(schedule), settings);
+    }
+
+    /** Records until the settings change or a new snapshot is needed. Any other cause of termination is thrown. */
+    RecorderStatus follow(EtcdSnapshotSchedule schedule, Settings settings, Consumer<RecorderStatus> progress)
+            throws InterruptedException {
+        String namespace = schedule.getMetadata().getNamespace();
+        String series =
+                SnapshotSeries.ofSchedule(namespace, schedule.getMetadata().getName());
+        try (Repository repository =
+                locations.open(namespace, schedule.getSpec().locationRef())) {
+            Optional<Run> newest = repository.localRuns(series).stream()
+                    .filter(Run::isVerified)
+                    .findFirst();
+            if (newest.isEmpty()) {
+                return needsSnapshot(null, "change recording needs a verified snapshot");
+            }
+            SnapshotMetadata snapshot = SnapshotMetadata.of(newest.get());
+            ChangeLog changeLog = EtcdSnapshotRepository.chain(repository, newest.get());
+            try (MemberClient member = factory.member(
+                    namespace, Objects.requireNonNull(schedule.getSpec().etcd()))) {
+                return member.status().clusterId() == snapshot.cluster()
+                        ? follow(schedule, settings, member, changeLog, snapshot.revision(), progress)
+                        : needsSnapshot(
+                                snapshot.revision(),
+                                "etcd at %s has a different cluster ID than the last snapshot"
+                                        .formatted(member.endpoint()));
+            }
+        } catch (EtcdException | RepositoryException | BackupException e) {
+            // Until recording resumes, new changes exist only in etcd.
+            FailureCause failureCause = SnapshotTask.trouble(e);
+            throw failureCause.retry(schedule).retryAfter(failureCause.passes() ? SOON : LOOK);
+        }
+    }
+
+    private RecorderStatus follow(
+            EtcdSnapshotSchedule schedule,
+            Settings settings,
+            MemberClient member,
+            ChangeLog changeLog,
+            long snapshot,
+            Consumer<RecorderStatus> progress)
+            throws InterruptedException {
+        if (changeLog.isClosed()) {
+            return needsSnapshot(snapshot, "etcd's history has diverged since the last snapshot");
+        }
+        long end = changeLog.end().orElse(0L);
+        String lost = "";
+        for (long start :
+                end > 0 && end < snapshot ? new long[] {end, snapshot} : new long[] {Math.max(end, snapshot)}) {
+            try (ChangeRecorder recorder = new ChangeRecorder(member, changeLog, start, clock)) {
+                return follow(schedule, settings, recorder, changeLog, progress);
+            } catch (EtcdException e) {
+                if (e.reason() == Reason.WentBack) {
+                    changeLog.close();
+                    return needsSnapshot(Math.max(end, snapshot), String.valueOf(e.getMessage()));
+                }
+                if (e.reason() != Reason.Compacted && e.reason() != Reason.Gap) {
+                    throw e;
+                }
+                lost = String.valueOf(e.getMessage());
+                LOG.warn(
+                        "Cannot record the etcd changes that follow revision {}: {}",
+                        changeLog.end().orElse(start),
+                        lost);
+            }
+        }
+        return needsSnapshot(Math.max(changeLog.end().orElse(0L), snapshot), lost);
+    }
+
+    private RecorderStatus needsSnapshot(@Nullable Long restorable, String why) {
+        return new RecorderStatus(restorable, clock.instant(), why);
+    }
+
+    private RecorderStatus follow(
+            EtcdSnapshotSchedule schedule,
+            Settings settings,
+            ChangeRecorder recorder,
+            ChangeLog changeLog,
+            Consumer<RecorderStatus> progress)
+            throws InterruptedException {
+        long told = System.nanoTime() - NEWS.toNanos();
+        Instant looked = clock.instant();
+        while (true) {
+            recorder.poll();
+            meters.followed(schedule);
+            RecorderStatus now =
+                    new RecorderStatus(recorder.written(), null, "every change is recorded within seconds");
+            if (System.nanoTime() - told >= NEWS.toNanos()) {
+                told = System.nanoTime();
+                progress.accept(now);
+            }
+            if (!settings.equals(current.get(Key.of(schedule)))) {
+                return now;
+            }
+            if (!clock.instant().isBefore(looked.plus(LOOK))) {
+                looked = clock.instant();
+                if (changeLog.isClosed()) {
+                    return needsSnapshot(recorder.written(), "the recorded changes do not match the last snapshot");
+                }
+            }
+        }
+    }
+}

@@ -1,0 +1,111 @@
+package io.davit.etcd;
+
+import io.davit.crds.etcd.EtcdConnection;
+import io.davit.etcd.member.EtcdException;
+import io.davit.etcd.member.EtcdException.Reason;
+import io.davit.etcd.member.EtcdTls;
+import io.davit.etcd.member.EtcdUser;
+import io.davit.etcd.member.MemberClient;
+import io.davit.operator.Waiting;
+import io.davit.operator.runtime.api.ApiClient;
+import io.davit.operator.runtime.api.Kind;
+import io.fabric8.kubernetes.api.model.LocalObjectReference;
+import io.fabric8.kubernetes.api.model.Secret;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** Creates clients for the members of etcd clusters, with the required certificates and credentials. */
+final class EtcdClientFactory {
+
+    private static final Kind<Secret> SECRETS = Kind.of(Secret.class);
+
+    private final ApiClient api;
+
+    EtcdClientFactory(ApiClient api) {
+        this.api = api;
+    }
+
+    /** Returns the first member that responds and has caught up with its cluster. */
+    MemberClient member(String namespace, EtcdConnection etcd) {
+        List<MemberClient> members = members(namespace, etcd);
+        List<EtcdException> problems = new ArrayList<>();
+        Optional<MemberClient> found =
+                members.stream().filter(member -> catchesUp(member, problems)).findFirst();
+        members.stream()
+                .filter(member -> found.isEmpty() || member != found.get())
+                .forEach(MemberClient::close);
+        return found.orElseThrow(() -> new EtcdException(
+                problems.stream().allMatch(problem -> problem.reason() == Reason.Denied)
+                        ? Reason.Denied
+                        : Reason.Unavailable,
+                problems.stream()
+                        .map(EtcdException::getMessage)
+                        .collect(Collectors.joining("; ", "no etcd member is available: ", ""))));
+    }
+
+    private static boolean catchesUp(MemberClient member, List<EtcdException> problems) {
+        try {
+            member.catchUp();
+            return true;
+        } catch (EtcdException e) {
+            problems.add(e);
+            return false;
+        }
+    }
+
+    /** Returns a client for each configured endpoint, without sending a request. */
+    List<MemberClient> members(String namespace, EtcdConnection etcd) {
+        Map<String, String> secret = secret(namespace, etcd.secretRef());
+        EtcdTls tls = secret.containsKey("ca.crt")
+                ? EtcdTls.of(bytes(secret, "ca.crt"), bytes(secret, "tls.crt"), bytes(secret, "tls.key"))
+                : null;
+        EtcdUser user = secret.containsKey("username")
+                ? new EtcdUser(text(secret, "username"), text(secret, "password"))
+                : null;
+        List<MemberClient> members = new ArrayList<>();
+        try {
+            etcd.endpoints().forEach(endpoint -> members.add(MemberClient.at(endpoint, tls, user)));
+            return members;
+        } catch (EtcdException e) {
+            members.forEach(MemberClient::close);
+            throw e;
+        }
+    }
+
+    private Map<String, String> secret(String namespace, @Nullable LocalObjectReference reference) {
+        if (reference == null) {
+            return Map.of();
+        }
+        String name = reference.getName();
+        Map<String, String> data = api.get(SECRETS, namespace, name)
+                .map(secret -> Objects.requireNonNullElse(secret.getData(), Map.<String, String>of()))
+                .orElseThrow(() -> new Waiting("Missing", "Secret %s/%s does not exist".formatted(namespace, name)));
+        if (data.containsKey("username") != data.containsKey("password")) {
+            throw new Waiting(
+                    "MissingKey",
+                    "Secret %s/%s must have both username and password, or neither".formatted(namespace, name));
+        }
+        if (!data.containsKey("ca.crt") && !data.containsKey("username")) {
+            throw new Waiting(
+                    "MissingKey",
+                    "Secret %s/%s has no ca.crt, and no username and password".formatted(namespace, name));
+        }
+        return data;
+    }
+
+    /** Returns a value without its trailing newline. */
+    private static String text(Map<String, String> data, String key) {
+        return new String(bytes(data, key), StandardCharsets.UTF_8).replaceFirst("\\r?\\n\\z", "");
+    }
+
+    private static byte[] bytes(Map<String, String> data, String key) {
+        return Base64.getDecoder().decode(data.getOrDefault(key, ""));
+    }
+}

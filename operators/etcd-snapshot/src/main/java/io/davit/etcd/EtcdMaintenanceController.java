@@ -1,0 +1,100 @@
+package io.davit.etcd;
+
+import io.davit.copies.FailureCause;
+import io.davit.crds.etcd.EtcdMaintenance;
+import io.davit.etcd.maintenance.MaintenanceTask;
+import io.davit.etcd.member.EtcdException;
+import io.davit.etcd.member.MemberClient;
+import io.davit.operator.External;
+import io.davit.operator.Operator;
+import io.davit.operator.Progress;
+import io.davit.operator.Reported;
+import io.fabric8.kubernetes.api.model.Quantity;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+
+/** Reconciles EtcdMaintenances: defragments etcd and clears its alarms. */
+@Operator
+public final class EtcdMaintenanceController {
+
+    private static final Quantity USUAL = new Quantity("100Mi");
+    private static final Duration PAUSE = Duration.ofMinutes(5);
+
+    private final EtcdClientFactory factory;
+    private final InstantSource clock;
+
+    /** The UIDs of the resources whose etcd was full at the last maintenance. */
+    private final Set<String> full = ConcurrentHashMap.newKeySet();
+
+    EtcdMaintenanceController(EtcdClientFactory factory, InstantSource clock) {
+        this.factory = factory;
+        this.clock = clock;
+    }
+
+    @External(keep = true, every = "5m")
+    EtcdMaintenance.Status upkeep(EtcdMaintenance maintenance, Progress<EtcdMaintenance.Status> progress) {
+        EtcdMaintenance.Spec spec = maintenance.getSpec();
+        EtcdMaintenance.Status before = maintenance.getStatus();
+        Instant last = before == null ? null : before.lastDefragmentTime();
+        List<MemberClient> members = List.of();
+        try {
+            members = factory.members(maintenance.getMetadata().getNamespace(), spec.etcd());
+            long floor = Quantity.getAmountInBytes(spec.defragmentAbove() == null ? USUAL : spec.defragmentAbove())
+                    .longValue();
+            MaintenanceTask.Result result = new MaintenanceTask(
+                            members,
+                            floor,
+                            spec.endNoSpace(),
+                            full.contains(maintenance.getMetadata().getUid()),
+                            doing -> progress.report(new EtcdMaintenance.Status(doing, null, last)))
+                    .run();
+            refuseFull(maintenance, result);
+            return new EtcdMaintenance.Status(
+                    "healthy",
+                    result.members().stream()
+                            .map(EtcdMaintenanceController::tell)
+                            .toList(),
+                    result.defragmented() == 0 ? last : clock.instant().truncatedTo(ChronoUnit.SECONDS));
+        } catch (EtcdException e) {
+            throw SnapshotTask.logged(e, maintenance);
+        } finally {
+            members.forEach(MemberClient::close);
+        }
+    }
+
+    private void refuseFull(EtcdMaintenance maintenance, MaintenanceTask.Result result) {
+        String uid = maintenance.getMetadata().getUid();
+        if (!result.isFull()) {
+            full.remove(uid);
+            return;
+        }
+        full.add(uid);
+        throw new FailureCause(
+                        "QuotaTooSmall",
+                        "etcd has reached its quota, and nearly all of its database is in use: raise --quota-backend-bytes, or delete objects",
+                        true)
+                .retry(maintenance)
+                .retryAfter(PAUSE);
+    }
+
+    /** Reports sizes in MiB, because every status change may itself be a write to the same etcd. */
+    private static EtcdMaintenance.Member tell(MaintenanceTask.ObservedMember observedMember) {
+        return new EtcdMaintenance.Member(
+                observedMember.member().endpoint(),
+                observedMember.status().version(),
+                observedMember.status().isLeader(),
+                observedMember.status().size() >> 20,
+                observedMember.status().reclaimable() >> 20);
+    }
+
+    @Reported
+    Optional<EtcdMaintenance.Status> status(EtcdMaintenance maintenance, Optional<EtcdMaintenance.Status> upkeep) {
+        return upkeep;
+    }
+}

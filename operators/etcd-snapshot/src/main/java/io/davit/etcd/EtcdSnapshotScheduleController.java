@@ -1,0 +1,287 @@
+package io.davit.etcd;
+
+import static io.davit.operator.Resources.name;
+
+import io.davit.copies.BackupException;
+import io.davit.copies.FailureCause;
+import io.davit.copies.retention.RunOwnership;
+import io.davit.copies.schedule.ScheduleDecision;
+import io.davit.copies.schedule.TimeSuffix;
+import io.davit.crds.backup.Backup.ConcurrencyPolicy;
+import io.davit.crds.backup.BackupLocation;
+import io.davit.crds.etcd.EtcdSnapshot;
+import io.davit.crds.etcd.EtcdSnapshotSchedule;
+import io.davit.etcd.DeltaRecorder.RecorderStatus;
+import io.davit.model.cron.CronSchedule;
+import io.davit.model.text.TimeZones;
+import io.davit.operator.Check;
+import io.davit.operator.Desired;
+import io.davit.operator.External;
+import io.davit.operator.Now;
+import io.davit.operator.Operator;
+import io.davit.operator.Progress;
+import io.davit.operator.RbacRule;
+import io.davit.operator.Related;
+import io.davit.operator.Reported;
+import io.davit.operator.Selection;
+import io.davit.operator.Stalled;
+import io.davit.operator.Waiting;
+import io.davit.repository.error.RepositoryException;
+import io.fabric8.kubernetes.api.model.Condition;
+import io.fabric8.kubernetes.api.model.ConditionBuilder;
+import io.fabric8.kubernetes.api.model.LocalObjectReference;
+import java.time.DateTimeException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reconciles EtcdSnapshotSchedules: creates an EtcdSnapshot on schedule or when change recording needs a new base, and
+ * deletes expired ones.
+ */
+@Operator
+@RbacRule(apiGroups = "davit.io", resources = "etcdsnapshots", verbs = "delete")
+@RbacRule(apiGroups = "davit.io", resources = "etcdsnapshots", verbs = "connect", allNamespaces = true)
+public final class EtcdSnapshotScheduleController {
+
+    /** The delay after a failed snapshot. Transient failures have already been retried for an hour by then. */
+    private static final Duration PAUSE = Duration.ofHours(1);
+
+    /** The resync period. Every relevant change triggers a reconcile, so no polling is needed. */
+    private static final Duration LOOK = Duration.ofHours(1);
+
+    private final DeltaRecorder deltaRecorder;
+    private final SnapshotRetention expiry;
+    private final EtcdMetrics meters;
+
+    EtcdSnapshotScheduleController(DeltaRecorder deltaRecorder, SnapshotRetention expiry, EtcdMetrics meters) {
+        this.deltaRecorder = deltaRecorder;
+        this.expiry = expiry;
+        this.meters = meters;
+    }
+
+    @Check
+    void schedule(EtcdSnapshotSchedule schedule) {
+        cron(schedule);
+    }
+
+    @Related
+    Selection<EtcdSnapshot> snapshots(EtcdSnapshotSchedule schedule) {
+        return Selection.all();
+    }
+
+    @Related
+    Selection<BackupLocation> locations(EtcdSnapshotSchedule schedule) {
+        return Selection.all();
+    }
+
+    /** Restarts the recording when the schedule or its location changes. */
+    @External(keep = true, every = "1h")
+    DeltaRecorder.Settings settings(EtcdSnapshotSchedule schedule, List<BackupLocation> locations) {
+        DeltaRecorder.Settings settings = new DeltaRecorder.Settings(
+                schedule.getSpec(),
+                locations.stream()
+                        .filter(location -> new LocalObjectReference(name(location))
+                                .equals(schedule.getSpec().locationRef()))
+                        .map(BackupLocation::getSpec)
+                        .findFirst()
+                        .orElse(null));
+        deltaRecorder.configure(schedule, settings);
+        return settings;
+    }
+
+    /**
+     * Records every change until the settings change. A recording that is waiting for a snapshot starts when the
+     * snapshots change.
+     */
+    @External(keep = true, every = "10s", endless = true)
+    RecorderStatus changes(
+            EtcdSnapshotSchedule schedule,
+            List<EtcdSnapshot> snapshots,
+            DeltaRecorder.Settings settings,
+            Progress<RecorderStatus> progress)
+            throws InterruptedException {
+        return keepsChanges(schedule)
+                ? deltaRecorder.follow(schedule, settings, progress::report)
+                : new RecorderStatus(null, null, "change recording is disabled");
+    }
+
+    /** Returns the snapshot that is due. EtcdSnapshots and their stored data outlive the schedule. */
+    @Desired(keep = true, awaited = false)
+    Optional<EtcdSnapshot> next(
+            EtcdSnapshotSchedule schedule, List<EtcdSnapshot> snapshots, Optional<RecorderStatus> changes, Now now) {
+        List<EtcdSnapshot> own = own(schedule, snapshots);
+        Optional<Instant> due = due(schedule, own, now).start();
+        return due.or(() -> wanted(schedule, own, changes))
+                .or(() -> first(schedule, own))
+                .map(time -> {
+                    EtcdSnapshotSchedule.Spec spec = schedule.getSpec();
+                    EtcdSnapshot snapshot = new EtcdSnapshot();
+                    snapshot.getMetadata().setName(name(schedule, TimeSuffix.of(time)));
+                    snapshot.setSpec(new EtcdSnapshot.Spec(
+                            spec.etcd(),
+                            spec.locationRef(),
+                            new LocalObjectReference(name(schedule)),
+                            due.isPresent() ? time : null));
+                    return snapshot;
+                });
+    }
+
+    /**
+     * Returns the time of the snapshot that lost changes require. One is needed immediately, unless recording can
+     * continue from an existing one or the last one has just failed.
+     */
+    private static Optional<Instant> wanted(
+            EtcdSnapshotSchedule schedule, List<EtcdSnapshot> snapshots, Optional<RecorderStatus> changes) {
+        return changes.map(RecorderStatus::snapshotNeededSince)
+                .filter(since -> !schedule.getSpec().suspend()
+                        && snapshots.stream().allMatch(snapshot -> isBefore(snapshot, since)));
+    }
+
+    /** Returns the time of the initial snapshot of the embedded store, which has no change recording to request one. */
+    private static Optional<Instant> first(EtcdSnapshotSchedule schedule, List<EtcdSnapshot> snapshots) {
+        boolean missing =
+                schedule.getSpec().etcd() == null && !schedule.getSpec().suspend() && snapshots.isEmpty();
+        return missing ? Optional.of(created(schedule)) : Optional.empty();
+    }
+
+    /** Returns whether the schedule records changes, which is possible only for etcd. */
+    private static boolean keepsChanges(EtcdSnapshotSchedule schedule) {
+        return schedule.getSpec().keepChanges() && schedule.getSpec().etcd() != null;
+    }
+
+    private static boolean isBefore(EtcdSnapshot snapshot, Instant time) {
+        return SnapshotStatus.ended(snapshot)
+                .map(ended -> SnapshotStatus.isVerified(snapshot) ? ended.plusSeconds(1) : ended.plus(PAUSE))
+                .filter(time::isAfter)
+                .isPresent();
+    }
+
+    @External(keep = true, every = "1h")
+    RunOwnership.Notice retention(EtcdSnapshotSchedule schedule, Progress<RunOwnership.Notice> progress) {
+        try {
+            return expiry.applyRetention(schedule);
+        } catch (RepositoryException | BackupException e) {
+            throw FailureCause.of(e).retry(schedule);
+        }
+    }
+
+    @Reported
+    Optional<Condition> foreignRuns(EtcdSnapshotSchedule schedule, Optional<RunOwnership.Notice> retention) {
+        return retention.flatMap(RunOwnership.Notice::condition);
+    }
+
+    /** Keeps the schedule {@code Ready} only while every change up to now can be restored. */
+    @External(keep = true, every = "1h")
+    void safety(EtcdSnapshotSchedule schedule, List<EtcdSnapshot> snapshots, RecorderStatus changes) {
+        if (changes.snapshotNeededSince() != null) {
+            throw new Waiting("SnapshotNeeded", changes.message()).retryAfter(LOOK);
+        }
+        own(schedule, snapshots).stream()
+                .filter(SnapshotStatus::hasEnded)
+                .max(Comparator.comparing(SnapshotStatus::started))
+                .filter(last -> !SnapshotStatus.isVerified(last))
+                .ifPresent(last -> {
+                    throw new Waiting(
+                                    "SnapshotFailed",
+                                    "EtcdSnapshot %s failed: %s"
+                                            .formatted(
+                                                    name(last),
+                                                    SnapshotStatus.verified(last.getStatus())
+                                                            .getMessage()))
+                            .retryAfter(LOOK);
+                });
+    }
+
+    @Reported
+    EtcdSnapshotSchedule.Status status(
+            EtcdSnapshotSchedule schedule, List<EtcdSnapshot> snapshots, Optional<RecorderStatus> changes, Now now) {
+        List<EtcdSnapshot> own = own(schedule, snapshots);
+        EtcdSnapshotSchedule.Status before = schedule.getStatus();
+        // A snapshot that could not be created is still due: its time counts as handled only once it exists.
+        Optional<ScheduleDecision> due =
+                Optional.of(due(schedule, own, now)).filter(each -> each.start().isEmpty());
+        EtcdSnapshotSchedule.Status status = new EtcdSnapshotSchedule.Status(
+                lastVerified(before, own),
+                due.map(ScheduleDecision::last)
+                        .filter(last -> !last.equals(created(schedule)))
+                        .orElse(before == null ? null : before.lastScheduleTime()),
+                schedule.getSpec().suspend()
+                        ? null
+                        : cron(schedule)
+                                .next(due.map(ScheduleDecision::last).orElse(now.instant()), now.instant())
+                                .orElse(null),
+                changes.map(RecorderStatus::revision).orElse(before == null ? null : before.restorableRevision()),
+                (before == null ? 0 : before.missedSnapshots())
+                        + due.map(ScheduleDecision::missed).orElse(0L));
+        meters.show(schedule, status);
+        return status;
+    }
+
+    /** Reports whether every change up to now can be restored, and not only the snapshots. */
+    @Reported
+    Optional<Condition> changesKept(EtcdSnapshotSchedule schedule, Optional<RecorderStatus> changes) {
+        return changes.filter(_ -> keepsChanges(schedule))
+                .map(recorderStatus -> new ConditionBuilder()
+                        .withType("ChangesKept")
+                        .withStatus(recorderStatus.snapshotNeededSince() == null ? "True" : "False")
+                        .withReason(recorderStatus.snapshotNeededSince() == null ? "Following" : "SnapshotNeeded")
+                        .withMessage(recorderStatus.message())
+                        .build());
+    }
+
+    private static @Nullable Instant lastVerified(
+            EtcdSnapshotSchedule.@Nullable Status before, List<EtcdSnapshot> snapshots) {
+        return Stream.concat(
+                        Stream.ofNullable(before).map(EtcdSnapshotSchedule.Status::lastVerifiedTime),
+                        snapshots.stream().filter(SnapshotStatus::isVerified).map(SnapshotStatus::started))
+                .filter(Objects::nonNull)
+                .max(Comparator.naturalOrder())
+                .orElse(null);
+    }
+
+    private static Instant created(EtcdSnapshotSchedule schedule) {
+        return Instant.parse(schedule.getMetadata().getCreationTimestamp());
+    }
+
+    /** Evaluates the schedule as for Backups, allowing one snapshot at a time. */
+    private static ScheduleDecision due(EtcdSnapshotSchedule schedule, List<EtcdSnapshot> snapshots, Now now) {
+        EtcdSnapshotSchedule.Status before = schedule.getStatus();
+        return ScheduleDecision.of(
+                new ScheduleDecision.Rules(schedule.getSpec().suspend(), ConcurrencyPolicy.Forbid, null),
+                cron(schedule),
+                before == null || before.lastScheduleTime() == null ? created(schedule) : before.lastScheduleTime(),
+                snapshots.stream()
+                        .map(snapshot -> snapshot.getSpec().scheduledTime())
+                        .filter(Objects::nonNull)
+                        .toList(),
+                snapshots.stream().anyMatch(snapshot -> !SnapshotStatus.hasEnded(snapshot)),
+                now);
+    }
+
+    private static CronSchedule cron(EtcdSnapshotSchedule schedule) {
+        String zone = schedule.getSpec().timeZone();
+        try {
+            return CronSchedule.parseExtended(
+                    schedule.getSpec().schedule(), zone == null ? ZoneOffset.UTC : TimeZones.ofNameOrOffset(zone));
+        } catch (IllegalArgumentException | DateTimeException e) {
+            throw new Stalled(
+                    "InvalidSchedule",
+                    "spec.schedule must be a cron expression such as '0 * * * *', and spec.timeZone a time zone such as "
+                            + "Europe/Berlin: " + e.getMessage());
+        }
+    }
+
+    private static List<EtcdSnapshot> own(EtcdSnapshotSchedule schedule, List<EtcdSnapshot> snapshots) {
+        return snapshots.stream()
+                .filter(snapshot -> snapshot.getSpec().scheduleRef() != null
+                        && snapshot.getSpec().scheduleRef().getName().equals(name(schedule)))
+                .toList();
+    }
+}

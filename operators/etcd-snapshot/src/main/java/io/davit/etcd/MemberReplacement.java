@@ -1,0 +1,134 @@
+package io.davit.etcd;
+
+import io.davit.copies.command.DataMover;
+import io.davit.crds.etcd.EtcdConnection;
+import io.davit.crds.etcd.EtcdRestore;
+import io.davit.etcd.member.EtcdException;
+import io.davit.etcd.member.MemberClient;
+import io.davit.etcd.member.MemberInfo;
+import io.davit.operator.Waiting;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+
+/**
+ * Replaces a lost member while the others keep running. The new member replicates its data from them, so no snapshot is
+ * needed.
+ *
+ * <p>Each call performs the next step, which it derives from the cluster's member list.
+ */
+final class MemberReplacement {
+
+    private static final Duration SOON = Duration.ofSeconds(2);
+
+    private final KubernetesClient client;
+    private final DataMover mover;
+    private final EtcdClientFactory factory;
+
+    MemberReplacement(KubernetesClient client, DataMover mover, EtcdClientFactory factory) {
+        this.client = client;
+        this.mover = mover;
+        this.factory = factory;
+    }
+
+    /**
+     * @throws Waiting until the new member has caught up and been promoted to a voting member
+     */
+    String replace(EtcdRestore restore) throws IOException {
+        EtcdConnection etcd = Objects.requireNonNull(restore.getSpec().etcd());
+        EtcdRestore.Member wanted = restore.getSpec().members().getFirst();
+        try (MemberClient others = factory.member(restore.getMetadata().getNamespace(), etcd)) {
+            List<MemberInfo> members = others.members();
+            Optional<MemberInfo> learner = members.stream()
+                    .filter(member -> member.learner() && sameUrls(member, wanted))
+                    .findFirst();
+            if (learner.isPresent()) {
+                return promoted(others, learner.get(), wanted);
+            }
+            Optional<MemberInfo> old = members.stream()
+                    .filter(member -> member.name().equals(wanted.name()))
+                    .findFirst();
+            if (old.isPresent() && answers(restore, old.get())) {
+                return wanted.name() + " is already a responding voting member";
+            }
+            // Keep the lost member until then, because it may come back.
+            if (members.stream()
+                    .anyMatch(member -> member.learner() && !member.name().equals(wanted.name()))) {
+                throw otherLearner();
+            }
+            if (wanted.claimName() == null) {
+                old.ifPresent(others::remove);
+            } else {
+                try (MemberVolume volume = MemberVolume.open(client, mover, restore, wanted)) {
+                    // Only a retry of the step below may clear it again.
+                    if (old.isPresent() || !volume.isRestored(0)) {
+                        volume.rejectRepetition();
+                    }
+                    old.ifPresent(others::remove);
+                    volume.clear();
+                    volume.markRestored(0);
+                }
+            }
+            throw others.addLearner(wanted.peerURLs()) ? notStarted(wanted) : otherLearner();
+        } catch (EtcdException e) {
+            throw SnapshotTask.translated(e);
+        }
+    }
+
+    private static boolean sameUrls(MemberInfo member, EtcdRestore.Member wanted) {
+        return new HashSet<>(member.peerUrls()).equals(new HashSet<>(wanted.peerURLs()));
+    }
+
+    private static String promoted(MemberClient others, MemberInfo learner, EtcdRestore.Member wanted) {
+        if (!learner.isStarted()) {
+            throw notStarted(wanted);
+        }
+        if (!others.promote(learner)) {
+            throw new Waiting("CatchingUp", wanted.name() + " is catching up as a learner").retryAfter(SOON);
+        }
+        return wanted.name() + " has caught up and is a voting member";
+    }
+
+    private static Waiting otherLearner() {
+        return new Waiting(
+                        "OtherLearner",
+                        "etcd allows one learner at a time, and already has another: start that member, or remove it with "
+                                + "etcdctl member remove")
+                .retryAfter(SOON);
+    }
+
+    private static Waiting notStarted(EtcdRestore.Member wanted) {
+        return new Waiting(
+                        "NotStarted",
+                        "start %s with an empty data directory and --initial-cluster-state=existing"
+                                .formatted(wanted.name()))
+                .retryAfter(SOON);
+    }
+
+    /**
+     * Returns whether the member is alive after all. It is identified by its ID, because another member may have taken
+     * its address.
+     */
+    private boolean answers(EtcdRestore restore, MemberInfo member) {
+        EtcdConnection etcd = Objects.requireNonNull(restore.getSpec().etcd());
+        List<MemberClient> ways = factory.members(
+                restore.getMetadata().getNamespace(), new EtcdConnection(member.clientUrls(), etcd.secretRef()));
+        try {
+            return ways.stream().anyMatch(way -> isAt(way, member));
+        } finally {
+            ways.forEach(MemberClient::close);
+        }
+    }
+
+    private static boolean isAt(MemberClient way, MemberInfo member) {
+        try {
+            return way.status().memberId() == member.id();
+        } catch (EtcdException e) {
+            return false;
+        }
+    }
+}

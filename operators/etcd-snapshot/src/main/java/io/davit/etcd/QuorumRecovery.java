@@ -1,0 +1,162 @@
+package io.davit.etcd;
+
+import io.davit.copies.command.DataMover;
+import io.davit.copies.location.LocationResolver;
+import io.davit.crds.etcd.EtcdRestore;
+import io.davit.etcd.copy.EtcdSnapshotRepository;
+import io.davit.etcd.copy.RecoveryPoint;
+import io.davit.etcd.copy.RecoveryPoints;
+import io.davit.etcd.copy.RecoveryTarget;
+import io.davit.etcd.copy.SnapshotSeries;
+import io.davit.etcd.datadir.DataDirectoryWriter;
+import io.davit.etcd.datadir.InitialCluster;
+import io.davit.etcd.member.EtcdException;
+import io.davit.repository.Repository;
+import io.davit.repository.run.RunId;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.Semaphore;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Recovers a cluster that has lost quorum, by writing new data directories for all members from a snapshot and the
+ * subsequent changes. After a crash, it resumes with the same snapshot and the remaining members.
+ */
+final class QuorumRecovery {
+
+    private final KubernetesClient client;
+    private final DataMover mover;
+    private final LocationResolver locations;
+    private final Path scratch;
+    private final Semaphore turn;
+    private final InstantSource clock;
+
+    /**
+     * @param turn serializes the tasks that read entire snapshots or change logs
+     */
+    QuorumRecovery(
+            KubernetesClient client,
+            DataMover mover,
+            LocationResolver locations,
+            Path scratch,
+            Semaphore turn,
+            InstantSource clock) {
+        this.client = client;
+        this.mover = mover;
+        this.locations = locations;
+        this.scratch = scratch;
+        this.turn = turn;
+        this.clock = clock;
+    }
+
+    EtcdRestore.Status rebuild(EtcdRestore restore, Consumer<EtcdRestore.Status> progress)
+            throws IOException, InterruptedException {
+        EtcdRestore.Spec spec = restore.getSpec();
+        EtcdRestore.Status before = restore.getStatus();
+        InitialCluster cluster = cluster(restore);
+        try (Repository repository = locations.open(restore.getMetadata().getNamespace(), spec.locationRef())) {
+            RecoveryPoint point = point(repository, restore);
+            EtcdSnapshotRepository copies = new EtcdSnapshotRepository(repository, scratch, clock);
+            List<String> done = new ArrayList<>(members(before));
+            for (EtcdRestore.Member member : spec.members()) {
+                if (!done.contains(member.name())) {
+                    progress.accept(status("restoring member " + member.name(), point, done));
+                    restore(restore, member, point, cluster, copies);
+                    done.add(member.name());
+                }
+            }
+            return status("restored: start etcd, then the API servers", point, done);
+        } catch (EtcdException e) {
+            throw SnapshotTask.translated(e);
+        }
+    }
+
+    private void restore(
+            EtcdRestore restore,
+            EtcdRestore.Member member,
+            RecoveryPoint point,
+            InitialCluster cluster,
+            EtcdSnapshotRepository copies)
+            throws IOException, InterruptedException {
+        // Fail before reading anything large.
+        try (MemberVolume volume = MemberVolume.open(client, mover, restore, member)) {
+            if (volume.isRestored(point.revision())) {
+                return;
+            }
+            volume.rejectRepetition();
+            // Prevent the changes from being merged concurrently.
+            turn.acquire();
+            try {
+                copies.restore(
+                        point.run(),
+                        Optional.of(point.revision()),
+                        cluster,
+                        member.name(),
+                        DataDirectoryWriter.USUAL_RAISE,
+                        volume::write);
+            } finally {
+                turn.release();
+            }
+            volume.markRestored(point.revision());
+        }
+    }
+
+    private static List<String> members(EtcdRestore.@Nullable Status status) {
+        return status == null || status.members() == null ? List.of() : status.members();
+    }
+
+    /**
+     * Returns the initial cluster. It differs for each EtcdRestore, so that members of different restores never
+     * communicate.
+     */
+    private static InitialCluster cluster(EtcdRestore restore) {
+        try {
+            return InitialCluster.of(
+                    restore.getSpec().members().stream()
+                            .flatMap(member -> member.peerURLs().stream().map(url -> member.name() + "=" + url))
+                            .collect(Collectors.joining(",")),
+                    restore.getMetadata().getUid());
+        } catch (EtcdException e) {
+            throw SnapshotTask.translated(e);
+        }
+    }
+
+    /**
+     * Returns the recovery point. Once the restore has started, this is the one in the status, because all members must
+     * get the same.
+     */
+    private RecoveryPoint point(Repository repository, EtcdRestore restore) throws IOException, InterruptedException {
+        EtcdRestore.Spec spec = restore.getSpec();
+        EtcdRestore.Status before = restore.getStatus();
+        String namespace = restore.getMetadata().getNamespace();
+        String series = spec.schedule() == null
+                ? SnapshotSeries.unscheduled(namespace, Objects.requireNonNull(spec.snapshot()))
+                : SnapshotSeries.ofSchedule(namespace, spec.schedule());
+        String named = spec.snapshot() == null
+                ? null
+                : repository.resolve(new RunId(series, spec.snapshot())).name();
+        RecoveryTarget target = new RecoveryTarget(
+                before != null && before.snapshot() != null ? before.snapshot() : named,
+                before != null && before.revision() != null ? before.revision() : spec.toRevision(),
+                spec.toTime());
+        turn.acquire();
+        try {
+            return new RecoveryPoints(repository, series).find(target, clock.instant());
+        } finally {
+            turn.release();
+        }
+    }
+
+    private static EtcdRestore.Status status(String progress, RecoveryPoint point, List<String> members) {
+        return new EtcdRestore.Status(
+                progress, point.run().id().name(), point.revision(), List.copyOf(members), null, null);
+    }
+}

@@ -1,0 +1,155 @@
+package io.davit.etcd;
+
+import io.davit.copies.location.LocationResolver;
+import io.davit.copies.retention.RetentionPolicy;
+import io.davit.copies.retention.RunOwnership;
+import io.davit.crds.etcd.EtcdSnapshot;
+import io.davit.crds.etcd.EtcdSnapshotSchedule;
+import io.davit.etcd.copy.EtcdSnapshotRepository;
+import io.davit.etcd.copy.SnapshotMetadata;
+import io.davit.etcd.copy.SnapshotSeries;
+import io.davit.operator.runtime.api.ApiClient;
+import io.davit.operator.runtime.api.Kind;
+import io.davit.repository.Repository;
+import io.davit.repository.run.Run;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.time.ZoneOffset;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.Semaphore;
+import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Applies a schedule's retention policy: deletes expired snapshots and unneeded changes. The newest verified snapshot
+ * is always kept.
+ */
+final class SnapshotRetention {
+
+    private static final Logger LOG = LoggerFactory.getLogger(SnapshotRetention.class);
+
+    private static final Kind<EtcdSnapshot> SNAPSHOTS = Kind.of(EtcdSnapshot.class);
+    private static final int FAILURES = 10;
+
+    private final ApiClient api;
+    private final LocationResolver locations;
+    private final Semaphore turn;
+    private final InstantSource clock;
+
+    /**
+     * @param turn serializes the tasks that read entire snapshots or change logs
+     */
+    SnapshotRetention(ApiClient api, LocationResolver locations, Semaphore turn, InstantSource clock) {
+        this.api = api;
+        this.locations = locations;
+        this.turn = turn;
+        this.clock = clock;
+    }
+
+    /**
+     * Deletes expired snapshots. The EtcdSnapshot is deleted before its stored data, so after an interruption the next
+     * call deletes the data.
+     */
+    RunOwnership.Notice applyRetention(EtcdSnapshotSchedule schedule) {
+        forgetFailures(schedule);
+        Instant now = clock.instant();
+        String namespace = schedule.getMetadata().getNamespace();
+        String series =
+                SnapshotSeries.ofSchedule(namespace, schedule.getMetadata().getName());
+        try (Repository repository =
+                locations.open(namespace, schedule.getSpec().locationRef())) {
+            if (repository.isReadOnly()) {
+                return RunOwnership.Notice.NONE;
+            }
+            Set<String> objects = api.list(SNAPSHOTS, Set.of(namespace))
+                    .map(snapshot -> snapshot.getMetadata().getUid())
+                    .collect(Collectors.toSet());
+            List<Run> stored = repository.runs(series);
+            RunOwnership ownership = RunOwnership.of(
+                    stored,
+                    repository.cluster(stored).orElseThrow(),
+                    schedule.getSpec().takeover(),
+                    copy -> objects.contains(SnapshotMetadata.of(copy).objectUid()));
+            List<Run> copies = ownership.own();
+            List<Run> expired =
+                    new RetentionPolicy(schedule.getSpec().retention(), null, ZoneOffset.UTC).expired(copies, now);
+            forgetChanges(repository, withoutSharedChanges(ownership), expired);
+            for (Run copy : expired) {
+                api.list(SNAPSHOTS, Set.of(namespace))
+                        .filter(snapshot -> SnapshotMetadata.of(copy)
+                                .objectUid()
+                                .equals(snapshot.getMetadata().getUid()))
+                        .forEach(api::delete);
+                EtcdSnapshotRepository.delete(repository, copy);
+                LOG.info("Deleted expired snapshot {}", copy.id());
+            }
+            if (!expired.isEmpty()) {
+                repository.collectGarbage();
+            }
+            mergeChanges(repository, copies);
+            return ownership.notice();
+        }
+    }
+
+    /** Returns this cluster's snapshots, except those whose changes a snapshot of another cluster also needs. */
+    private static List<Run> withoutSharedChanges(RunOwnership ownership) {
+        Set<String> shared = ownership.foreign().stream()
+                .map(copy -> SnapshotMetadata.of(copy).history())
+                .collect(Collectors.toSet());
+        return ownership.own().stream()
+                .filter(copy -> !shared.contains(SnapshotMetadata.of(copy).history()))
+                .toList();
+    }
+
+    /** Merges the segments of the change logs, unless a verification is reading them; then the next call does so. */
+    private void mergeChanges(Repository repository, List<Run> copies) {
+        if (!copies.isEmpty() && turn.tryAcquire()) {
+            try {
+                EtcdSnapshotRepository.chain(repository, copies.getFirst()).merge();
+            } finally {
+                turn.release();
+            }
+        }
+    }
+
+    /**
+     * Deletes old changes, but keeps enough to reach the present from the previous snapshot, in case the newest is
+     * corrupt. A history is deleted with its last snapshot.
+     */
+    private static void forgetChanges(Repository repository, List<Run> copies, List<Run> expired) {
+        copies.stream()
+                .collect(Collectors.groupingBy(copy -> SnapshotMetadata.of(copy).history()))
+                .values()
+                .stream()
+                .filter(expired::containsAll)
+                .forEach(ended -> EtcdSnapshotRepository.chain(repository, ended.getFirst())
+                        .delete());
+        copies.stream()
+                .filter(Run::isVerified)
+                .skip(1)
+                .findFirst()
+                .ifPresent(copy -> EtcdSnapshotRepository.chain(repository, copy)
+                        .deleteBefore(SnapshotMetadata.of(copy).revision()));
+    }
+
+    /**
+     * Deletes old failed EtcdSnapshots, which have no stored data for retention to act on. The newest are kept for
+     * troubleshooting.
+     */
+    private void forgetFailures(EtcdSnapshotSchedule schedule) {
+        api.list(SNAPSHOTS, Set.of(schedule.getMetadata().getNamespace()))
+                .filter(snapshot -> snapshot.getSpec().scheduleRef() != null
+                        && snapshot.getSpec()
+                                .scheduleRef()
+                                .getName()
+                                .equals(schedule.getMetadata().getName())
+                        && snapshot.getStatus() != null
+                        && snapshot.getStatus().failure() != null)
+                .sorted(Comparator.comparing(SnapshotStatus::started).reversed())
+                .skip(FAILURES)
+                .forEach(api::delete);
+    }
+}

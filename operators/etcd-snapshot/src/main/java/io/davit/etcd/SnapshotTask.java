@@ -1,0 +1,322 @@
+package io.davit.etcd;
+
+import io.davit.copies.FailureCause;
+import io.davit.copies.RestartCounter;
+import io.davit.copies.RetryPolicy;
+import io.davit.copies.location.LocationResolver;
+import io.davit.crds.backup.Failure;
+import io.davit.crds.etcd.EtcdConnection;
+import io.davit.crds.etcd.EtcdSnapshot;
+import io.davit.etcd.change.ChangeLog;
+import io.davit.etcd.copy.EmbeddedSnapshotRepository;
+import io.davit.etcd.copy.EmbeddedStoreSource;
+import io.davit.etcd.copy.EtcdSnapshotRepository;
+import io.davit.etcd.copy.SnapshotMetadata;
+import io.davit.etcd.copy.SnapshotSeries;
+import io.davit.etcd.member.EtcdException;
+import io.davit.etcd.member.MemberClient;
+import io.davit.operator.Stalled;
+import io.davit.operator.Waiting;
+import io.davit.repository.Repository;
+import io.davit.repository.error.RepositoryException;
+import io.davit.repository.error.RepositoryException.Reason;
+import io.davit.repository.run.Run;
+import io.davit.repository.run.RunId;
+import io.davit.repository.run.Verification;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.LocalObjectReference;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.Semaphore;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Takes the snapshot of an EtcdSnapshot, and verifies it with a test restore.
+ *
+ * <p>Progress is derived from the repository alone, so after a crash at any point the task either resumes or starts
+ * over.
+ */
+final class SnapshotTask {
+
+    private static final Logger LOG = LoggerFactory.getLogger(SnapshotTask.class);
+
+    private static final String QUEUED = "waiting for other snapshots";
+
+    /** How long a verification is valid. Files can become corrupt long after they were written. */
+    private static final Duration GOOD_FOR = Duration.ofDays(7);
+
+    private final EtcdClientFactory factory;
+    private final LocationResolver locations;
+    private final @Nullable EmbeddedStoreSource store;
+    private final Path scratch;
+    private final InstantSource clock;
+    private final Instant began;
+    private final RestartCounter restarts = new RestartCounter();
+
+    /** Serializes test restores, each of which needs disk space for two databases. */
+    private final Semaphore turn;
+
+    /**
+     * @param store the source of snapshots that specify no etcd; null if there is none
+     * @param turn serializes the tasks that read entire snapshots or change logs
+     */
+    SnapshotTask(
+            EtcdClientFactory factory,
+            LocationResolver locations,
+            @Nullable EmbeddedStoreSource store,
+            Path scratch,
+            Semaphore turn,
+            InstantSource clock) {
+        this.factory = factory;
+        this.locations = locations;
+        this.store = store;
+        this.scratch = scratch;
+        this.turn = turn;
+        this.clock = clock;
+        this.began = clock.instant();
+    }
+
+    private static RunId id(EtcdSnapshot snapshot) {
+        String name = snapshot.getMetadata().getName();
+        LocalObjectReference schedule = snapshot.getSpec().scheduleRef();
+        String namespace = snapshot.getMetadata().getNamespace();
+        return new RunId(
+                schedule == null
+                        ? SnapshotSeries.unscheduled(namespace, name)
+                        : SnapshotSeries.ofSchedule(namespace, schedule.getName()),
+                name);
+    }
+
+    /**
+     * Performs the remaining steps.
+     *
+     * @throws Waiting if a retry may succeed
+     */
+    EtcdSnapshot.Status take(EtcdSnapshot snapshot, Consumer<EtcdSnapshot.Status> progress) {
+        EtcdSnapshot.Status before = snapshot.getStatus();
+        if (before != null && before.failure() != null) {
+            return before;
+        }
+        int recorded = before == null ? 0 : Objects.requireNonNullElse(before.restarts(), 0);
+        if (SnapshotStatus.hasEnded(snapshot)) {
+            return refreshStatus(snapshot, progress).withRestarts(recorded);
+        }
+        String step = before == null || QUEUED.equals(before.progress()) ? null : before.progress();
+        int count = restarts.count(snapshot, recorded, step);
+        EtcdSnapshot.Status result = RetryPolicy.of(
+                snapshot,
+                began,
+                clock.instant(),
+                () -> {
+                    if (count >= RestartCounter.LIMIT) {
+                        throw RestartCounter.exceeded(count, step);
+                    }
+                    return inTurn(snapshot, status -> progress.accept(status.withRestarts(count)));
+                },
+                failureCause -> SnapshotStatus.failed(
+                        new Failure(clock.instant(), failureCause.reason(), failureCause.message())));
+        restarts.forget(snapshot);
+        return result.withRestarts(count);
+    }
+
+    /**
+     * Returns the current status of a completed snapshot. A failure to check it does not change the status, and the
+     * check is repeated later.
+     */
+    private EtcdSnapshot.Status refreshStatus(EtcdSnapshot snapshot, Consumer<EtcdSnapshot.Status> progress) {
+        try {
+            return inTurn(snapshot, progress);
+        } catch (Exception e) {
+            LOG.warn(
+                    "Could not verify EtcdSnapshot {}/{} again: {}",
+                    snapshot.getMetadata().getNamespace(),
+                    snapshot.getMetadata().getName(),
+                    FailureCause.describe(e));
+            if (e instanceof InterruptedException) {
+                Thread.currentThread().interrupt();
+            }
+            return e instanceof CopyDeletedException
+                    ? SnapshotStatus.lost(snapshot.getStatus(), clock.instant(), String.valueOf(e.getMessage()))
+                    : snapshot.getStatus();
+        }
+    }
+
+    private EtcdSnapshot.Status inTurn(EtcdSnapshot snapshot, Consumer<EtcdSnapshot.Status> progress)
+            throws IOException, InterruptedException {
+        if (!turn.tryAcquire()) {
+            if (!SnapshotStatus.hasEnded(snapshot)) {
+                progress.accept(SnapshotStatus.of(QUEUED));
+            }
+            turn.acquire();
+        }
+        try {
+            return takeNow(snapshot, progress);
+        } finally {
+            turn.release();
+        }
+    }
+
+    private EtcdSnapshot.Status takeNow(EtcdSnapshot snapshot, Consumer<EtcdSnapshot.Status> progress)
+            throws IOException {
+        try (Repository repository = locations.open(
+                snapshot.getMetadata().getNamespace(), snapshot.getSpec().locationRef())) {
+            EtcdSnapshotRepository copies = new EtcdSnapshotRepository(repository, scratch, clock);
+            Run copy = copy(snapshot, repository, copies, progress);
+            if (!isProven(copy)) {
+                progress.accept(SnapshotStatus.of(copy));
+                if (SnapshotMetadata.of(copy).isOfStore()) {
+                    repository.add(copy.id(), stores(repository).verify(copy));
+                } else {
+                    repository.add(copy.id(), copies.verify(copy));
+                    proveChanges(repository, copies, copy);
+                }
+                copy = repository.run(copy.id()).orElse(copy);
+                copy.verification()
+                        .filter(result -> !result.passed())
+                        .ifPresent(
+                                result -> new FailureCause("Different", result.message(), false).logFailure(snapshot));
+            }
+            return SnapshotStatus.of(copy);
+        } catch (EtcdException e) {
+            throw translated(e);
+        }
+    }
+
+    private EmbeddedSnapshotRepository stores(Repository repository) {
+        if (store == null) {
+            throw new Stalled(
+                    "NoStore", "spec.etcd is required: only davit up has an embedded store to take snapshots of");
+        }
+        return new EmbeddedSnapshotRepository(repository, store, scratch, clock);
+    }
+
+    /**
+     * Verifies that the changes since the previous snapshot reproduce this one. If they do not, they must never be
+     * restored.
+     */
+    private static void proveChanges(Repository repository, EtcdSnapshotRepository copies, Run copy)
+            throws IOException {
+        long revision = SnapshotMetadata.of(copy).revision();
+        String history = SnapshotMetadata.of(copy).history();
+        Optional<Run> earlier = repository.localRuns(copy.id().series()).stream()
+                .filter(run -> run.isVerified()
+                        && SnapshotMetadata.of(run).history().equals(history)
+                        && SnapshotMetadata.of(run).revision() < revision)
+                .findFirst();
+        if (earlier.isPresent()
+                && EtcdSnapshotRepository.chain(repository, copy)
+                                .after(SnapshotMetadata.of(earlier.get()).revision(), revision)
+                                .last()
+                        == revision) {
+            Verification test = copies.verifyChanges(earlier.get(), copy);
+            if (!test.passed()) {
+                settle(repository, copies, earlier.get(), EtcdSnapshotRepository.chain(repository, copy), test);
+            }
+        }
+    }
+
+    /** Determines whether the changes are wrong or their base snapshot has become corrupt. */
+    private static void settle(
+            Repository repository, EtcdSnapshotRepository copies, Run earlier, ChangeLog changeLog, Verification test)
+            throws IOException {
+        Verification alone = copies.verify(earlier);
+        if (alone.passed()) {
+            LOG.error(
+                    "The changes recorded since {} failed verification, and recording restarts with a new snapshot: {}",
+                    earlier.id(),
+                    test.message());
+            changeLog.close();
+        } else {
+            repository.add(earlier.id(), alone);
+        }
+    }
+
+    static FailureCause trouble(RuntimeException thrown) {
+        return thrown instanceof EtcdException e
+                ? new FailureCause(
+                        e.reason().name(),
+                        String.valueOf(e.getMessage()),
+                        e.reason().passes())
+                : FailureCause.of(thrown);
+    }
+
+    /** Translates the exception into one that tells the operator runtime whether to retry. */
+    static RuntimeException translated(EtcdException e) {
+        FailureCause failureCause = trouble(e);
+        return failureCause.passes()
+                ? new Waiting(failureCause.reason(), failureCause.message())
+                : new Stalled(failureCause.reason(), failureCause.message());
+    }
+
+    /** Like {@link #translated}, and also logs the failure, for work that {@link RetryPolicy} does not log. */
+    static RuntimeException logged(EtcdException e, HasMetadata resource) {
+        FailureCause failureCause = trouble(e);
+        if (failureCause.passes()) {
+            return failureCause.retry(resource);
+        }
+        failureCause.logFailure(resource);
+        return translated(e);
+    }
+
+    private boolean isProven(Run copy) {
+        Optional<Verification> test = copy.verification();
+        return test.isPresent()
+                && (!test.get().passed() || test.get().time().plus(GOOD_FOR).isAfter(clock.instant()));
+    }
+
+    private Run copy(
+            EtcdSnapshot snapshot,
+            Repository repository,
+            EtcdSnapshotRepository copies,
+            Consumer<EtcdSnapshot.Status> progress)
+            throws IOException {
+        RunId id = id(snapshot);
+        Optional<Run> found = repository.run(
+                id,
+                run -> SnapshotMetadata.of(run)
+                        .objectUid()
+                        .equals(snapshot.getMetadata().getUid()));
+        if (found.isEmpty() && SnapshotStatus.hasEnded(snapshot)) {
+            // The object may have been recreated with its status, and a new UID.
+            if (repository.run(repository.resolve(id)).isPresent()) {
+                throw new RepositoryException(
+                        Reason.Exists, "snapshot %s belongs to another EtcdSnapshot with this name".formatted(id));
+            }
+            throw new CopyDeletedException("snapshot %s was deleted from its location".formatted(id));
+        }
+        EtcdConnection etcd = snapshot.getSpec().etcd();
+        if (found.isEmpty() && etcd == null) {
+            return stores(repository)
+                    .take(id, snapshot.getMetadata().getUid(), doing -> progress.accept(SnapshotStatus.of(doing)));
+        }
+        if (found.isEmpty()) {
+            try (MemberClient member =
+                    factory.member(snapshot.getMetadata().getNamespace(), Objects.requireNonNull(etcd))) {
+                return copies.take(
+                        member,
+                        id,
+                        snapshot.getMetadata().getUid(),
+                        doing -> progress.accept(SnapshotStatus.of(doing)));
+            }
+        }
+        return found.get();
+    }
+
+    /** Thrown when the location is readable but no longer contains the snapshot. */
+    private static final class CopyDeletedException extends RuntimeException {
+
+        private static final long serialVersionUID = 1;
+
+        CopyDeletedException(String message) {
+            super(message);
+        }
+    }
+}

@@ -1,0 +1,404 @@
+package io.davit.etcd.change;
+
+import io.davit.etcd.member.EtcdException;
+import io.davit.etcd.member.EtcdException.Reason;
+import io.davit.repository.Journal;
+import io.davit.repository.Repository;
+import io.davit.repository.error.RepositoryException;
+import java.io.IOException;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableSet;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The log of recorded changes for one history of an etcd cluster, stored in segments.
+ *
+ * <p>A segment is numbered by the revision after which it starts, which is the end of another segment or the revision
+ * of a snapshot. Only one segment can have a given number, so one of two concurrent writers detects the conflict. A
+ * reader that follows the segments sees each change once; the log ends at the first missing segment.
+ *
+ * <p>A segment is written every few seconds, and reading each takes a request, so they are later {@linkplain #merge
+ * merged} into a separate journal. A writer that resumes after a long pause may then reuse a number; the overlapping
+ * changes are identical and count once.
+ *
+ * <p>A missing segment is detected as a gap before the next one. To detect the loss of the last segment too, each is
+ * followed by an empty marker that is numbered by its last revision.
+ */
+public final class ChangeLog {
+
+    private static final Logger LOG = LoggerFactory.getLogger(ChangeLog.class);
+
+    /** The number of the record that closes the log. It is higher than any revision. */
+    private static final long CLOSED = Long.MAX_VALUE;
+
+    /** The target size of merged segments, in bytes. */
+    private static final int LARGE = 8 << 20;
+
+    /** The number of segments that are read concurrently, and thus held in memory. Merged segments are larger. */
+    private static final int READ_AHEAD = 8;
+
+    private static final int MERGED_READ_AHEAD = 2;
+
+    private static final int TRIES = 5;
+
+    /** After concurrent writes, the segment that continues from a revision is among this many that start before it. */
+    private static final int BACK = 16;
+
+    private final Journal journal;
+    private final Journal merged;
+    private final Journal markers;
+
+    /**
+     * @param name the name of the history in the repository
+     */
+    public ChangeLog(Repository repository, String name) {
+        this.journal = repository.journal(name);
+        this.merged = repository.journal(name + "/merged");
+        this.markers = repository.journal(name + "/markers");
+    }
+
+    /** The location of a segment. */
+    private record Place(Journal journal, long number) {}
+
+    private NavigableSet<Long> numbers() {
+        return journal.numbers().headSet(CLOSED, false);
+    }
+
+    /**
+     * Returns the last revision written; empty if there is none. A corrupt last segment is deleted, because etcd may
+     * still have its changes.
+     */
+    public Optional<Long> end() {
+        NavigableSet<Long> numbers = numbers();
+        if (numbers.isEmpty()) {
+            return Optional.empty();
+        }
+        long number = numbers.last();
+        Optional<byte[]> link = journal.read(List.of(number)).findFirst().orElseThrow();
+        if (link.isEmpty()) {
+            LOG.warn("The changes after revision {} are damaged; reading them from etcd again", number);
+            mark(number + 1);
+            journal.delete(List.of(number));
+        }
+        return Optional.of(
+                link.map(bytes -> ChangeLogSegment.read(bytes).last()).orElse(number));
+    }
+
+    /** Closes the log permanently, because etcd now has a different history, which starts with later snapshots. */
+    public void close() {
+        journal.add(CLOSED, new byte[0]);
+    }
+
+    public boolean isClosed() {
+        return journal.numbers().contains(CLOSED);
+    }
+
+    /** Deletes all segments, including the record that closes the log. */
+    public void delete() {
+        markers.delete(markers.numbers());
+        merged.delete(merged.numbers());
+        journal.delete(journal.numbers());
+    }
+
+    /**
+     * @return false if another writer has already written the segment after that revision
+     */
+    boolean add(ChangeLogSegment changeLogSegment) {
+        boolean added = journal.add(changeLogSegment.after(), changeLogSegment.bytes());
+        if (added) {
+            mark(changeLogSegment.last());
+        }
+        return added;
+    }
+
+    private void mark(long revision) {
+        markers.add(revision, new byte[0]);
+    }
+
+    /** Reads segments with prefetching, because there may be thousands on high-latency storage. */
+    private Iterable<Optional<ChangeLogSegment>> read(List<Place> places) {
+        return () -> new Iterator<>() {
+            private int next;
+            private Iterator<Optional<byte[]>> ofOneJournal = Collections.emptyIterator();
+
+            @Override
+            public boolean hasNext() {
+                return next < places.size();
+            }
+
+            @Override
+            public Optional<ChangeLogSegment> next() {
+                if (!ofOneJournal.hasNext()) {
+                    Journal journal = places.get(next).journal();
+                    ofOneJournal = journal.read(places.subList(next, places.size()).stream()
+                                    .takeWhile(place -> place.journal() == journal)
+                                    .limit(journal == merged ? MERGED_READ_AHEAD : READ_AHEAD)
+                                    .map(Place::number)
+                                    .toList())
+                            .iterator();
+                }
+                next++;
+                return ofOneJournal.next().map(ChangeLogSegment::read);
+            }
+        };
+    }
+
+    /**
+     * Returns the segments that may contain changes after a revision. Of two with the same start, the merged one comes
+     * first.
+     */
+    private List<Place> places(long revision) {
+        NavigableSet<Long> numbers = numbers();
+        NavigableSet<Long> many =
+                merged.numbers(); // Listed second, so that a concurrently merged segment appears in both listings
+        // rather than
+        // in neither.
+        Long first = numbers.headSet(revision, true).descendingSet().stream()
+                .limit(BACK)
+                .reduce((_, earlier) -> earlier)
+                .orElse(null);
+        return Stream.concat(from(merged, many, many.floor(revision)), from(journal, numbers, first))
+                .sorted(Comparator.comparing(Place::number))
+                .toList();
+    }
+
+    /**
+     * @param first null for all segments
+     */
+    private static Stream<Place> from(Journal journal, NavigableSet<Long> numbers, @Nullable Long first) {
+        return (first == null ? numbers : numbers.tailSet(first, true))
+                .stream().map(number -> new Place(journal, number));
+    }
+
+    /**
+     * Returns the contiguous changes that follow a snapshot.
+     *
+     * @param revision the snapshot's revision
+     * @param until the last revision to include
+     */
+    public ChangeSet after(long revision, long until) {
+        // List the markers first, so that the segment of every listed marker already exists.
+        NavigableSet<Long> marked = markers.numbers();
+        long recorded = marked.isEmpty() ? 0 : marked.last();
+        List<Place> places = places(revision);
+        for (int i = 0; i < TRIES; i++) {
+            Found found = find(places, revision, until, recorded);
+            if (found.damage().isEmpty()) {
+                return found;
+            }
+            List<Place> now = places(revision);
+            if (upTo(found.last(), now).equals(upTo(found.last(), places))) {
+                return found;
+            }
+            places = now; // Segments were merged while they were being read.
+        }
+        throw damaged();
+    }
+
+    private static Set<Place> upTo(long revision, List<Place> places) {
+        Set<Place> found = new HashSet<>(places);
+        found.removeIf(place -> place.number() > revision);
+        return found;
+    }
+
+    /**
+     * @param recorded the highest marker; 0 if there is none
+     */
+    private Found find(List<Place> places, long revision, long until, long recorded) {
+        List<Part> parts = new ArrayList<>();
+        Map<Long, Long> leases = new TreeMap<>();
+        long last = revision;
+        Instant received = null;
+        Place unreadable = null;
+        int next = 0;
+        for (Optional<ChangeLogSegment> found : read(places)) {
+            Place place = places.get(next++);
+            if (place.number() > last || last >= until) {
+                break;
+            }
+            unreadable = found.isEmpty() ? place : null;
+            if (found.isPresent() && found.get().last() > last) {
+                ChangeLogSegment changeLogSegment = found.get();
+                parts.add(new Part(place, last));
+                leases.putAll(changeLogSegment.leases());
+                last = Math.min(changeLogSegment.last(), until);
+                received = changeLogSegment.received(last);
+            }
+        }
+        last = Math.min(last, until);
+        return new Found(
+                parts, last, leases, received, last == until ? null : damage(places, last, unreadable, recorded));
+    }
+
+    /** Describes the lost changes; null if there is no evidence of a revision after the last one read. */
+    private static @Nullable String damage(List<Place> places, long last, @Nullable Place unreadable, long recorded) {
+        long highest =
+                Math.max(recorded, places.isEmpty() ? 0 : places.getLast().number());
+        if (unreadable != null && (highest > last || highest == unreadable.number())) {
+            return "the changes after revision %d are damaged (%s)".formatted(last, cause(unreadable));
+        }
+        if (highest <= last) {
+            return null;
+        }
+        long end = places.stream()
+                .mapToLong(Place::number)
+                .filter(number -> number > last)
+                .findFirst()
+                .orElse(highest);
+        return "the changes of revisions %d to %d are missing".formatted(last + 1, end);
+    }
+
+    private static String cause(Place place) {
+        try {
+            place.journal().read(place.number());
+            return "their file changed while it was read";
+        } catch (RepositoryException e) {
+            return String.valueOf(e.getMessage());
+        }
+    }
+
+    /**
+     * @param after the revision up to which earlier segments contain all changes
+     */
+    private record Part(Place place, long after) {}
+
+    /** Reads its segments again when the changes are requested, because holding them all would take too much memory. */
+    private final class Found implements ChangeSet {
+
+        private final List<Part> parts;
+        private final long last;
+        private final Map<Long, Long> leases;
+        private final @Nullable Instant received;
+        private final @Nullable String damage;
+
+        Found(
+                List<Part> parts,
+                long last,
+                Map<Long, Long> leases,
+                @Nullable Instant received,
+                @Nullable String damage) {
+            this.parts = parts;
+            this.last = last;
+            this.leases = leases;
+            this.received = received;
+            this.damage = damage;
+        }
+
+        @Override
+        public Optional<Instant> lastReceived() {
+            return Optional.ofNullable(received);
+        }
+
+        @Override
+        public Optional<String> damage() {
+            return Optional.ofNullable(damage);
+        }
+
+        @Override
+        public long last() {
+            return last;
+        }
+
+        @Override
+        public void each(Reader reader) throws IOException {
+            int next = 0;
+            for (Optional<ChangeLogSegment> link :
+                    read(parts.stream().map(Part::place).toList())) {
+                long after = parts.get(next++).after();
+                for (KeyChange change : link.orElseThrow(ChangeLog::damaged).changes()) {
+                    if (change.revision() > after && change.revision() <= last) {
+                        reader.read(change);
+                    }
+                }
+            }
+        }
+
+        @Override
+        public Map<Long, Long> leases() {
+            return leases;
+        }
+    }
+
+    private static EtcdException damaged() {
+        return new EtcdException(Reason.Damaged, "changes were damaged or deleted while they were read: try again");
+    }
+
+    /**
+     * Merges all segments except the last, from which the log continues. Must not run concurrently with another merge.
+     */
+    public void merge() {
+        deleteBefore(Long.MAX_VALUE, markers, markers.numbers());
+        NavigableSet<Long> numbers = numbers();
+        if (numbers.size() < 3) {
+            return;
+        }
+        List<Place> places = numbers.headSet(numbers.last(), false).stream()
+                .map(number -> new Place(journal, number))
+                .toList();
+        List<ChangeLogSegment> together = new ArrayList<>();
+        int size = 0;
+        for (Optional<ChangeLogSegment> found : read(places)) {
+            boolean fits = found.isPresent()
+                    && !together.isEmpty()
+                    && found.get().after() == together.getLast().last()
+                    && size < LARGE;
+            if (!fits) {
+                replace(together);
+                together.clear();
+                size = 0;
+            }
+            if (found.isPresent()) {
+                together.add(found.get());
+                size += found.get().size();
+            }
+        }
+        replace(together);
+    }
+
+    private void replace(List<ChangeLogSegment> links) {
+        if (links.size() > 1) {
+            ChangeLogSegment sum = ChangeLogSegment.of(links);
+            if (isMerged(sum) || merged.add(sum.after(), sum.bytes())) {
+                journal.delete(links.stream().map(ChangeLogSegment::after).toList());
+            }
+        }
+    }
+
+    /**
+     * Returns whether a segment is already merged. An earlier merge may have been interrupted before deleting its
+     * input, or a writer may have written the segment again.
+     */
+    private boolean isMerged(ChangeLogSegment changeLogSegment) {
+        Long before = merged.numbers().floor(changeLogSegment.after());
+        return before != null
+                && merged.read(List.of(before))
+                        .flatMap(Optional::stream)
+                        .anyMatch(bytes -> ChangeLogSegment.read(bytes).last() >= changeLogSegment.last());
+    }
+
+    /** Deletes the segments that no snapshot at or after the revision needs. */
+    public void deleteBefore(long revision) {
+        deleteBefore(revision, merged, merged.numbers());
+        deleteBefore(revision, journal, numbers());
+    }
+
+    private static void deleteBefore(long revision, Journal journal, NavigableSet<Long> numbers) {
+        Long needed = numbers.floor(revision);
+        if (needed != null) {
+            journal.delete(numbers.headSet(needed, false));
+        }
+    }
+}

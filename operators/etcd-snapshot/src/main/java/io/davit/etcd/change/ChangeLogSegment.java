@@ -1,0 +1,95 @@
+package io.davit.etcd.change;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.CodedInputStream;
+import com.google.protobuf.UnsafeByteOperations;
+import io.davit.etcd.change.ChangesProto.StoredChange;
+import io.davit.etcd.change.ChangesProto.StoredLink;
+import io.davit.etcd.member.EtcdException;
+import io.davit.etcd.member.EtcdException.Reason;
+import io.davit.snapshot.RevisionKey;
+import java.io.IOException;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A contiguous range of changes.
+ *
+ * @param after the revision before the first change
+ * @param last the revision of the last change
+ * @param leases the granted TTL in seconds of each lease that keys were written with
+ */
+record ChangeLogSegment(long after, long last, List<KeyChange> changes, Map<Long, Long> leases) {
+
+    /** Merges consecutive segments into one. */
+    static ChangeLogSegment of(List<ChangeLogSegment> links) {
+        List<KeyChange> changes = new ArrayList<>();
+        Map<Long, Long> leases = new TreeMap<>();
+        for (ChangeLogSegment changeLogSegment : links) {
+            changes.addAll(changeLogSegment.changes());
+            leases.putAll(changeLogSegment.leases());
+        }
+        return new ChangeLogSegment(links.getFirst().after(), links.getLast().last(), changes, leases);
+    }
+
+    /** Returns the approximate heap size in bytes. */
+    int size() {
+        return changes.stream().mapToInt(KeyChange::size).sum();
+    }
+
+    /** Returns when a revision was received; null if that was not recorded. */
+    @Nullable
+    Instant received(long revision) {
+        return changes.reversed().stream()
+                .filter(change -> change.revision() == revision)
+                .findFirst()
+                .map(KeyChange::received)
+                .orElse(null);
+    }
+
+    byte[] bytes() {
+        var stored = StoredLink.newBuilder().setAfter(after).setLast(last).putAllLeaseTtls(leases);
+        changes.forEach(change -> stored.addChanges(stored(change)));
+        return stored.build().toByteArray();
+    }
+
+    static ChangeLogSegment read(byte[] bytes) {
+        // With aliasing, the changes share the array instead of copying it.
+        CodedInputStream in = UnsafeByteOperations.unsafeWrap(bytes).newCodedInput();
+        in.enableAliasing(true);
+        try {
+            StoredLink stored = StoredLink.parseFrom(in);
+            List<KeyChange> changes = stored.getChangesList().stream()
+                    .map(ChangeLogSegment::change)
+                    .toList();
+            return new ChangeLogSegment(
+                    stored.getAfter(), stored.getLast(), changes, new TreeMap<>(stored.getLeaseTtlsMap()));
+        } catch (IOException e) {
+            throw new EtcdException(
+                    Reason.InvalidAnswer, "the recorded changes are not valid protobuf: " + e.getMessage(), e);
+        }
+    }
+
+    private static StoredChange stored(KeyChange change) {
+        Instant received = change.received();
+        return StoredChange.newBuilder()
+                .setRevisionKey(ByteString.copyFrom(change.at().bytes()))
+                .setKeyValue(change.keyValue())
+                .setReceivedUnixNanos(received == null ? 0 : ChronoUnit.NANOS.between(Instant.EPOCH, received))
+                .setLive(change.live())
+                .build();
+    }
+
+    private static KeyChange change(StoredChange stored) {
+        return new KeyChange(
+                RevisionKey.read(stored.getRevisionKey().toByteArray()),
+                stored.getKeyValue(),
+                stored.getReceivedUnixNanos() == 0 ? null : Instant.EPOCH.plusNanos(stored.getReceivedUnixNanos()),
+                stored.getLive());
+    }
+}

@@ -1,0 +1,50 @@
+package io.davit.etcd.change;
+
+import com.google.protobuf.ByteString;
+import io.davit.snapshot.RevisionKey;
+import io.etcd.jetcd.api.KeyValue;
+import java.time.Instant;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A put or delete of one key, as an entry of etcd's database.
+ *
+ * @param at the entry's key in the database
+ * @param keyValue the entry's value
+ * @param received when the operator received the change, which is after it was made; null if an earlier release
+ *     recorded it
+ * @param live whether it was received in real time, rather than while the recording was catching up
+ */
+public record KeyChange(
+        RevisionKey at, ByteString keyValue, @Nullable Instant received, boolean live) {
+
+    private static final int OVERHEAD = 200;
+
+    /**
+     * @param place the index within the transaction, from 0
+     */
+    static KeyChange written(long revision, long place, ByteString keyValue) {
+        return new KeyChange(new RevisionKey(revision, place, false), keyValue, null, false);
+    }
+
+    static KeyChange deleted(long revision, long place, ByteString key) {
+        return new KeyChange(
+                new RevisionKey(revision, place, true),
+                KeyValue.newBuilder().setKey(key).build().toByteString(),
+                null,
+                false);
+    }
+
+    KeyChange receivedAt(Instant time, boolean isLive) {
+        return new KeyChange(at, keyValue, time, isLive);
+    }
+
+    /** Returns the approximate heap size in bytes. */
+    int size() {
+        return keyValue.size() + OVERHEAD;
+    }
+
+    public long revision() {
+        return at.revision();
+    }
+}

@@ -1,0 +1,202 @@
+package io.davit.etcd.datadir;
+
+import io.davit.etcd.change.ChangeSet;
+import io.davit.etcd.datadir.DataDirProto.Lease;
+import io.davit.etcd.datadir.InitialCluster.Peer;
+import io.davit.etcd.member.EtcdException;
+import io.davit.etcd.member.EtcdException.Reason;
+import io.davit.model.json.Json;
+import io.davit.snapshot.BoltWriter;
+import io.davit.snapshot.EtcdDatabase;
+import io.davit.snapshot.RevisionKey;
+import io.davit.storage.Archive;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Arrays;
+import java.util.Map;
+import java.util.TreeMap;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * Writes the data directory for one member of a new cluster: the keys of a snapshot with the subsequent changes
+ * applied.
+ *
+ * <p>The revision is bumped and all earlier ones are marked as compacted. Clients that saw later revisions of the lost
+ * cluster thus never see them again with different content: their watches fail and they relist.
+ */
+public final class DataDirectoryWriter {
+
+    /** The default revision bump, as etcd's documentation recommends. It is more than a cluster writes in days. */
+    public static final long USUAL_RAISE = 1_000_000_000;
+
+    private static final String MEMBER = "member";
+
+    private final EtcdDatabase snapshot;
+    private final ChangeSet changes;
+    private final InitialCluster cluster;
+    private final long raise;
+
+    /**
+     * @param raise the amount by which to bump the revision
+     */
+    public DataDirectoryWriter(EtcdDatabase snapshot, ChangeSet changes, InitialCluster cluster, long raise) {
+        this.snapshot = snapshot;
+        this.changes = changes;
+        this.cluster = cluster;
+        this.raise = raise;
+    }
+
+    /**
+     * Writes the data directory atomically.
+     *
+     * @param name the member's name
+     * @param directory must not contain a member's data
+     * @return the revision at which the cluster continues
+     */
+    public long write(String name, Path directory) throws IOException {
+        Peer self = cluster.members().stream()
+                .filter(peer -> peer.name().equals(name))
+                .findFirst()
+                .orElseThrow(() -> new EtcdException(
+                        Reason.InvalidCluster,
+                        "member '%s' is not in the initial cluster, which has %s"
+                                .formatted(
+                                        name, String.join(", ", cluster.peers().keySet()))));
+        requireEmpty(directory);
+        Path whole = directory.resolve(MEMBER);
+        Files.createDirectories(directory);
+        Path part = Files.createTempDirectory(
+                directory,
+                MEMBER + ".part",
+                PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+        try {
+            long revision = writeAll(self, part);
+            Files.move(part, whole, StandardCopyOption.ATOMIC_MOVE);
+            sync(directory);
+            return revision;
+        } finally {
+            Archive.delete(part);
+        }
+    }
+
+    /** Fails if the directory holds a member's data. Lets callers fail early, before reading a large snapshot. */
+    public static void requireEmpty(Path directory) {
+        Path member = directory.resolve(MEMBER);
+        if (Files.exists(member)) {
+            throw new EtcdException(
+                    Reason.NotEmpty,
+                    member + " already exists: stop etcd and move it aside, or specify another directory");
+        }
+    }
+
+    private long writeAll(Peer self, Path member) throws IOException {
+        Path snap = Files.createDirectory(member.resolve("snap"));
+        Path wal = Files.createDirectory(member.resolve("wal"));
+        RaftFiles raft = new RaftFiles(cluster);
+        raft.writeLog(wal, self);
+        raft.writeSnapshot(snap);
+        long revision = Math.max(snapshot.revision(), changes.last()) + raise;
+        try (BoltWriter database = new BoltWriter(snap.resolve("db"))) {
+            for (String bucket : snapshot.buckets()) {
+                try (BoltWriter.Bucket copy = database.bucket(bucket)) {
+                    write(bucket, copy, revision, raft.index());
+                }
+            }
+            database.finish();
+        }
+        sync(snap);
+        sync(wal);
+        sync(member);
+        return revision;
+    }
+
+    private void write(String bucket, BoltWriter.Bucket copy, long revision, long index) throws IOException {
+        switch (bucket) {
+            case "key" -> {
+                snapshot.each(bucket, copy::put);
+                long last = snapshot.revision();
+                changes.each(change -> {
+                    if (change.revision() > last) {
+                        copy.put(change.at().bytes(), change.keyValue().toByteArray());
+                    }
+                });
+            }
+            case "meta" -> writeAll(copy, with(bucket, meta(revision, index)));
+            case "lease" -> writeAll(copy, with(bucket, leases()));
+            case "members" -> writeAll(copy, members());
+            case "members_removed", "alarm" -> {} // These belong to the lost cluster.
+            default -> snapshot.each(bucket, copy::put);
+        }
+    }
+
+    /** Returns a map in the database's key order. */
+    private static Map<byte[], byte[]> sorted() {
+        return new TreeMap<>(Arrays::compareUnsigned);
+    }
+
+    private Map<byte[], byte[]> with(String bucket, Map<byte[], byte[]> others) throws IOException {
+        Map<byte[], byte[]> all = sorted();
+        snapshot.each(bucket, all::put);
+        all.putAll(others);
+        return all;
+    }
+
+    private static void writeAll(BoltWriter.Bucket bucket, Map<byte[], byte[]> entries) throws IOException {
+        for (Map.Entry<byte[], byte[]> entry : entries.entrySet()) {
+            bucket.put(entry.getKey(), entry.getValue());
+        }
+    }
+
+    private Map<byte[], byte[]> meta(long revision, long index) {
+        byte[] compacted = new RevisionKey(revision, 0, false).bytes();
+        ObjectNode voters = Json.object();
+        cluster.members().forEach(peer -> voters.withArray("voters").add(RaftFiles.unsigned(peer.id())));
+        Map<byte[], byte[]> meta = sorted();
+        meta.put(ascii("consistent_index"), number(index));
+        meta.put(ascii("term"), number(RaftFiles.TERM));
+        meta.put(ascii("confState"), Json.bytes(voters.put("auto_leave", false)));
+        meta.put(ascii("scheduledCompactRev"), compacted);
+        meta.put(ascii("finishedCompactRev"), compacted);
+        return meta;
+    }
+
+    /**
+     * Returns the leases to write. Without them, keys whose leases were granted after the snapshot would never expire.
+     */
+    private Map<byte[], byte[]> leases() throws IOException {
+        Map<byte[], byte[]> leases = sorted();
+        changes.leases()
+                .forEach((id, seconds) -> leases.put(
+                        number(id),
+                        Lease.newBuilder().setId(id).setTtl(seconds).build().toByteArray()));
+        return leases;
+    }
+
+    private Map<byte[], byte[]> members() {
+        Map<byte[], byte[]> members = sorted();
+        cluster.members()
+                .forEach(peer -> members.put(ascii(Long.toHexString(peer.id())), Json.bytes(RaftFiles.describe(peer))));
+        return members;
+    }
+
+    private static byte[] ascii(String text) {
+        return text.getBytes(StandardCharsets.US_ASCII);
+    }
+
+    private static byte[] number(long number) {
+        return ByteBuffer.allocate(Long.BYTES).putLong(number).array();
+    }
+
+    private static void sync(Path directory) throws IOException {
+        try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
+            channel.force(true);
+        }
+    }
+}

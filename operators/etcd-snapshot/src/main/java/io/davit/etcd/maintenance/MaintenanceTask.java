@@ -1,0 +1,143 @@
+package io.davit.etcd.maintenance;
+
+import io.davit.etcd.member.Alarm;
+import io.davit.etcd.member.EtcdException;
+import io.davit.etcd.member.EtcdException.Reason;
+import io.davit.etcd.member.MemberClient;
+import io.davit.etcd.member.MemberStatus;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.function.Consumer;
+
+/** Performs one maintenance pass over all members of a cluster. */
+public final class MaintenanceTask {
+
+    /** Reclaiming less than a tenth of a database does not justify pausing its member, and the space is soon reused. */
+    private static final int SHARE = 10;
+
+    private final List<MemberClient> members;
+    private final long floor;
+    private final boolean endNoSpace;
+    private final boolean wasFull;
+    private final Consumer<String> progress;
+
+    /**
+     * @param floor the minimum number of bytes that a defragmentation must reclaim
+     * @param endNoSpace whether the key history may be compacted to clear a {@code NOSPACE} alarm
+     * @param wasFull whether the previous {@link Result} reported a full database
+     */
+    public MaintenanceTask(
+            List<MemberClient> members, long floor, boolean endNoSpace, boolean wasFull, Consumer<String> progress) {
+        this.members = members;
+        this.floor = floor;
+        this.endNoSpace = endNoSpace;
+        this.wasFull = wasFull;
+        this.progress = progress;
+    }
+
+    /** A member with its last reported status. */
+    public record ObservedMember(MemberClient member, MemberStatus status) {}
+
+    /**
+     * @param defragmented the number of defragmented members
+     * @param isFull whether {@code NOSPACE} was raised although nearly all of the database is in use, so that only a
+     *     larger quota or fewer objects help
+     */
+    public record Result(List<ObservedMember> members, int defragmented, boolean isFull) {}
+
+    /**
+     * Defragments the members for which it is worthwhile, and clears {@code NOSPACE} alarms.
+     *
+     * @throws EtcdException with the reason {@code Corrupt} if the members' data differs; nothing is changed, because
+     *     only an administrator can decide which member is right
+     */
+    public Result run() {
+        List<Alarm> alarms = members.getFirst().alarms();
+        refuseCorruption(alarms);
+        List<ObservedMember> seen = look();
+        List<Alarm> noSpace = alarms.stream()
+                .filter(alarm -> alarm.type() == Alarm.Type.NOSPACE)
+                .toList();
+        if (noSpace.isEmpty()) {
+            return new Result(seen, defragment(seen, floor), false);
+        }
+        if (!endNoSpace) {
+            throw new EtcdException(Reason.NoSpace, "etcd rejects writes, because a database has reached its quota");
+        }
+        return makeRoom(seen, noSpace);
+    }
+
+    private Result makeRoom(List<ObservedMember> seen, List<Alarm> noSpace) {
+        long before = largest(seen);
+        progress.accept("compacting, because of a NOSPACE alarm");
+        compact(seen);
+        int defragmented = defragment(seen, wasFull ? before / SHARE : 0);
+        // Disarm even if the database is still full, because the quota may have been raised.
+        noSpace.forEach(members.getFirst()::disarm);
+        List<ObservedMember> now = look();
+        return new Result(now, defragmented, before - largest(now) < before / SHARE);
+    }
+
+    private static long largest(List<ObservedMember> seen) {
+        return seen.stream().mapToLong(each -> each.status().size()).max().orElseThrow();
+    }
+
+    private static void refuseCorruption(List<Alarm> alarms) {
+        List<String> corrupt = alarms.stream()
+                .filter(alarm -> alarm.type() == Alarm.Type.CORRUPT)
+                .map(alarm -> Long.toHexString(alarm.memberId()))
+                .toList();
+        if (!corrupt.isEmpty()) {
+            throw new EtcdException(
+                    Reason.Corrupt,
+                    "the data of member %s differs from that of the other members: compare them with 'etcdctl endpoint hashkv --cluster', then remove the member, empty its data directory and add it again"
+                            .formatted(String.join(", ", corrupt)));
+        }
+    }
+
+    /**
+     * Reads the status of all members. If one is unavailable, none is defragmented, because quorum may depend on all
+     * the others.
+     */
+    private List<ObservedMember> look() {
+        return members.stream().map(MaintenanceTask::look).toList();
+    }
+
+    private static ObservedMember look(MemberClient member) {
+        MemberStatus status = member.status();
+        if (status.leaderId() == 0) {
+            throw new EtcdException(
+                    Reason.Unavailable, "etcd at %s is partitioned from its cluster".formatted(member.endpoint()));
+        }
+        return new ObservedMember(member, status);
+    }
+
+    /** Compacts the history, tolerating a concurrent compaction of the same revision. */
+    private void compact(List<ObservedMember> seen) {
+        long revision =
+                seen.stream().mapToLong(each -> each.status().revision()).max().orElseThrow();
+        try {
+            members.getFirst().compact(revision);
+        } catch (EtcdException e) {
+            if (e.reason() != Reason.Compacted) {
+                throw e;
+            }
+        }
+    }
+
+    private int defragment(List<ObservedMember> seen, long least) {
+        List<ObservedMember> order = new ArrayList<>(seen);
+        order.sort(Comparator.comparing(each -> each.status().isLeader()));
+        int count = 0;
+        for (ObservedMember each : order) {
+            if (each.member().status().reclaimable() >= Math.max(1, least)) {
+                progress.accept("defragmenting " + each.member().endpoint());
+                each.member().defragment();
+                each.member().status(); // The member must respond again before the next one is paused.
+                count++;
+            }
+        }
+        return count;
+    }
+}

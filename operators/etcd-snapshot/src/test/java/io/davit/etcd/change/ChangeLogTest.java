@@ -1,0 +1,170 @@
+package io.davit.etcd.change;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.protobuf.ByteString;
+import io.davit.repository.Repository;
+import io.davit.repository.blobstore.BlobStore;
+import io.davit.repository.blobstore.FileBlobStore;
+import io.davit.repository.crypto.KeyEncryptionKey;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class ChangeLogTest {
+
+    private static final int LINKS = 40;
+
+    @TempDir
+    private Path folder;
+
+    private FileBlobStore place;
+    private ChangeLog changeLog;
+
+    @BeforeEach
+    void open() {
+        place = new FileBlobStore(folder);
+        Repository repository =
+                Repository.open(place, KeyEncryptionKey.of(KeyEncryptionKey.random()), InstantSource.system());
+        changeLog = new ChangeLog(repository, "shop/etcd");
+        for (long after = 10; after < 10 + LINKS; after++) {
+            assertThat(changeLog.add(link(after, after + 1))).isTrue();
+        }
+    }
+
+    private static ChangeLogSegment link(long after, long last) {
+        List<KeyChange> changes = LongStream.rangeClosed(after + 1, last)
+                .mapToObj(revision -> KeyChange.written(revision, 0, ByteString.copyFromUtf8("value " + revision)))
+                .toList();
+        return new ChangeLogSegment(after, last, changes, Map.of(after, 60L));
+    }
+
+    private List<Long> revisions(long after, long until) throws IOException {
+        List<Long> found = new ArrayList<>();
+        ChangeSet changes = changeLog.after(after, until);
+        changes.each(change -> found.add(change.revision()));
+        assertThat(changes.last()).isEqualTo(found.isEmpty() ? after : found.getLast());
+        return found;
+    }
+
+    private static List<Long> range(long first, long last) {
+        return LongStream.rangeClosed(first, last).boxed().toList();
+    }
+
+    private int files() {
+        return place.list("journals/").size();
+    }
+
+    @Test
+    void mergedLinksHaveTheSameChanges() throws IOException {
+        changeLog.merge();
+
+        assertThat(files()).as("two links and a marker").isEqualTo(3);
+        assertThat(revisions(10, Long.MAX_VALUE)).isEqualTo(range(11, 50));
+        assertThat(revisions(23, 30)).isEqualTo(range(24, 30));
+        assertThat(changeLog.after(10, Long.MAX_VALUE).leases()).hasSize(LINKS);
+        assertThat(changeLog.end()).contains(50L);
+        assertThat(changeLog.add(link(50, 51))).isTrue();
+        assertThat(revisions(49, Long.MAX_VALUE)).isEqualTo(range(50, 51));
+    }
+
+    @Test
+    void theChainEndsWhereALinkIsMissingAlsoWhenMerged() throws IOException {
+        assertThat(changeLog.add(link(60, 70))).isTrue();
+        assertThat(changeLog.add(link(70, 80))).isTrue();
+        assertThat(changeLog.add(link(80, 81))).isTrue();
+        changeLog.merge();
+
+        assertThat(revisions(20, Long.MAX_VALUE)).isEqualTo(range(21, 50));
+        assertThat(revisions(60, Long.MAX_VALUE)).isEqualTo(range(61, 81));
+    }
+
+    /** An old leader wakes up, and the numbers that would have stopped it are free again. */
+    @Test
+    void whatIsWrittenAgainAfterMergingCountsOnce() throws IOException {
+        changeLog.merge();
+        assertThat(changeLog.add(link(20, 33))).isTrue();
+        assertThat(changeLog.add(link(33, 34))).isTrue();
+
+        assertThat(revisions(10, Long.MAX_VALUE)).isEqualTo(range(11, 50));
+        assertThat(revisions(25, Long.MAX_VALUE)).isEqualTo(range(26, 50));
+        changeLog.merge();
+        assertThat(revisions(10, Long.MAX_VALUE)).isEqualTo(range(11, 50));
+    }
+
+    @Test
+    void mergingGoesOnWhereItWasCutOff() throws IOException {
+        changeLog.merge();
+        for (long after = 10; after < 20; after++) {
+            changeLog.add(link(after, after + 1));
+        }
+        changeLog.merge();
+
+        assertThat(files()).as("two links and a marker").isEqualTo(3);
+        assertThat(revisions(10, Long.MAX_VALUE)).isEqualTo(range(11, 50));
+    }
+
+    @Test
+    void namesTheRevisionsOfAMissingLink() {
+        place.delete(link(20));
+
+        assertThat(changeLog.after(10, Long.MAX_VALUE).last()).isEqualTo(20);
+        assertThat(changeLog.after(10, Long.MAX_VALUE).damage())
+                .contains("the changes of revisions 21 to 21 are missing");
+        assertThat(changeLog.after(10, 20).damage()).isEmpty();
+        assertThat(changeLog.after(21, Long.MAX_VALUE).damage()).isEmpty();
+    }
+
+    @Test
+    void noticesThatTheLastLinkIsMissingAlsoWhenMerged() {
+        String last = link(49);
+        changeLog.merge();
+        place.delete(last);
+
+        assertThat(changeLog.after(10, Long.MAX_VALUE).damage())
+                .contains("the changes of revisions 50 to 50 are missing");
+    }
+
+    @Test
+    void namesADamagedLinkOnlyIfItIsNeeded() {
+        String file = link(20);
+        place.delete(file);
+        place.create(file, new byte[100]);
+
+        assertThat(changeLog.after(10, Long.MAX_VALUE).damage().orElseThrow())
+                .contains("the changes after revision 20 are damaged", file);
+        assertThat(changeLog.after(21, Long.MAX_VALUE).damage()).isEmpty();
+    }
+
+    /** The file of the link after a revision, which is larger than the marker of that revision. */
+    private String link(long after) {
+        return place.list("journals/").stream()
+                .filter(file -> file.name().endsWith("%016x".formatted(after)))
+                .max(Comparator.comparing(BlobStore.BlobInfo::size))
+                .orElseThrow()
+                .name();
+    }
+
+    @Test
+    void whatNoSnapshotNeedsGoes() throws IOException {
+        changeLog.merge();
+        for (long after = 50; after < 60; after++) {
+            changeLog.add(link(after, after + 1));
+        }
+        changeLog.merge();
+        changeLog.deleteBefore(55);
+
+        assertThat(revisions(55, Long.MAX_VALUE)).isEqualTo(range(56, 60));
+        assertThat(files()).as("two links and a marker").isEqualTo(3);
+        changeLog.delete();
+        assertThat(files()).isZero();
+    }
+}

@@ -1,0 +1,108 @@
+package io.davit.etcd.maintenance;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.davit.etcd.member.MemberClient;
+import io.davit.storage.etcd.EtcdServer;
+import io.davit.storage.etcd.NeedsEtcd;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+@NeedsEtcd
+class MaintenanceTaskTest {
+
+    private static final String LARGE = "x".repeat(100_000);
+    private static final String MEDIUM = "x".repeat(20_000);
+
+    @TempDir
+    private Path folder;
+
+    @Test
+    void endsNoSpaceAndLeavesSmallDatabasesAlone() throws Exception {
+        try (EtcdServer etcd = EtcdServer.start(folder, "--quota-backend-bytes=2000000");
+                MemberClient member = MemberClient.at(etcd.url(), null)) {
+            assertThatThrownBy(() -> {
+                        for (int i = 0; i < 100; i++) {
+                            etcd.run("put", "key", LARGE);
+                        }
+                    })
+                    .hasMessageContaining("database space exceeded");
+            assertThat(member.alarms()).hasSize(1);
+            assertThatThrownBy(() -> new MaintenanceTask(List.of(member), 0, false, false, doing -> {}).run())
+                    .hasMessageContaining("has reached its quota");
+
+            List<String> done = new ArrayList<>();
+            MaintenanceTask.Result result =
+                    new MaintenanceTask(List.of(member), 1L << 40, true, false, done::add).run();
+
+            assertThat(done).containsExactly("compacting, because of a NOSPACE alarm", "defragmenting " + etcd.url());
+            assertThat(result.members().getFirst().status().size()).isLessThan(1_000_000);
+            assertThat(result.isFull()).isFalse();
+            assertThat(member.alarms()).isEmpty();
+            etcd.run("put", "key", "written again");
+            assertThat(new MaintenanceTask(List.of(member), 1L << 40, true, false, done::add)
+                            .run()
+                            .defragmented())
+                    .isZero();
+        }
+    }
+
+    @Test
+    void defragmentsAFullDatabaseOnlyAfterSomethingWasDeleted() throws Exception {
+        try (EtcdServer etcd = EtcdServer.start(folder, "--quota-backend-bytes=2000000");
+                MemberClient member = MemberClient.at(etcd.url(), null)) {
+            int keys = 0;
+            boolean full = false;
+            for (int round = 0; round < 20 && !full; round++) {
+                keys = fill(etcd, keys);
+                full = upkeep(member, false, new ArrayList<>()).isFull();
+            }
+            assertThat(full).isTrue();
+            assertThat(member.alarms()).isEmpty();
+
+            keys = fill(etcd, keys);
+            List<String> done = new ArrayList<>();
+            assertThat(upkeep(member, true, done).isFull()).isTrue();
+            assertThat(done).containsExactly("compacting, because of a NOSPACE alarm");
+
+            fill(etcd, keys);
+            etcd.run("del", "--prefix", "key");
+            // etcd counts what a compaction has freed a moment later, and with the next write.
+            boolean still = true;
+            for (int pass = 0; pass < 100 && still; pass++) {
+                still = upkeep(member, true, done).isFull();
+                Thread.sleep(100);
+                isWritten(etcd, "one more");
+            }
+            assertThat(still).isFalse();
+            assertThat(done).contains("defragmenting " + etcd.url());
+        }
+    }
+
+    /** Writes until etcd takes no more, and returns the next number. */
+    private static int fill(EtcdServer etcd, int from) throws Exception {
+        int number = from;
+        while (isWritten(etcd, "key" + number)) {
+            number++;
+        }
+        return number;
+    }
+
+    private static boolean isWritten(EtcdServer etcd, String key) throws Exception {
+        try {
+            etcd.run("put", key, MEDIUM);
+            return true;
+        } catch (IllegalStateException e) {
+            assertThat(e).hasMessageContaining("database space exceeded");
+            return false;
+        }
+    }
+
+    private static MaintenanceTask.Result upkeep(MemberClient member, boolean wasFull, List<String> done) {
+        return new MaintenanceTask(List.of(member), 1L << 40, true, wasFull, done::add).run();
+    }
+}

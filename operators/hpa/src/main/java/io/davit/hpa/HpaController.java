@@ -1,0 +1,123 @@
+package io.davit.hpa;
+
+import io.davit.hpa.decision.HpaSettings;
+import io.davit.hpa.metrics.MetricsApis;
+import io.davit.hpa.metrics.MetricsSource;
+import io.davit.hpa.metrics.RestMapper;
+import io.davit.hpa.scale.SelectorTracker;
+import io.davit.operator.RbacRule;
+import io.davit.operator.runtime.controller.Cluster;
+import io.davit.operator.runtime.controller.Controller;
+import io.davit.operator.runtime.informer.InformerCache;
+import io.davit.operator.runtime.match.SelectorKeys;
+import io.davit.operator.runtime.watch.Key;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.autoscaling.v2.HorizontalPodAutoscaler;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The HorizontalPodAutoscaler controller. Reconciles each HPA every 15 seconds and whenever its spec changes.
+ *
+ * @see <a href="https://kubernetes.io/docs/tasks/run-application/horizontal-pod-autoscale/">Horizontal Pod
+ *     Autoscaling</a>
+ */
+@RbacRule(
+        apiGroups = "autoscaling",
+        resources = "horizontalpodautoscalers",
+        verbs = {"get", "list", "watch"})
+@RbacRule(apiGroups = "autoscaling", resources = "horizontalpodautoscalers/status", verbs = "update")
+@RbacRule(
+        apiGroups = "*",
+        resources = "*/scale",
+        verbs = {"get", "update"})
+@RbacRule(
+        resources = "pods",
+        verbs = {"list", "watch"})
+@RbacRule(apiGroups = "metrics.k8s.io", resources = "pods", verbs = "list", allNamespaces = true)
+@RbacRule(apiGroups = "custom.metrics.k8s.io", resources = "*", verbs = "get")
+@RbacRule(apiGroups = "external.metrics.k8s.io", resources = "*", verbs = "list")
+@RbacRule(
+        resources = "events",
+        verbs = {"create", "patch"})
+public final class HpaController implements Controller {
+
+    private static final Duration PERIOD = Duration.ofSeconds(15);
+
+    private final HpaSettings settings;
+    private final MetricsSource source;
+    private final @Nullable Key canary;
+
+    /** Creates a controller for a cluster that has no other HPA controller. */
+    public HpaController(HpaSettings settings) {
+        this(settings, MetricsSource.APIS, null);
+    }
+
+    /**
+     * @param canary the HPA used to detect another HPA controller, in which case this one stands by; null if there
+     *     cannot be another
+     */
+    public HpaController(HpaSettings settings, MetricsSource source, @Nullable Key canary) {
+        this.settings = settings;
+        this.source = source;
+        this.canary = canary;
+    }
+
+    @Override
+    public String name() {
+        return "horizontal-pod-autoscaler-controller";
+    }
+
+    @Override
+    public Reconcile start(Cluster cluster) {
+        InformerCache<HorizontalPodAutoscaler> autoscalers = cluster.watch(HorizontalPodAutoscaler.class, Key::of);
+        InformerCache<Pod> pods = cluster.indexed(Pod.class, AutoscalerContext.LABELS, SelectorKeys::ofObject);
+        RestMapper restMapper = new RestMapper(cluster.api());
+        MetricsApis metrics = new MetricsApis(cluster.api(), restMapper, cluster::now);
+        AutoscalerContext around =
+                new AutoscalerContext(cluster, restMapper, metrics, source, pods, new SelectorTracker());
+        Map<Key, Autoscaler> known = new ConcurrentHashMap<>();
+        AutoscalerMeters meters = new AutoscalerMeters(cluster.telemetry());
+        cluster.onStop(meters);
+        OwnershipCheck others = canary == null ? null : new OwnershipCheck(cluster, canary);
+        Pause pause = new Pause(cluster);
+        return key -> {
+            // Also called for the canary's key, which is requeued every period and keeps the check running without
+            // other HPAs.
+            boolean mine = others == null || others.isAlone();
+            if (others != null && others.is(key)) {
+                return Next.after(PERIOD);
+            }
+            Optional<HorizontalPodAutoscaler> found = autoscalers.get(key);
+            if (found.isEmpty() || !mine) {
+                known.remove(key);
+                around.claims().remove(key);
+                meters.removed(key);
+                return found.isEmpty() ? Next.change() : Next.after(PERIOD);
+            }
+            if (Pause.isWanted(found.get())) {
+                pause.tell(found.get());
+                return Next.after(PERIOD);
+            }
+            Autoscaler autoscaler = known.compute(
+                    key,
+                    (any, before) -> before != null && before.isOf(found.get())
+                            ? before
+                            : new Autoscaler(around, settings, found.get()));
+            Instant now = cluster.now();
+            if (autoscaler.isDue(found.get(), now)) {
+                long began = System.nanoTime();
+                try {
+                    autoscaler.look(found.get(), now.plus(PERIOD));
+                } finally {
+                    meters.reconciled(key, autoscaler.status(), Duration.ofNanos(System.nanoTime() - began));
+                }
+            }
+            return Next.after(Duration.between(now, autoscaler.next()));
+        };
+    }
+}

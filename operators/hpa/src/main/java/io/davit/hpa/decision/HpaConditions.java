@@ -1,0 +1,51 @@
+package io.davit.hpa.decision;
+
+import io.fabric8.kubernetes.api.model.autoscaling.v2.HorizontalPodAutoscaler;
+import io.fabric8.kubernetes.api.model.autoscaling.v2.HorizontalPodAutoscalerCondition;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Accumulates an HPA's conditions during a reconciliation. A transition time changes only when the condition's status
+ * does.
+ */
+public final class HpaConditions {
+
+    private final Map<String, HorizontalPodAutoscalerCondition> conditions = new LinkedHashMap<>();
+    private final String now;
+
+    public HpaConditions(HorizontalPodAutoscaler autoscaler, Instant now) {
+        this.now = now.truncatedTo(ChronoUnit.SECONDS).toString();
+        if (autoscaler.getStatus() != null) {
+            autoscaler.getStatus().getConditions().forEach(each -> conditions.put(each.getType(), each));
+        }
+    }
+
+    public void tell(Condition told) {
+        String status = told.is() ? "True" : "False";
+        HorizontalPodAutoscalerCondition before = conditions.get(told.type());
+        String since = before != null && status.equals(before.getStatus()) ? before.getLastTransitionTime() : now;
+        conditions.put(
+                told.type(),
+                new HorizontalPodAutoscalerCondition(since, told.message(), null, told.reason(), status, told.type()));
+    }
+
+    /** Returns whether the HPA scaled its workload to zero. */
+    public static boolean isScaledToZero(HorizontalPodAutoscaler autoscaler) {
+        return autoscaler.getStatus() != null
+                && autoscaler.getStatus().getConditions().stream()
+                        .anyMatch(each -> "ScaledToZero".equals(each.getType()) && "True".equals(each.getStatus()));
+    }
+
+    /** Returns whether the condition is present, regardless of its status. */
+    public boolean has(String type) {
+        return conditions.containsKey(type);
+    }
+
+    public List<HorizontalPodAutoscalerCondition> conditions() {
+        return List.copyOf(conditions.values());
+    }
+}

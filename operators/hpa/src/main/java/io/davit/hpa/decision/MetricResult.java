@@ -1,0 +1,48 @@
+package io.davit.hpa.decision;
+
+import io.fabric8.kubernetes.api.model.autoscaling.v2.MetricSpec;
+import io.fabric8.kubernetes.api.model.autoscaling.v2.MetricStatus;
+import io.fabric8.kubernetes.api.model.autoscaling.v2.MetricStatusBuilder;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** The result of evaluating one metric of an HPA. */
+public sealed interface MetricResult {
+
+    MetricSpec spec();
+
+    /** Returns the entry for the HPA's {@code status.currentMetrics}. */
+    MetricStatus status();
+
+    /**
+     * A metric that produced a replica proposal.
+     *
+     * @param name the metric's name in reasons and conditions
+     * @param pods how each pod was classified; empty unless the metric is per pod
+     * @param samples the samples by pod
+     * @param requests the resource requests in milli-units by pod, for a utilization target
+     */
+    record Asked(
+            MetricSpec spec,
+            String name,
+            Proposal proposal,
+            MetricStatus status,
+            Map<String, PodClassification> pods,
+            Map<String, Sample> samples,
+            Map<String, Long> requests)
+            implements MetricResult {}
+
+    /** A metric that could not be evaluated. */
+    record Failed(MetricSpec spec, MetricEvaluationException problem) implements MetricResult {
+
+        @Override
+        public MetricStatus status() {
+            return new MetricStatusBuilder().withType("").build();
+        }
+
+        /** Returns the cause. */
+        public @Nullable String why() {
+            return problem.getMessage();
+        }
+    }
+}

@@ -1,0 +1,43 @@
+package io.davit.hpa.decision;
+
+/** The classification of a pod for one metric, with its reason. */
+public enum PodClassification {
+    COUNTS(Group.READY, "counts"),
+    DELETED(Group.IGNORED, "is being deleted"),
+    ENDED(Group.IGNORED, "has ended"),
+    PENDING(Group.UNREADY, "has not started yet"),
+    UNMEASURED(Group.MISSING, "has no metric"),
+    UNKNOWN(Group.UNREADY, "has no readiness status yet"),
+    STARTING(Group.UNREADY, "started recently and is not ready"),
+    JUST_READY(Group.UNREADY, "was not yet ready when its sample window began"),
+    NEVER_READY(Group.UNREADY, "has not been ready since it started"),
+    /** Safe mode only. */
+    NOT_READY(Group.UNREADY, "is not ready"),
+    /** Safe mode only. */
+    WARMING_UP(Group.UNREADY, "has been ready for less than a minute");
+
+    /** How the algorithm treats a pod. */
+    enum Group {
+        READY,
+        UNREADY,
+        MISSING,
+        IGNORED
+    }
+
+    private final Group group;
+    private final String why;
+
+    PodClassification(Group group, String why) {
+        this.group = group;
+        this.why = why;
+    }
+
+    Group group() {
+        return group;
+    }
+
+    /** Returns the reason as a phrase that follows the pod's name. */
+    public String why() {
+        return why;
+    }
+}

@@ -1,0 +1,63 @@
+package io.davit.hpa.decision;
+
+import io.fabric8.kubernetes.api.model.Container;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.Quantity;
+import io.fabric8.kubernetes.api.model.ResourceRequirements;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Calculates the resource requests of pods, in milli-units. */
+final class PodRequests {
+
+    private PodRequests() {}
+
+    /** @param container null for the whole pod */
+    static Map<String, Long> of(Collection<Pod> pods, String resource, @Nullable String container)
+            throws Metrics.MissingException {
+        Map<String, Long> requests = new HashMap<>();
+        for (Pod pod : pods) {
+            requests.put(pod.getMetadata().getName(), of(pod, resource, container));
+        }
+        return requests;
+    }
+
+    private static long of(Pod pod, String resource, @Nullable String container) throws Metrics.MissingException {
+        Optional<Quantity> ofPod = request(pod.getSpec().getResources(), resource);
+        if (container == null && ofPod.isPresent()) {
+            return Sample.milli(ofPod.get());
+        }
+        long sum = 0;
+        for (Container each : containers(pod).toList()) {
+            if (container == null || container.equals(each.getName())) {
+                sum += Sample.milli(request(each.getResources(), resource)
+                        .orElseThrow(
+                                () -> new Metrics.MissingException("missing request for %s in container %s of Pod %s"
+                                        .formatted(
+                                                resource,
+                                                each.getName(),
+                                                pod.getMetadata().getName()))));
+            }
+        }
+        return sum;
+    }
+
+    /** Returns the containers that run for the pod's lifetime, including sidecars. */
+    private static Stream<Container> containers(Pod pod) {
+        List<Container> first = pod.getSpec().getInitContainers();
+        return Stream.concat(
+                pod.getSpec().getContainers().stream(),
+                first.stream().filter(each -> "Always".equals(each.getRestartPolicy())));
+    }
+
+    private static Optional<Quantity> request(@Nullable ResourceRequirements resources, String resource) {
+        return resources == null || resources.getRequests() == null
+                ? Optional.empty()
+                : Optional.ofNullable(resources.getRequests().get(resource));
+    }
+}

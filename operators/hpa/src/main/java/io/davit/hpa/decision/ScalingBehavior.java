@@ -1,0 +1,212 @@
+package io.davit.hpa.decision;
+
+import io.davit.hpa.decision.ScalingHistory.Recommendation;
+import io.fabric8.kubernetes.api.model.autoscaling.v2.HPAScalingPolicy;
+import io.fabric8.kubernetes.api.model.autoscaling.v2.HPAScalingRules;
+import io.fabric8.kubernetes.api.model.autoscaling.v2.HorizontalPodAutoscalerBehavior;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Applies the stabilization windows and rate limits of {@code spec.behavior}, or the defaults if it is unset.
+ *
+ * @see <a
+ *     href="https://kubernetes.io/docs/tasks/run-application/horizontal-pod-autoscale/#configurable-scaling-behavior">Configurable
+ *     scaling behavior</a>
+ */
+final class ScalingBehavior {
+
+    private static final HPAScalingPolicy DOUBLE = new HPAScalingPolicy(15, "Percent", 100);
+    private static final HPAScalingPolicy FOUR_MORE = new HPAScalingPolicy(15, "Pods", 4);
+    private static final Comparator<Recommendation> BY_REPLICAS = Comparator.comparingInt(Recommendation::replicas);
+
+    private final @Nullable HorizontalPodAutoscalerBehavior behavior;
+    private final HpaSettings settings;
+    private final ScalingHistory history;
+    private final Instant now;
+
+    ScalingBehavior(
+            @Nullable HorizontalPodAutoscalerBehavior behavior,
+            HpaSettings settings,
+            ScalingHistory history,
+            Instant now) {
+        this.behavior = behavior;
+        this.settings = settings;
+        this.history = history;
+        this.now = now;
+    }
+
+    /** Returns how long recommendations must be retained. */
+    static Duration memory(@Nullable HorizontalPodAutoscalerBehavior behavior, HpaSettings settings) {
+        int usual = (int) settings.downscaleStabilization().toSeconds();
+        return Duration.ofSeconds(
+                behavior == null
+                        ? usual
+                        : Math.max(window(behavior.getScaleUp(), 0), window(behavior.getScaleDown(), usual)));
+    }
+
+    /** Applies the stabilization windows to prevent flapping. */
+    LimitedReplicas stabilize(int current, int desired) {
+        int usual = (int) settings.downscaleStabilization().toSeconds();
+        Recommendation asked = new Recommendation(now, desired);
+        if (behavior == null) {
+            Instant cutoff = now.minusSeconds(usual);
+            Recommendation highest = recent(asked, each -> !each.at().isBefore(cutoff)).stream()
+                    .max(BY_REPLICAS)
+                    .orElse(asked);
+            return highest.replicas() == desired
+                    ? LimitedReplicas.stable(desired, "no higher recommendation in the last " + usual + " s")
+                    : LimitedReplicas.heldUp(desired, highest.replicas(), because("highest", usual, highest));
+        }
+        int up = window(behavior.getScaleUp(), 0);
+        int down = window(behavior.getScaleDown(), usual);
+        Recommendation lowest = recent(asked, each -> each.at().isAfter(now.minusSeconds(up))).stream()
+                .min(BY_REPLICAS)
+                .orElse(asked);
+        Recommendation highest = recent(asked, each -> each.at().isAfter(now.minusSeconds(down))).stream()
+                .max(BY_REPLICAS)
+                .orElse(asked);
+        int stable = Math.min(Math.max(current, lowest.replicas()), highest.replicas());
+        return stable == desired
+                ? LimitedReplicas.stable(desired, "no conflicting recommendation within the stabilization windows")
+                : desired >= current
+                        ? LimitedReplicas.heldDown(desired, stable, because("lowest", up, lowest))
+                        : LimitedReplicas.heldUp(desired, stable, because("highest", down, highest));
+    }
+
+    private String because(String which, int seconds, Recommendation found) {
+        return "the %s recommendation in the last %d s is %d%s"
+                .formatted(which, seconds, found.replicas(), found.at().equals(now) ? "" : ", at " + found.at());
+    }
+
+    private List<Recommendation> recent(Recommendation asked, Predicate<Recommendation> isRecent) {
+        List<Recommendation> recent = new ArrayList<>();
+        recent.add(asked);
+        history.recommendations().stream().filter(isRecent).forEach(recent::add);
+        return recent;
+    }
+
+    private static int window(@Nullable HPAScalingRules rules, int otherwise) {
+        return rules == null || rules.getStabilizationWindowSeconds() == null
+                ? otherwise
+                : rules.getStabilizationWindowSeconds();
+    }
+
+    /** Applies the replica bounds and rate limits. A limit never reverses the direction of a change. */
+    LimitedReplicas limit(int current, int desired, int least, int most) {
+        if (behavior == null) {
+            int limit = Math.max(2 * current, 4);
+            String because =
+                    "one step may scale up to twice the current replicas or to 4, whichever is greater: " + limit;
+            if (desired < least) {
+                return LimitedReplicas.tooFew(desired, least);
+            }
+            return desired <= Math.min(most, limit)
+                    ? LimitedReplicas.inRange(desired, because)
+                    : most > limit
+                            ? LimitedReplicas.upTo(desired, limit, because)
+                            : LimitedReplicas.tooMany(desired, most);
+        }
+        if (desired > current) {
+            Bound bound = up(current, behavior.getScaleUp());
+            int limit = Math.max(current, bound.replicas());
+            return desired <= Math.min(most, limit)
+                    ? LimitedReplicas.inRange(desired, bound.because())
+                    : most > limit
+                            ? LimitedReplicas.upTo(desired, limit, bound.because())
+                            : LimitedReplicas.tooMany(desired, most);
+        }
+        if (desired < current) {
+            Bound bound = down(current, behavior.getScaleDown());
+            int limit = Math.min(current, bound.replicas());
+            return desired >= Math.max(least, limit)
+                    ? LimitedReplicas.inRange(desired, bound.because())
+                    : least < limit
+                            ? LimitedReplicas.downTo(desired, limit, bound.because())
+                            : LimitedReplicas.tooFew(desired, least);
+        }
+        return LimitedReplicas.inRange(desired, "there is no change to limit");
+    }
+
+    /** The replica count that a policy, or a set of policies, allows. */
+    private record Bound(int replicas, String because) {}
+
+    private Bound up(int current, @Nullable HPAScalingRules rules) {
+        List<Bound> bounds = policies(rules, List.of(FOUR_MORE, DOUBLE)).stream()
+                .map(policy -> {
+                    int start = start(current, policy);
+                    return bound(
+                            policy,
+                            start,
+                            "Pods".equals(policy.getType())
+                                    ? start + policy.getValue()
+                                    : (int) Math.ceil(start * (1 + policy.getValue() / 100.0)));
+                })
+                .toList();
+        return select(current, rules, bounds, Comparator.comparingInt(Bound::replicas));
+    }
+
+    private Bound down(int current, @Nullable HPAScalingRules rules) {
+        List<Bound> bounds = policies(rules, List.of(DOUBLE)).stream()
+                .map(policy -> {
+                    int start = start(current, policy);
+                    return bound(
+                            policy,
+                            start,
+                            "Pods".equals(policy.getType())
+                                    ? start - policy.getValue()
+                                    : (int) (start * (1 - policy.getValue() / 100.0)));
+                })
+                .toList();
+        return select(
+                current, rules, bounds, Comparator.comparingInt(Bound::replicas).reversed());
+    }
+
+    /**
+     * @param byChange orders the largest change last
+     */
+    private static Bound select(
+            int current, @Nullable HPAScalingRules rules, List<Bound> bounds, Comparator<Bound> byChange) {
+        Bound none = new Bound(current, "the spec's selectPolicy is Disabled");
+        return switch (rules == null || rules.getSelectPolicy() == null ? "Max" : rules.getSelectPolicy()) {
+            case "Disabled" -> none;
+            case "Min" -> bounds.stream().min(byChange).orElse(none);
+            default -> bounds.stream().max(byChange).orElse(none);
+        };
+    }
+
+    private static Bound bound(HPAScalingPolicy policy, int start, int replicas) {
+        return new Bound(
+                replicas,
+                "%d %s in %d s, from %d: %d"
+                        .formatted(
+                                policy.getValue(),
+                                "Pods".equals(policy.getType()) ? "pods" : "%",
+                                policy.getPeriodSeconds(),
+                                start,
+                                replicas));
+    }
+
+    /** Returns the replica count at the start of the policy's period. */
+    private int start(int current, HPAScalingPolicy policy) {
+        int seconds = policy.getPeriodSeconds();
+        return current - history.added(seconds, now) + history.removed(seconds, now);
+    }
+
+    private static List<HPAScalingPolicy> policies(@Nullable HPAScalingRules rules, List<HPAScalingPolicy> usual) {
+        return rules == null || rules.getPolicies().isEmpty() ? usual : rules.getPolicies();
+    }
+
+    /** Returns the longest policy period for a direction. */
+    static int longest(@Nullable HPAScalingRules rules) {
+        return policies(rules, List.of(DOUBLE)).stream()
+                .mapToInt(HPAScalingPolicy::getPeriodSeconds)
+                .max()
+                .orElse(0);
+    }
+}

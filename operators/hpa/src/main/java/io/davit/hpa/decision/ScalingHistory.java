@@ -1,0 +1,110 @@
+package io.davit.hpa.decision;
+
+import io.fabric8.kubernetes.api.model.autoscaling.v2.HorizontalPodAutoscalerBehavior;
+import io.fabric8.kubernetes.api.model.autoscaling.v2.HorizontalPodAutoscalerCondition;
+import io.fabric8.kubernetes.api.model.autoscaling.v2.HorizontalPodAutoscalerStatus;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The recent scaling history needed for stabilization and rate limits.
+ *
+ * @param recommendations recommendations before stabilization; each is kept only while no later one is as high, or no
+ *     later one as low
+ * @param changes the scale events caused by this HPA
+ */
+public record ScalingHistory(List<Recommendation> recommendations, List<Change> changes) {
+
+    public static final ScalingHistory NONE = new ScalingHistory(List.of(), List.of());
+
+    public ScalingHistory {
+        recommendations = List.copyOf(recommendations);
+        changes = List.copyOf(changes);
+    }
+
+    /** A replica count that the metrics recommended. */
+    public record Recommendation(Instant at, int replicas) {}
+
+    /**
+     * @param by the number of replicas added; negative if removed
+     */
+    public record Change(Instant at, int by) {}
+
+    /**
+     * Approximates the history from an HPA's status, which shows only whether a recent recommendation was higher or
+     * lower.
+     */
+    public static ScalingHistory ofStatus(@Nullable HorizontalPodAutoscalerStatus status, Instant now) {
+        if (status == null || status.getDesiredReplicas() == null) {
+            return NONE;
+        }
+        boolean isHeld = status.getConditions().stream()
+                .map(HorizontalPodAutoscalerCondition::getReason)
+                .anyMatch(reason -> "ScaleDownStabilized".equals(reason) || "ScaleUpStabilized".equals(reason));
+        return isHeld
+                ? new ScalingHistory(List.of(new Recommendation(now, status.getDesiredReplicas())), List.of())
+                : NONE;
+    }
+
+    /**
+     * Returns a copy with a new recommendation.
+     *
+     * @param memory how long recommendations are retained
+     */
+    ScalingHistory recommended(int replicas, Instant now, Duration memory) {
+        List<Recommendation> kept = new ArrayList<>();
+        int most = replicas;
+        int least = replicas;
+        for (Recommendation each : recommendations.reversed()) {
+            if (!each.at().isBefore(now.minus(memory)) && (each.replicas() > most || each.replicas() < least)) {
+                kept.addFirst(each);
+                most = Math.max(most, each.replicas());
+                least = Math.min(least, each.replicas());
+            }
+        }
+        kept.add(new Recommendation(now, replicas));
+        return new ScalingHistory(kept, changes);
+    }
+
+    /**
+     * Returns a copy with a scale event, which is recorded only for the policies of {@code spec.behavior}. It replaces
+     * an event in the same direction that is older than all of that direction's policy periods.
+     */
+    public ScalingHistory changed(int by, Instant now, @Nullable HorizontalPodAutoscalerBehavior behavior) {
+        if (behavior == null) {
+            return this;
+        }
+        int longest = ScalingBehavior.longest(by > 0 ? behavior.getScaleUp() : behavior.getScaleDown());
+        List<Change> all = new ArrayList<>(changes);
+        for (int i = all.size() - 1; i >= 0; i--) {
+            Change old = all.get(i);
+            if (old.by() > 0 == by > 0 && old.at().isBefore(now.minusSeconds(longest))) {
+                all.remove(i);
+                break;
+            }
+        }
+        all.add(new Change(now, by));
+        return new ScalingHistory(recommendations, all);
+    }
+
+    /** Returns the number of replicas added within the given period. */
+    int added(int seconds, Instant now) {
+        return sum(seconds, now, 1);
+    }
+
+    /** Returns the number of replicas removed within the given period. */
+    int removed(int seconds, Instant now) {
+        return sum(seconds, now, -1);
+    }
+
+    private int sum(int seconds, Instant now, int sign) {
+        Instant cutoff = now.minusSeconds(seconds);
+        return changes.stream()
+                .filter(change -> change.at().isAfter(cutoff))
+                .mapToInt(change -> Math.max(0, sign * change.by()))
+                .sum();
+    }
+}

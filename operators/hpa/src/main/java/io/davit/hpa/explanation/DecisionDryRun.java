@@ -1,0 +1,157 @@
+package io.davit.hpa.explanation;
+
+import io.davit.hpa.Pause;
+import io.davit.hpa.decision.DesiredReplicas;
+import io.davit.hpa.decision.HpaConditions;
+import io.davit.hpa.decision.HpaSettings;
+import io.davit.hpa.decision.ScalingHistory;
+import io.davit.hpa.decision.Tolerances;
+import io.davit.hpa.metrics.MetricsApis;
+import io.davit.hpa.metrics.RestMapper;
+import io.davit.hpa.recording.Load;
+import io.davit.hpa.recording.Recording;
+import io.davit.hpa.scale.ScaleTarget;
+import io.davit.operator.runtime.api.ApiClient;
+import io.davit.operator.runtime.api.Kind;
+import io.davit.operator.runtime.match.Selectors;
+import io.davit.operator.runtime.watch.Key;
+import io.fabric8.kubernetes.api.model.LabelSelector;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.autoscaling.v2.CrossVersionObjectReference;
+import io.fabric8.kubernetes.api.model.autoscaling.v2.HorizontalPodAutoscaler;
+import io.fabric8.kubernetes.api.model.autoscaling.v2.MetricSpec;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Computes the decision that the controller would make now, without changing anything. */
+public final class DecisionDryRun {
+
+    private static final Kind<HorizontalPodAutoscaler> AUTOSCALERS = Kind.of(HorizontalPodAutoscaler.class);
+
+    /** The request assumed if no pod has one, in milli-units. */
+    private static final long USUAL_REQUEST = 1000;
+
+    private final ApiClient api;
+    private final RestMapper restMapper;
+    private final HpaSettings settings;
+    private final Instant now;
+
+    public DecisionDryRun(ApiClient api, HpaSettings settings, Instant now) {
+        this.api = api;
+        this.restMapper = new RestMapper(api);
+        this.settings = settings;
+        this.now = now;
+    }
+
+    /** Explains the current decision. */
+    public String explain(HorizontalPodAutoscaler autoscaler) {
+        CrossVersionObjectReference reference = autoscaler.getSpec().getScaleTargetRef();
+        String of = "%s scales %s %s".formatted(Key.of(autoscaler), reference.getKind(), reference.getName());
+        ScaleTarget target;
+        try {
+            target = ScaleTarget.read(api, restMapper, autoscaler);
+        } catch (KubernetesClientException e) {
+            return of + ", whose scale cannot be read: " + e.getMessage() + System.lineSeparator();
+        }
+        if (Pause.isWanted(autoscaler)) {
+            return "%s, but is paused by the annotation %s: nothing changes.%n".formatted(of, Pause.ANNOTATION);
+        }
+        DesiredReplicas decision = decide(autoscaler, target);
+        Tolerances tolerances = Tolerances.of(autoscaler.getSpec().getBehavior(), settings);
+        return "%s, which has %d of %d to %d replicas.%n%s%s"
+                .formatted(
+                        of,
+                        target.replicas(),
+                        autoscaler.getSpec().getMinReplicas(),
+                        autoscaler.getSpec().getMaxReplicas(),
+                        new Explanation(decision, tolerances).text(),
+                        Recording.isWanted(autoscaler)
+                                ? ""
+                                : "%nOnly the history in the status is available. Set the annotation %s=true to record the full history.%n"
+                                        .formatted(Recording.RECORD));
+    }
+
+    private DesiredReplicas decide(HorizontalPodAutoscaler autoscaler, ScaleTarget target) {
+        return DesiredReplicas.of(
+                autoscaler.getSpec(),
+                target.workload(new Listed(autoscaler)),
+                new MetricsApis(api, restMapper, () -> now),
+                past(autoscaler),
+                settings,
+                Recording.mode(autoscaler),
+                HpaConditions.isScaledToZero(autoscaler),
+                now);
+    }
+
+    /** Returns the per-pod request for each utilization target, by {@linkplain Load#id metric}. */
+    public Map<String, Long> requests(HorizontalPodAutoscaler autoscaler) {
+        Map<String, Long> requests = new HashMap<>();
+        DesiredReplicas decision = decide(autoscaler, ScaleTarget.read(api, restMapper, autoscaler));
+        for (MetricSpec metric : autoscaler.getSpec().getMetrics()) {
+            requests.put(Load.id(metric), USUAL_REQUEST);
+        }
+        Recording.NONE.with(decision, now).load().forEach((metric, load) -> {
+            if (load.request() > 0) {
+                requests.put(metric, load.request());
+            }
+        });
+        return requests;
+    }
+
+    private ScalingHistory past(HorizontalPodAutoscaler autoscaler) {
+        return Recording.isWanted(autoscaler)
+                ? Recording.of(autoscaler, now).history()
+                : ScalingHistory.ofStatus(autoscaler.getStatus(), now);
+    }
+
+    private final class Listed implements ScaleTarget.Pods {
+
+        private final HorizontalPodAutoscaler autoscaler;
+
+        Listed(HorizontalPodAutoscaler autoscaler) {
+            this.autoscaler = autoscaler;
+        }
+
+        @Override
+        public List<Pod> selected(LabelSelector selector) {
+            String path = Kind.of(Pod.class).path(autoscaler.getMetadata().getNamespace()) + "?labelSelector="
+                    + URLEncoder.encode(Selectors.format(selector), StandardCharsets.UTF_8);
+            return api.list(path, Pod.class).items();
+        }
+
+        @Override
+        public List<String> autoscalers(List<Pod> pods) {
+            return pods.isEmpty()
+                    ? List.of()
+                    : api.list(AUTOSCALERS, Set.of(autoscaler.getMetadata().getNamespace()))
+                            .filter(each -> hasOneOf(each, pods))
+                            .map(each -> Key.of(each).toString())
+                            .sorted()
+                            .toList();
+        }
+
+        private boolean hasOneOf(HorizontalPodAutoscaler other, List<Pod> pods) {
+            return selector(other)
+                    .anyMatch(selector -> pods.stream()
+                            .anyMatch(pod ->
+                                    Selectors.match(selector, pod.getMetadata().getLabels())));
+        }
+
+        /** Returns an empty stream if the target does not exist or is not scalable. */
+        private Stream<LabelSelector> selector(HorizontalPodAutoscaler other) {
+            try {
+                String text = ScaleTarget.read(api, restMapper, other).selector();
+                return text.isEmpty() ? Stream.empty() : Stream.of(Selectors.parse(text));
+            } catch (KubernetesClientException | IllegalArgumentException e) {
+                return Stream.empty();
+            }
+        }
+    }
+}

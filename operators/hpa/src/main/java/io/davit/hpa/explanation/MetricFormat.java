@@ -1,0 +1,42 @@
+package io.davit.hpa.explanation;
+
+import java.math.BigDecimal;
+import java.math.RoundingMode;
+import java.util.List;
+import java.util.Locale;
+
+/** Formats metric values for display. */
+final class MetricFormat {
+
+    private static final List<String> UNITS = List.of("", "Ki", "Mi", "Gi", "Ti");
+
+    private MetricFormat() {}
+
+    /**
+     * @param milli the value in milli-units
+     */
+    static String text(String metric, long milli) {
+        if (metric.startsWith("memory") || metric.endsWith("storage")) {
+            return bytes(milli / 1000);
+        }
+        return milli % 1000 == 0 ? Long.toString(milli / 1000) : milli + "m";
+    }
+
+    private static String bytes(long bytes) {
+        int unit = 0;
+        double amount = bytes;
+        while (amount >= 1024 && unit < UNITS.size() - 1) {
+            amount /= 1024;
+            unit++;
+        }
+        return BigDecimal.valueOf(amount)
+                        .setScale(1, RoundingMode.HALF_UP)
+                        .stripTrailingZeros()
+                        .toPlainString()
+                + UNITS.get(unit);
+    }
+
+    static String ratio(double ratio) {
+        return String.format(Locale.ROOT, "%.2f", ratio);
+    }
+}

@@ -1,0 +1,52 @@
+package io.davit.hpa.metrics;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.davit.operator.runtime.api.ApiClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+
+/** Maps kinds to resources, like a RESTMapper. */
+public final class RestMapper {
+
+    private final ApiClient api;
+    private final Map<String, String> known = new ConcurrentHashMap<>();
+
+    public RestMapper(ApiClient api) {
+        this.api = api;
+    }
+
+    /** Returns the API path of an object. */
+    public String path(String apiVersion, String kind, String namespace, String name) {
+        return base(apiVersion) + "/namespaces/" + namespace + "/" + plural(apiVersion, kind) + "/" + name;
+    }
+
+    /** Returns the group-qualified resource name, such as {@code deployments.apps}. */
+    String groupResource(String apiVersion, String kind) {
+        int slash = apiVersion.indexOf('/');
+        String plural = plural(apiVersion, kind);
+        return slash < 0 ? plural : plural + "." + apiVersion.substring(0, slash);
+    }
+
+    private static String base(String apiVersion) {
+        return (apiVersion.contains("/") ? "/apis/" : "/api/") + apiVersion;
+    }
+
+    private String plural(String apiVersion, String kind) {
+        String id = apiVersion + "/" + kind;
+        String found = known.get(id);
+        if (found == null) {
+            found = api.read(base(apiVersion), "application/json", JsonNode.class)
+                    .path("resources")
+                    .valueStream()
+                    .filter(each -> each.path("kind").asText().equals(kind)
+                            && !each.path("name").asText().contains("/"))
+                    .map(each -> each.path("name").asText())
+                    .findFirst()
+                    .orElseThrow(() -> new KubernetesClientException(
+                            "no matches for kind \"" + kind + "\" in version \"" + apiVersion + "\""));
+            known.put(id, found);
+        }
+        return found;
+    }
+}

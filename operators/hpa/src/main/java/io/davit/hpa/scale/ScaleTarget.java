@@ -1,0 +1,100 @@
+package io.davit.hpa.scale;
+
+import io.davit.hpa.decision.Workload;
+import io.davit.hpa.metrics.RestMapper;
+import io.davit.operator.runtime.api.ApiClient;
+import io.davit.operator.runtime.match.Selectors;
+import io.fabric8.kubernetes.api.model.LabelSelector;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.autoscaling.v1.Scale;
+import io.fabric8.kubernetes.api.model.autoscaling.v2.CrossVersionObjectReference;
+import io.fabric8.kubernetes.api.model.autoscaling.v2.HorizontalPodAutoscaler;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.util.List;
+import java.util.Objects;
+
+/**
+ * The {@code scale} subresource of an HPA's target.
+ *
+ * @param path the API path of the subresource
+ */
+public record ScaleTarget(String path, Scale scale) {
+
+    /** The query of every write. GitOps tools ignore changes of replicas by the name of this field manager. */
+    public static final String AS_CONTROLLER_MANAGER = "?fieldManager=kube-controller-manager";
+
+    private static final String JSON = "application/json";
+
+    /** Finds pods and the HPAs that select them. */
+    public interface Pods {
+
+        List<Pod> selected(LabelSelector selector);
+
+        /** Returns the HPAs that select these pods, as {@code namespace/name}. */
+        List<String> autoscalers(List<Pod> pods);
+    }
+
+    /**
+     * @throws KubernetesClientException if the target does not exist or is not scalable
+     */
+    public static ScaleTarget read(ApiClient api, RestMapper restMapper, HorizontalPodAutoscaler autoscaler) {
+        CrossVersionObjectReference target = autoscaler.getSpec().getScaleTargetRef();
+        String path = restMapper.path(
+                        Objects.requireNonNullElse(target.getApiVersion(), "v1"),
+                        target.getKind(),
+                        autoscaler.getMetadata().getNamespace(),
+                        target.getName())
+                + "/scale";
+        return new ScaleTarget(path, api.read(path, JSON, Scale.class));
+    }
+
+    /** Returns the desired replica count. */
+    public int replicas() {
+        return Objects.requireNonNullElse(scale.getSpec().getReplicas(), 0);
+    }
+
+    private int present() {
+        return scale.getStatus() == null
+                ? 0
+                : Objects.requireNonNullElse(scale.getStatus().getReplicas(), 0);
+    }
+
+    /** Returns the pod selector; empty if there is none. */
+    public String selector() {
+        return scale.getStatus() == null
+                ? ""
+                : Objects.requireNonNullElse(scale.getStatus().getSelector(), "");
+    }
+
+    public Workload workload(Pods pods) {
+        String text = selector();
+        if (text.isEmpty()) {
+            return without(Workload.Problem.missing());
+        }
+        LabelSelector selector;
+        try {
+            selector = Selectors.parse(text);
+        } catch (IllegalArgumentException e) {
+            return without(Workload.Problem.unreadable(String.valueOf(e.getMessage())));
+        }
+        List<Pod> selected = pods.selected(selector);
+        List<String> autoscalers = pods.autoscalers(selected);
+        return autoscalers.size() > 1
+                ? without(Workload.Problem.shared(text, autoscalers))
+                : new Workload(namespace(), replicas(), present(), selector, selected);
+    }
+
+    private Workload without(Workload.Problem problem) {
+        return new Workload(namespace(), replicas(), present(), new LabelSelector(), List.of(), problem);
+    }
+
+    private String namespace() {
+        return scale.getMetadata().getNamespace();
+    }
+
+    /** Updates the replica count. */
+    public void scale(ApiClient api, int replicas) {
+        scale.getSpec().setReplicas(replicas);
+        api.tell("PUT", path + AS_CONTROLLER_MANAGER, JSON, scale);
+    }
+}

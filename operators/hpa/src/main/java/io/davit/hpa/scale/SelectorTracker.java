@@ -1,0 +1,57 @@
+package io.davit.hpa.scale;
+
+import io.davit.operator.runtime.match.SelectorKeys;
+import io.davit.operator.runtime.match.Selectors;
+import io.davit.operator.runtime.watch.Key;
+import io.fabric8.kubernetes.api.model.LabelSelector;
+import io.fabric8.kubernetes.api.model.Pod;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+
+/** Tracks which HPAs select which pods, to detect overlapping selectors. */
+public final class SelectorTracker {
+
+    private final Map<Key, LabelSelector> selectors = new HashMap<>();
+    private final Map<String, Set<Key>> places = new HashMap<>();
+
+    /** Records an HPA's selector. */
+    public synchronized void put(Key autoscaler, LabelSelector selector) {
+        if (!selector.equals(selectors.get(autoscaler))) {
+            remove(autoscaler);
+            selectors.put(autoscaler, selector);
+            places.computeIfAbsent(place(autoscaler, selector), any -> new HashSet<>())
+                    .add(autoscaler);
+        }
+    }
+
+    public synchronized void remove(Key autoscaler) {
+        LabelSelector before = selectors.remove(autoscaler);
+        if (before != null) {
+            places.computeIfPresent(place(autoscaler, before), (any, keys) -> {
+                keys.remove(autoscaler);
+                return keys.isEmpty() ? null : keys;
+            });
+        }
+    }
+
+    private static String place(Key autoscaler, LabelSelector selector) {
+        return SelectorKeys.ofSelector(String.valueOf(autoscaler.namespace()), selector.getMatchLabels());
+    }
+
+    /** Returns the HPAs that select any of these pods, as {@code namespace/name}. */
+    public synchronized List<String> of(List<Pod> pods) {
+        Set<String> found = new TreeSet<>();
+        for (Pod pod : pods) {
+            SelectorKeys.ofObject(pod).stream()
+                    .flatMap(key -> places.getOrDefault(key, Set.of()).stream())
+                    .filter(autoscaler -> Selectors.match(
+                            selectors.get(autoscaler), pod.getMetadata().getLabels()))
+                    .forEach(autoscaler -> found.add(autoscaler.toString()));
+        }
+        return List.copyOf(found);
+    }
+}

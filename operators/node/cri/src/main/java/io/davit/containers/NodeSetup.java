@@ -1,0 +1,137 @@
+package io.davit.containers;
+
+import io.davit.containers.cri.CriClient;
+import io.davit.containers.cri.CriClient.Owner;
+import io.davit.containers.cri.CriException;
+import io.davit.containers.linux.HostInfo;
+import io.davit.containers.linux.Mounts;
+import io.davit.containers.linux.NodeException;
+import io.davit.containers.linux.ProcessRunner;
+import io.davit.containers.network.NodeNetwork;
+import io.davit.containers.pods.CriRuntime;
+import io.davit.containers.volumes.NodeDirectory;
+import java.io.Closeable;
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+
+/** Checks that this machine can run as a node, and resets it. */
+public final class NodeSetup {
+
+    private NodeSetup() {}
+
+    /**
+     * Runs the preflight checks.
+     *
+     * @throws NodeException listing every missing prerequisite in one line
+     */
+    public static void check(Path socket) {
+        if (!HostInfo.isLinux()) {
+            throw new NodeException("containers need Linux; this is " + System.getProperty("os.name"));
+        }
+        List<String> missing = new ArrayList<>();
+        if (!HostInfo.isRoot()) {
+            missing.add("root (use sudo)");
+        } else {
+            runtimeProblem(socket).ifPresent(missing::add);
+        }
+        if (ProcessRunner.find("nft").isEmpty()
+                && ProcessRunner.find("iptables-restore").isEmpty()) {
+            missing.add("nft (install nftables) or iptables");
+        }
+        if (ProcessRunner.find("ip").isEmpty()) {
+            missing.add("ip (install iproute2)");
+        }
+        if (!missing.isEmpty()) {
+            throw new NodeException("containers need " + String.join(", and ", missing));
+        }
+    }
+
+    static Optional<String> runtimeProblem(Path socket) {
+        try (CriClient cri = new CriClient(socket)) {
+            cri.version();
+            return Optional.empty();
+        } catch (CriException e) {
+            return Optional.of(
+                    e.isUnimplemented()
+                            ? "containerd's CRI plugin (take \"cri\" out of disabled_plugins in /etc/containerd/config.toml)"
+                            : "containerd at " + socket
+                                    + " (start it, or name its socket with --container-runtime-endpoint)");
+        }
+    }
+
+    /**
+     * Creates the node's directory, readable only by root, and locks it until the result is closed.
+     *
+     * @throws NodeException if another agent is using the directory
+     */
+    public static Closeable lock(Path directory) {
+        try {
+            Files.setAttribute(Files.createDirectories(directory), "unix:mode", 0700);
+            FileChannel file =
+                    FileChannel.open(directory.resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+            if (file.tryLock() == null) {
+                file.close();
+                throw new NodeException("a node agent runs in " + directory + ": stop it first");
+            }
+            return file;
+        } catch (IOException e) {
+            throw NodeException.of("cannot use the node's directory", e);
+        }
+    }
+
+    /**
+     * Removes all pods, mounts, packet filter rules, routes and node files. Images are kept.
+     *
+     * @param volumes whether to delete the data of PersistentVolumes too
+     * @return the number of pods removed
+     */
+    public static int reset(Path directory, Path socket, boolean volumes) {
+        check(socket);
+        NodeDirectory files = new NodeDirectory(directory);
+        try (Closeable _ = lock(directory);
+                CriClient cri = new CriClient(socket)) {
+            Set<Owner> owners = new HashSet<>(files.owners());
+            cri.sandboxes("").forEach(sandbox -> owners.add(sandbox.owner()));
+            removeAll(cri, files, owners);
+            NodeNetwork.remove(cri);
+            for (String name : List.of("pods", "cni", "kubeconfig")) {
+                Mounts.remove(directory.resolve(name));
+            }
+            if (volumes) {
+                Mounts.remove(files.persistentVolumes());
+            }
+            return owners.size();
+        } catch (IOException e) {
+            throw NodeException.of("cannot clean up", e);
+        }
+    }
+
+    private static void removeAll(CriClient cri, NodeDirectory files, Set<Owner> owners) {
+        List<Future<?>> removals = new ArrayList<>();
+        try (ExecutorService threads =
+                Executors.newFixedThreadPool(16, Thread.ofVirtual().factory())) {
+            owners.forEach(owner -> removals.add(threads.submit(() -> {
+                CriRuntime.remove(cri, files, owner);
+                return null;
+            })));
+        }
+        removals.stream()
+                .filter(each -> each.state() == Future.State.FAILED)
+                .findFirst()
+                .ifPresent(failed -> {
+                    throw new NodeException(
+                            "cannot remove a pod: " + failed.exceptionNow().getMessage(), failed.exceptionNow());
+                });
+    }
+}

@@ -1,0 +1,60 @@
+package io.davit.containers;
+
+import io.davit.containers.linux.HostInfo;
+import io.davit.containers.settings.EvictionThresholds;
+import io.davit.containers.settings.NodeSettings;
+import io.davit.model.quantity.Quantity;
+import io.davit.node.eviction.ResourcePressure;
+import java.io.File;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Measures memory and disk against the eviction thresholds.
+ *
+ * @see <a href="https://kubernetes.io/docs/concepts/scheduling-eviction/node-pressure-eviction/">Node-pressure eviction</a>
+ */
+final class PressureMonitor {
+
+    /** How long a pressure condition stays set after the pressure ends, to prevent flapping. */
+    private static final Duration TRANSITION = Duration.ofMinutes(5);
+
+    /** An eviction threshold that has been crossed. */
+    record Crossed(ResourcePressure shortage, String available) {}
+
+    private final NodeSettings settings;
+    private final Map<String, Instant> last = new HashMap<>();
+
+    PressureMonitor(NodeSettings settings) {
+        this.settings = settings;
+    }
+
+    /** Returns the crossed threshold, if any. Memory takes precedence over disk. */
+    Optional<Crossed> measure(Instant now) {
+        File disk = settings.directory().toFile();
+        Optional<Crossed> memory =
+                measure(EvictionThresholds.MEMORY, "memory", HostInfo.availableMemory(), HostInfo.memory(), now);
+        Optional<Crossed> storage =
+                measure(EvictionThresholds.DISK, "ephemeral-storage", disk.getUsableSpace(), disk.getTotalSpace(), now);
+        return memory.or(() -> storage);
+    }
+
+    boolean has(String signal, Instant now) {
+        return now.isBefore(last.getOrDefault(signal, Instant.EPOCH).plus(TRANSITION));
+    }
+
+    private Optional<Crossed> measure(String signal, String resource, long available, long capacity, Instant now) {
+        long least = settings.eviction().bytes(signal, capacity);
+        if (available >= least) {
+            return Optional.empty();
+        }
+        last.put(signal, now);
+        return Optional.of(new Crossed(
+                new ResourcePressure(
+                        resource, Optional.of(Quantity.ofBytes(least).toString())),
+                available / 1024 + "Ki"));
+    }
+}

@@ -1,0 +1,180 @@
+package io.davit.dns;
+
+import io.davit.network.dns.ClusterDnsZone;
+import io.davit.network.dns.DnsRecord;
+import io.davit.network.dns.DnsResponse;
+import io.davit.network.dns.RecordType;
+import java.net.Inet4Address;
+import java.net.InetAddress;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import org.xbill.DNS.AAAARecord;
+import org.xbill.DNS.ARecord;
+import org.xbill.DNS.CNAMERecord;
+import org.xbill.DNS.DClass;
+import org.xbill.DNS.Flags;
+import org.xbill.DNS.Header;
+import org.xbill.DNS.Message;
+import org.xbill.DNS.NSRecord;
+import org.xbill.DNS.Name;
+import org.xbill.DNS.OPTRecord;
+import org.xbill.DNS.Opcode;
+import org.xbill.DNS.PTRRecord;
+import org.xbill.DNS.Rcode;
+import org.xbill.DNS.Record;
+import org.xbill.DNS.SOARecord;
+import org.xbill.DNS.SRVRecord;
+import org.xbill.DNS.Section;
+import org.xbill.DNS.TXTRecord;
+import org.xbill.DNS.TextParseException;
+import org.xbill.DNS.Type;
+
+/**
+ * Responds to DNS queries for cluster names. Other names are forwarded, or get REFUSED if there is no upstream server.
+ */
+final class DnsQueryHandler {
+
+    /** The TTL in seconds, as in kubeadm's CoreDNS configuration. */
+    private static final long LIFE = 30;
+
+    private static final int PAYLOAD = 1232;
+    private static final String ZONE = ClusterDnsZone.DOMAIN + ".";
+
+    private final ClusterDnsZone names;
+
+    private final UpstreamServers upstream;
+
+    DnsQueryHandler(ClusterDnsZone names) {
+        this(names, UpstreamServers.NONE);
+    }
+
+    DnsQueryHandler(ClusterDnsZone names, UpstreamServers upstream) {
+        this.upstream = upstream;
+        this.names = names;
+    }
+
+    /** Returns the response, or empty if the message is not a query. */
+    Optional<Message> to(Message query, boolean ready) {
+        Header header = query.getHeader();
+        if (header.getFlag(Flags.QR)) {
+            return Optional.empty();
+        }
+        Message response = new Message(header.getID());
+        response.getHeader().setFlag(Flags.QR);
+        response.getHeader().setOpcode(header.getOpcode());
+        if (header.getFlag(Flags.RD)) {
+            response.getHeader().setFlag(Flags.RD);
+        }
+        if (forwards()) {
+            response.getHeader().setFlag(Flags.RA);
+        }
+        Record question = query.getQuestion();
+        if (question != null) {
+            response.addRecord(question, Section.QUESTION);
+        }
+        response.getHeader().setRcode(rcode(header, question, ready, response));
+        if (query.getOPT() != null) {
+            response.addRecord(new OPTRecord(PAYLOAD, 0, 0), Section.ADDITIONAL);
+        }
+        return Optional.of(response);
+    }
+
+    private int rcode(Header header, @Nullable Record question, boolean ready, Message response) {
+        if (header.getOpcode() != Opcode.QUERY) {
+            return Rcode.NOTIMP;
+        }
+        if (question == null) {
+            return Rcode.FORMERR;
+        }
+        if (!ready) {
+            return Rcode.SERVFAIL;
+        }
+        if (question.getDClass() != DClass.IN) {
+            return Rcode.REFUSED;
+        }
+        DnsResponse answer = names.answer(question.getName().toString(), type(question.getType()));
+        if (answer.outcome() == DnsResponse.Outcome.ELSEWHERE) {
+            return forwards() ? forward(question, response) : Rcode.REFUSED;
+        }
+        response.getHeader().setFlag(Flags.AA);
+        answer.records().forEach(each -> response.addRecord(record(each), Section.ANSWER));
+        answer.additional().forEach(each -> response.addRecord(record(each), Section.ADDITIONAL));
+        if (forwards()
+                && question.getType() != Type.CNAME
+                && !answer.records().isEmpty()
+                && answer.records().getLast() instanceof DnsRecord.Alias alias
+                && !alias.target().endsWith(ZONE)) {
+            // C library resolvers do not follow a CNAME themselves.
+            return forward(Record.newRecord(name(alias.target()), question.getType(), DClass.IN), response);
+        }
+        if (answer.records().isEmpty()) {
+            // The SOA record gives the negative caching TTL.
+            zone().forEach(each -> response.addRecord(record(each), Section.AUTHORITY));
+        }
+        return answer.outcome() == DnsResponse.Outcome.KNOWN ? Rcode.NOERROR : Rcode.NXDOMAIN;
+    }
+
+    /** Returns whether a response may block on an upstream server. */
+    boolean forwards() {
+        return !upstream.servers().isEmpty();
+    }
+
+    private int forward(Record question, Message response) {
+        Message found = upstream.ask(question).orElse(null);
+        if (found == null) {
+            return Rcode.SERVFAIL;
+        }
+        for (int section : List.of(Section.ANSWER, Section.AUTHORITY)) {
+            found.getSection(section).forEach(each -> response.addRecord(each, section));
+        }
+        return found.getRcode();
+    }
+
+    private List<DnsRecord> zone() {
+        return names.answer(ZONE, RecordType.SOA).records();
+    }
+
+    private static RecordType type(int type) {
+        return switch (type) {
+            case Type.A -> RecordType.A;
+            case Type.AAAA -> RecordType.AAAA;
+            case Type.CNAME -> RecordType.CNAME;
+            case Type.SRV -> RecordType.SRV;
+            case Type.PTR -> RecordType.PTR;
+            case Type.TXT -> RecordType.TXT;
+            case Type.NS -> RecordType.NS;
+            case Type.SOA -> RecordType.SOA;
+            default -> RecordType.OTHER;
+        };
+    }
+
+    private static Record record(DnsRecord record) {
+        Name name = name(record.name());
+        return switch (record) {
+            case DnsRecord.Address found -> {
+                InetAddress address = InetAddress.ofLiteral(found.address());
+                yield address instanceof Inet4Address
+                        ? new ARecord(name, DClass.IN, LIFE, address)
+                        : new AAAARecord(name, DClass.IN, LIFE, address);
+            }
+            case DnsRecord.Alias alias -> new CNAMERecord(name, DClass.IN, LIFE, name(alias.target()));
+            case DnsRecord.Location at ->
+                new SRVRecord(name, DClass.IN, LIFE, 0, at.weight(), at.port(), name(at.target()));
+            case DnsRecord.Pointer pointer -> new PTRRecord(name, DClass.IN, LIFE, name(pointer.target()));
+            case DnsRecord.Text text -> new TXTRecord(name, DClass.IN, LIFE, text.text());
+            case DnsRecord.Server server -> new NSRecord(name, DClass.IN, LIFE, name(server.target()));
+            case DnsRecord.Zone zone ->
+                new SOARecord(
+                        name, DClass.IN, LIFE, name(zone.server()), name(zone.mailbox()), 1, 7200, 1800, 86_400, LIFE);
+        };
+    }
+
+    private static Name name(String text) {
+        try {
+            return Name.fromString(text);
+        } catch (TextParseException e) {
+            throw new IllegalArgumentException("the API server accepted an invalid DNS name: " + text, e);
+        }
+    }
+}

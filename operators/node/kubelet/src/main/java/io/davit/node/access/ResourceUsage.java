@@ -1,0 +1,26 @@
+package io.davit.node.access;
+
+import io.fabric8.kubernetes.api.model.Container;
+import io.fabric8.kubernetes.api.model.Pod;
+import java.util.Optional;
+
+/** A snapshot of the containers' resource usage. */
+@FunctionalInterface
+public interface ResourceUsage {
+
+    /** Returns the usage of a running container. */
+    Amount of(Pod pod, Container container);
+
+    /** Returns the usage of the entire machine, or empty if only pods use resources. */
+    default Optional<Amount> ofNode() {
+        return Optional.empty();
+    }
+
+    /** CPU usage in nanocores and memory usage in bytes. */
+    record Amount(long nanoCores, long bytes) {
+
+        public Amount plus(Amount other) {
+            return new Amount(nanoCores + other.nanoCores, bytes + other.bytes);
+        }
+    }
+}

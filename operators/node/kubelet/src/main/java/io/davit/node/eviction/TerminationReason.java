@@ -1,0 +1,20 @@
+package io.davit.node.eviction;
+
+/**
+ * The reason why a node terminates a pod.
+ *
+ * @param reason the reason in the pod's status and Event
+ * @param message the message in both
+ * @param disruption the message of the {@code DisruptionTarget} condition; empty if the termination is not a disruption
+ */
+public record TerminationReason(String reason, String message, String disruption) {
+
+    static final TerminationReason FOR_A_CRITICAL_POD = new TerminationReason(
+            "Preempting",
+            "Preempted in order to admit critical pod",
+            "Pod was preempted by Kubelet to accommodate a critical pod.");
+
+    static TerminationReason evicted(String message) {
+        return new TerminationReason("Evicted", message, message);
+    }
+}

@@ -1,0 +1,142 @@
+package io.davit.balancer.http;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpServer;
+import io.davit.network.ingress.Request;
+import io.davit.pki.ClientTls;
+import io.davit.pki.Credential;
+import io.davit.pki.HostNames;
+import io.davit.pki.Keyring;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.charset.StandardCharsets;
+import java.time.Clock;
+import java.util.List;
+import java.util.Optional;
+import javax.net.ssl.SSLParameters;
+import javax.net.ssl.SSLSocket;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+
+/** Requests below {@code /shop} go to a server that repeats them; others are refused. */
+class ReverseProxyTest {
+
+    private static final String LOCAL = "127.0.0.1";
+    private static final Keyring SHOP = Keyring.inMemory(HostNames.of(List.of("shop.example")), Clock.systemUTC());
+
+    private static HttpServer backend;
+    private static ReverseProxy server;
+    private static int port;
+    private static int securePort;
+
+    private static final class Shop implements HttpRouter {
+
+        @Override
+        public Destination of(String client, Request request) {
+            return request.path().startsWith("/shop/")
+                    ? new Backend(backend.getAddress(), request.path().substring("/shop".length()))
+                    : new Rejection(404, "no shop at " + request.host() + request.path());
+        }
+
+        @Override
+        public Optional<Credential> certificate(String host) {
+            return host.equals("shop.example") ? Optional.of(SHOP.serving()) : Optional.empty();
+        }
+    }
+
+    @BeforeAll
+    static void start() throws IOException {
+        backend = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        backend.createContext("/", ReverseProxyTest::repeat);
+        backend.start();
+        server = new ReverseProxy(new Shop());
+        port = free();
+        server.listen(LOCAL, port);
+        securePort = free();
+        server.listenSecurely(LOCAL, securePort);
+    }
+
+    private static int free() throws IOException {
+        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            return socket.getLocalPort();
+        }
+    }
+
+    @AfterAll
+    static void stop() {
+        server.close();
+        backend.stop(0);
+    }
+
+    private static void repeat(HttpExchange exchange) throws IOException {
+        String seen = "%s %s from %s by %s: "
+                .formatted(
+                        exchange.getRequestMethod(),
+                        exchange.getRequestURI(),
+                        exchange.getRequestHeaders().getFirst("X-Forwarded-For"),
+                        exchange.getRequestHeaders().getFirst("X-Forwarded-Proto"));
+        byte[] body = exchange.getRequestBody().readAllBytes();
+        exchange.getResponseHeaders().set("X-Seen", "yes");
+        exchange.sendResponseHeaders(201, 0);
+        exchange.getResponseBody().write(seen.getBytes(StandardCharsets.UTF_8));
+        exchange.getResponseBody().write(body);
+        exchange.close();
+    }
+
+    private static HttpResponse<String> send(String method, String path, String body)
+            throws IOException, InterruptedException {
+        try (HttpClient client = HttpClient.newHttpClient()) {
+            return client.send(
+                    HttpRequest.newBuilder(URI.create("http://" + LOCAL + ":" + port + path))
+                            .method(method, body.isEmpty() ? BodyPublishers.noBody() : BodyPublishers.ofString(body))
+                            .build(),
+                    BodyHandlers.ofString());
+        }
+    }
+
+    @Test
+    void requestsGoWhereTheirRouteLeads() throws Exception {
+        HttpResponse<String> answer = send("GET", "/shop/cart?x=%2F", "");
+        assertThat(answer.statusCode()).isEqualTo(201);
+        assertThat(answer.headers().firstValue("X-Seen")).hasValue("yes");
+        assertThat(answer.body()).isEqualTo("GET /cart?x=%2F from 127.0.0.1 by http: ");
+
+        String large = "x".repeat(1_000_000);
+        assertThat(send("POST", "/shop/cart", large).body()).endsWith("by http: " + large);
+
+        HttpResponse<String> refused = send("GET", "/elsewhere", "");
+        assertThat(refused.statusCode()).isEqualTo(404);
+        assertThat(refused.body()).isEqualTo("no shop at 127.0.0.1/elsewhere\n");
+    }
+
+    @Test
+    void eachHostShowsItsOwnCertificate() throws IOException {
+        try (Socket plain = new Socket(InetAddress.getLoopbackAddress(), securePort);
+                SSLSocket secure = (SSLSocket) ClientTls.trusting(List.of(SHOP.authority()), null)
+                        .getSocketFactory()
+                        .createSocket(plain, "shop.example", securePort, true)) {
+            SSLParameters parameters = secure.getSSLParameters();
+            parameters.setEndpointIdentificationAlgorithm("HTTPS");
+            secure.setSSLParameters(parameters);
+            secure.getOutputStream()
+                    .write("GET /shop/ HTTP/1.1\r\nHost: shop.example\r\nConnection: close\r\n\r\n"
+                            .getBytes(StandardCharsets.US_ASCII));
+
+            assertThat(new String(secure.getInputStream().readAllBytes(), StandardCharsets.UTF_8))
+                    .startsWith("HTTP/1.1 201 ")
+                    .contains("GET / from 127.0.0.1 by https: ");
+        }
+    }
+}

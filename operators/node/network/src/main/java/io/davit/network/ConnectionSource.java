@@ -1,0 +1,84 @@
+package io.davit.network;
+
+import io.davit.model.name.Ip;
+import io.davit.network.policy.Peer;
+import io.davit.network.service.ProxyDecision.Origin;
+import io.davit.network.service.Viewpoint;
+import io.davit.network.state.NetworkState;
+import io.davit.operator.runtime.watch.Key;
+import io.fabric8.kubernetes.api.model.Node;
+import io.fabric8.kubernetes.api.model.Pod;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The source of a connection.
+ *
+ * @param pod null if the source is not a pod
+ * @param namespace the namespace for unqualified names
+ */
+record ConnectionSource(Peer peer, @Nullable Pod pod, String namespace) {
+
+    /**
+     * Resolves a source such as {@code web-0}, {@code shop/web-0}, {@code node/node1}, {@code internet} or an IP
+     * address.
+     */
+    static ConnectionSource find(String text, String namespace, NetworkState network) {
+        if (text.equals("internet")) {
+            return new ConnectionSource(new Peer.Outside(null), null, namespace);
+        }
+        Ip ip = Ip.lenient(text);
+        if (ip != null) {
+            return at(ip, namespace, network);
+        }
+        Optional<Node> node = network.node(text.startsWith("node/") ? text.substring("node/".length()) : text);
+        Optional<Pod> pod = text.startsWith("node/") ? Optional.empty() : pod(text, namespace, network);
+        return pod.map(ConnectionSource::of)
+                .or(() -> node.map(found -> new ConnectionSource(Peer.of(found), null, namespace)))
+                .orElseThrow(() -> new ConnectionException(
+                        "there is no pod \"%s\" in the namespace %s, and no such node: select another namespace with -n, or see kubectl get pods -A"
+                                .formatted(text, namespace)));
+    }
+
+    private static ConnectionSource at(Ip ip, String namespace, NetworkState network) {
+        return network.podAt(ip.toString())
+                .map(ConnectionSource::of)
+                .or(() -> network.nodeAt(ip.toString())
+                        .map(found -> new ConnectionSource(Peer.of(found), null, namespace)))
+                .orElseGet(() -> new ConnectionSource(new Peer.Outside(ip), null, namespace));
+    }
+
+    static ConnectionSource of(Pod pod) {
+        return new ConnectionSource(Peer.of(pod), pod, pod.getMetadata().getNamespace());
+    }
+
+    /** Resolves a pod reference such as {@code web-0}, {@code pod/web-0} or {@code shop/web-0}. */
+    static Optional<Pod> pod(String text, String namespace, NetworkState network) {
+        int slash = text.indexOf('/');
+        String before = slash < 0 ? "pod" : text.substring(0, slash);
+        return network.pod(new Key(before.equals("pod") ? namespace : before, text.substring(slash + 1)));
+    }
+
+    Origin side() {
+        return switch (peer) {
+            case Peer.OfPod _ -> Origin.POD;
+            case Peer.OfNode _ -> Origin.NODE;
+            case Peer.Outside _ -> Origin.OUTSIDE;
+        };
+    }
+
+    @Nullable
+    Ip address() {
+        return peer.addresses().stream().findFirst().map(Ip::lenient).orElse(null);
+    }
+
+    /** Returns the node whose proxy rules apply to the client's connections. */
+    Viewpoint viewpoint(NetworkState network) {
+        return network.node(peer.node()).map(Viewpoint::of).orElse(new Viewpoint(peer.node(), ""));
+    }
+
+    @Override
+    public String toString() {
+        return peer.toString();
+    }
+}

@@ -1,0 +1,127 @@
+package io.davit.network;
+
+import static java.util.stream.Collectors.joining;
+
+import io.davit.model.name.Ip;
+import io.davit.network.Step.Result;
+import io.davit.network.policy.DestinationPort;
+import io.davit.network.policy.NetworkPolicyEvaluator;
+import io.davit.network.policy.Peer;
+import io.davit.network.policy.Verdict;
+import io.davit.network.service.ServiceEndpoint;
+import io.davit.network.state.NetworkState;
+import io.davit.operator.runtime.watch.Key;
+import io.fabric8.kubernetes.api.model.ContainerPort;
+import io.fabric8.kubernetes.api.model.Pod;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Checks a connection at its endpoint: the NetworkPolicies of both ends, and whether the port is listening. */
+final class EndpointCheck {
+
+    private final NetworkState network;
+    private final NetworkPolicyEvaluator evaluator;
+    private final String protocol;
+
+    EndpointCheck(NetworkState network, String protocol) {
+        this.network = network;
+        this.evaluator = new NetworkPolicyEvaluator(network);
+        this.protocol = protocol;
+    }
+
+    Way.Branch at(Peer from, ServiceEndpoint endpoint) {
+        Optional<Pod> pod =
+                Optional.ofNullable(endpoint.pod()).flatMap(network::pod).or(() -> network.podAt(endpoint.address()));
+        return pod.map(found -> at(from, found, endpoint.port(), endpoint.toString()))
+                .orElseGet(() -> at(from, endpoint, endpoint.toString()));
+    }
+
+    /** Checks a connection to an endpoint that is not a pod. */
+    private Way.Branch at(Peer from, ServiceEndpoint endpoint, String name) {
+        Peer to = network.nodeAt(endpoint.address())
+                .map(Peer::of)
+                .orElseGet(() -> new Peer.Outside(Ip.lenient(endpoint.address())));
+        return new Way.Branch(
+                name,
+                Optional.empty(),
+                List.of(egress(from, to, new DestinationPort(endpoint.port(), protocol, List.of()))));
+    }
+
+    Way.Branch at(Peer from, Pod pod, int number, String address) {
+        DestinationPort port = DestinationPort.of(number, protocol, pod);
+        Peer to = Peer.of(pod);
+        List<Step> steps = new ArrayList<>();
+        steps.add(egress(from, to, port));
+        steps.add(step("Ingress policy", evaluator.ingress(from, to, port)));
+        steps.add(listening(pod, number));
+        return new Way.Branch(
+                address + " (" + Key.of(pod) + ")", Optional.of(new Way.Place(Key.of(pod), number)), steps);
+    }
+
+    Step egress(Peer from, Peer to, DestinationPort port) {
+        return step("Egress policy", evaluator.egress(from, to, port));
+    }
+
+    private static Step step(String name, Verdict verdict) {
+        return new Step(name, verdict.isAllowed() ? Result.PASSES : Result.DROPS, verdict.toString());
+    }
+
+    /** Returns whether NetworkPolicies allow the connection. */
+    boolean isOpen(Peer from, ServiceEndpoint endpoint) {
+        return at(from, endpoint).steps().stream()
+                .limit(2)
+                .noneMatch(step -> step.result().isEnd());
+    }
+
+    private Step listening(Pod pod, int number) {
+        String trouble = trouble(pod);
+        if (trouble != null) {
+            return new Step("Port", Result.ENDS, "nothing is listening: " + trouble);
+        }
+        List<ContainerPort> declared = DestinationPort.declared(pod).toList();
+        Optional<ContainerPort> found = declared.stream()
+                .filter(port -> port.getContainerPort() == number
+                        && DestinationPort.protocol(port).equals(protocol))
+                .findFirst();
+        if (found.isPresent()) {
+            String name = found.get().getName();
+            return new Step(
+                    "Port",
+                    Result.PASSES,
+                    "a container declares " + number + "/" + protocol + (name == null ? "" : " (" + name + ")"));
+        }
+        return declared.isEmpty()
+                ? new Step("Port", Result.PASSES, "the pod declares no ports, and is assumed to listen on " + number)
+                : new Step(
+                        "Port",
+                        Result.UNSURE,
+                        "no container declares %d/%s, only %s"
+                                .formatted(
+                                        number,
+                                        protocol,
+                                        declared.stream()
+                                                .map(port ->
+                                                        port.getContainerPort() + "/" + DestinationPort.protocol(port))
+                                                .collect(joining(", "))));
+    }
+
+    /** Returns why a pod cannot respond, or null if it is running. */
+    static @Nullable String trouble(Pod pod) {
+        String phase = pod.getStatus() == null ? null : pod.getStatus().getPhase();
+        if (phase != null && !phase.equals("Running")) {
+            return "the pod is " + phase;
+        }
+        return pod.getStatus() == null
+                ? null
+                : pod.getStatus().getContainerStatuses().stream()
+                        .filter(each ->
+                                each.getState() != null && each.getState().getWaiting() != null)
+                        .map(each -> "container " + each.getName() + " is waiting: "
+                                + Objects.toString(each.getState().getWaiting().getReason(), "no reason given"))
+                        .findFirst()
+                        .orElse(null);
+    }
+}

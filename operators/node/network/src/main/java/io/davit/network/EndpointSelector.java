@@ -1,0 +1,61 @@
+package io.davit.network;
+
+import io.davit.network.service.Frontend;
+import java.time.Instant;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ThreadLocalRandom;
+
+/**
+ * Selects an endpoint for each connection as kube-proxy does: any eligible one, or the client's previous one with
+ * {@code sessionAffinity: ClientIP}.
+ */
+public final class EndpointSelector {
+
+    private static final int REMEMBERED = 10_000;
+
+    private record Client(String name, String port) {}
+
+    private record Kept(String endpoint, Instant last) {}
+
+    private final Map<Client, Kept> kept = new LinkedHashMap<>(16, 0.75f, true) {
+        private static final long serialVersionUID = 1;
+
+        @Override
+        protected boolean removeEldestEntry(Map.Entry<Client, Kept> eldest) {
+            return size() > REMEMBERED;
+        }
+    };
+
+    /**
+     * Returns the selected branch, or empty if the connection fails before an endpoint or leaves the cluster. It may
+     * still fail at the endpoint: see {@link Way.Branch#end}.
+     */
+    public Optional<Way.Branch> next(Way way, Instant now) {
+        List<Way.Branch> branches = way.branches();
+        if (branches.isEmpty()) {
+            return Optional.empty();
+        }
+        Way.Branch any = branches.get(ThreadLocalRandom.current().nextInt(branches.size()));
+        return Optional.of(way.entry()
+                .map(Way.Entry::frontend)
+                .filter(frontend -> frontend.affinity() > 0)
+                .map(frontend -> remembered(way, frontend, any, now))
+                .orElse(any));
+    }
+
+    private synchronized Way.Branch remembered(Way way, Frontend frontend, Way.Branch any, Instant now) {
+        Client client = new Client(way.from(), frontend.name());
+        Kept before = kept.get(client);
+        Way.Branch chosen = way.branches().stream()
+                .filter(each -> before != null
+                        && each.endpoint().equals(before.endpoint())
+                        && before.last().plusSeconds(frontend.affinity()).isAfter(now))
+                .findFirst()
+                .orElse(any);
+        kept.put(client, new Kept(chosen.endpoint(), now));
+        return chosen;
+    }
+}

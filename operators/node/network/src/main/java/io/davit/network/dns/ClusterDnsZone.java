@@ -1,0 +1,283 @@
+package io.davit.network.dns;
+
+import io.davit.model.name.Ip;
+import io.davit.network.dns.DnsResponse.Outcome;
+import io.davit.network.service.Frontend;
+import io.davit.network.state.IpAddresses;
+import io.davit.network.state.NetworkState;
+import io.davit.operator.runtime.watch.Key;
+import io.fabric8.kubernetes.api.model.Service;
+import io.fabric8.kubernetes.api.model.ServicePort;
+import io.fabric8.kubernetes.api.model.discovery.v1.Endpoint;
+import io.fabric8.kubernetes.api.model.discovery.v1.EndpointPort;
+import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSlice;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Resolves cluster DNS names as CoreDNS does.
+ *
+ * @see <a href="https://github.com/kubernetes/dns/blob/master/docs/specification.md">DNS-based service discovery</a>
+ */
+public final class ClusterDnsZone {
+
+    public static final String DOMAIN = "cluster.local";
+
+    /** The cluster DNS Service. */
+    public static final Key SERVER = new Key("kube-system", "kube-dns");
+
+    private static final String ROOT = DOMAIN + ".";
+    private static final String VERSION = "1.1.0";
+
+    private final NetworkState network;
+
+    public ClusterDnsZone(NetworkState network) {
+        this.network = network;
+    }
+
+    /** Resolves a name, with or without a trailing dot. */
+    public DnsResponse answer(String name, RecordType type) {
+        String full = name.toLowerCase(Locale.ROOT) + (name.endsWith(".") ? "" : ".");
+        if (ReverseNames.isReverse(full)) {
+            return pointers(full, type);
+        }
+        if (!full.equals(ROOT) && !full.endsWith("." + ROOT)) {
+            return DnsResponse.ELSEWHERE;
+        }
+        String rest = full.substring(0, full.length() - ROOT.length());
+        List<String> labels = rest.isEmpty() ? List.of() : Arrays.asList(rest.split("\\."));
+        return labels.isEmpty() ? apex(type) : inside(full, labels.reversed(), type);
+    }
+
+    private static DnsResponse apex(RecordType type) {
+        return chosen(
+                List.of(
+                        new DnsRecord.Zone(ROOT, "ns.dns." + ROOT, "hostmaster." + ROOT),
+                        new DnsRecord.Server(ROOT, "ns.dns." + ROOT)),
+                type);
+    }
+
+    /**
+     * @param labels the name's labels, from right to left
+     */
+    private DnsResponse inside(String name, List<String> labels, RecordType type) {
+        return switch (labels.getFirst()) {
+            case "svc" -> ofServices(name, labels, type);
+            case "pod" -> ofPods(name, labels, type);
+            case "dns-version" ->
+                labels.size() == 1 ? chosen(List.of(new DnsRecord.Text(name, VERSION)), type) : DnsResponse.UNKNOWN;
+            case "dns" ->
+                labels.equals(List.of("dns", "ns"))
+                        ? chosen(
+                                network.service(SERVER)
+                                        .map(IpAddresses::ofCluster)
+                                        .map(ips -> addresses(name, ips))
+                                        .orElse(List.of()),
+                                type)
+                        : labels.size() == 1 ? DnsResponse.EMPTY : DnsResponse.UNKNOWN;
+            default -> DnsResponse.UNKNOWN;
+        };
+    }
+
+    private DnsResponse ofPods(String name, List<String> labels, RecordType type) {
+        if (labels.size() < 3) {
+            return labels.size() == 1 || network.hasNamespace(labels.get(1)) ? DnsResponse.EMPTY : DnsResponse.UNKNOWN;
+        }
+        Ip ip = labels.size() == 3 && network.hasNamespace(labels.get(1)) ? dashed(labels.get(2)) : null;
+        return ip == null ? DnsResponse.UNKNOWN : chosen(List.of(new DnsRecord.Address(name, ip.toString())), type);
+    }
+
+    private static @Nullable Ip dashed(String text) {
+        Ip four = Ip.strict(text.replace('-', '.'));
+        return four != null ? four : Ip.strict(text.replace('-', ':'));
+    }
+
+    private DnsResponse ofServices(String name, List<String> labels, RecordType type) {
+        if (labels.size() < 3) {
+            return labels.size() == 1 || network.hasNamespace(labels.get(1)) ? DnsResponse.EMPTY : DnsResponse.UNKNOWN;
+        }
+        Service service = network.service(new Key(labels.get(1), labels.get(2))).orElse(null);
+        if (service == null || labels.size() > 5) {
+            return DnsResponse.UNKNOWN;
+        }
+        boolean port = labels.size() == 5
+                && labels.get(3).startsWith("_")
+                && labels.get(4).startsWith("_");
+        if (labels.size() == 5 && !port) {
+            return DnsResponse.UNKNOWN;
+        }
+        if (Frontend.isAlias(service)) {
+            return labels.size() == 3 ? alias(name, service, type) : DnsResponse.UNKNOWN;
+        }
+        String host = labels.size() == 4 ? labels.get(3) : "";
+        PortName wanted =
+                port ? new PortName(labels.get(4).substring(1), labels.get(3).substring(1)) : new PortName("", "");
+        List<Place> places = Frontend.isHeadless(service) || !host.isEmpty()
+                ? endpoints(service, host, wanted)
+                : ports(service, wanted);
+        return places.isEmpty() ? DnsResponse.UNKNOWN : places(name, places, type);
+    }
+
+    private DnsResponse alias(String name, Service service, RecordType type) {
+        String target = service.getSpec().getExternalName()
+                + (service.getSpec().getExternalName().endsWith(".") ? "" : ".");
+        List<DnsRecord> records = new ArrayList<>(List.of(new DnsRecord.Alias(name, target)));
+        if (!type.wants(records.getFirst())) {
+            return DnsResponse.EMPTY;
+        }
+        boolean again = type != RecordType.CNAME && !target.equalsIgnoreCase(name) && isService(target);
+        if (again) {
+            records.addAll(answer(target, type).records());
+        }
+        return new DnsResponse(Outcome.KNOWN, records, List.of());
+    }
+
+    /** Returns whether the name is that of a Service other than an ExternalName, whose chains could loop. */
+    private boolean isService(String name) {
+        return owner(name)
+                .flatMap(network::service)
+                .filter(found -> !Frontend.isAlias(found))
+                .isPresent();
+    }
+
+    /** The port part of an SRV name. Empty parts match anything. */
+    private record PortName(String name, String protocol) {
+
+        boolean fits(@Nullable String otherName, @Nullable String otherProtocol) {
+            return (name.isEmpty() || name.equalsIgnoreCase(otherName))
+                    && (protocol.isEmpty()
+                            || protocol.equalsIgnoreCase(Objects.requireNonNullElse(otherProtocol, "TCP")));
+        }
+    }
+
+    /** An address and port, with their SRV target name. */
+    private record Place(String host, String address, int port) {}
+
+    private static List<Place> ports(Service service, PortName wanted) {
+        String host = fullName(Key.of(service));
+        List<Place> places = new ArrayList<>();
+        for (ServicePort port : service.getSpec().getPorts()) {
+            if (wanted.fits(port.getName(), port.getProtocol())) {
+                IpAddresses.ofCluster(service).forEach(ip -> places.add(new Place(host, ip, port.getPort())));
+            }
+        }
+        return places;
+    }
+
+    private List<Place> endpoints(Service service, String host, PortName wanted) {
+        List<Place> places = new ArrayList<>();
+        for (EndpointSlice slice : network.slicesOf(Key.of(service))) {
+            for (Endpoint endpoint : slice.getEndpoints()) {
+                if (isReady(endpoint)) {
+                    endpoint.getAddresses().stream()
+                            .filter(ip -> host.isEmpty() || host.equalsIgnoreCase(host(endpoint, ip)))
+                            .forEach(ip -> places.addAll(places(service, slice, endpoint, ip, wanted)));
+                }
+            }
+        }
+        return places;
+    }
+
+    private static List<Place> places(
+            Service service, EndpointSlice slice, Endpoint endpoint, String ip, PortName wanted) {
+        String host = host(endpoint, ip) + "." + fullName(Key.of(service));
+        if (slice.getPorts().isEmpty() && wanted.name().isEmpty()) {
+            return List.of(new Place(host, ip, 0));
+        }
+        return slice.getPorts().stream()
+                .filter(port -> wanted.fits(port.getName(), port.getProtocol()))
+                .map(EndpointPort::getPort)
+                .map(port -> new Place(host, ip, Objects.requireNonNullElse(port, 0)))
+                .toList();
+    }
+
+    private static boolean isReady(Endpoint endpoint) {
+        return endpoint.getConditions() == null
+                || !Boolean.FALSE.equals(endpoint.getConditions().getReady());
+    }
+
+    private static String host(Endpoint endpoint, String ip) {
+        String given = endpoint.getHostname();
+        return given != null && !given.isEmpty() ? given : ip.replace('.', '-').replace(':', '-');
+    }
+
+    private static DnsResponse places(String name, List<Place> places, RecordType type) {
+        if (type != RecordType.SRV) {
+            Set<String> ips = new LinkedHashSet<>();
+            places.forEach(place -> ips.add(place.address()));
+            return chosen(addresses(name, ips), type);
+        }
+        Set<DnsRecord> records = new LinkedHashSet<>();
+        Set<DnsRecord> hosts = new LinkedHashSet<>();
+        int weight = Math.max(1, 100 / places.size());
+        for (Place place : places) {
+            if (place.port() > 0) {
+                records.add(new DnsRecord.Location(name, weight, place.port(), place.host()));
+                hosts.add(new DnsRecord.Address(place.host(), place.address()));
+            }
+        }
+        return new DnsResponse(Outcome.KNOWN, List.copyOf(records), List.copyOf(hosts));
+    }
+
+    private DnsResponse pointers(String name, RecordType type) {
+        Ip ip = ReverseNames.read(name);
+        if (ip == null) {
+            return DnsResponse.ELSEWHERE;
+        }
+        String address = ip.toString();
+        List<DnsRecord> records = new ArrayList<>();
+        network.servicesAt(address).stream()
+                .filter(service -> IpAddresses.ofCluster(service).contains(address))
+                .forEach(service -> records.add(new DnsRecord.Pointer(name, fullName(Key.of(service)))));
+        if (records.isEmpty()) {
+            for (EndpointSlice slice : network.slicesWith(address)) {
+                Key service = NetworkState.serviceOf(slice).orElse(null);
+                if (service != null) {
+                    slice.getEndpoints().stream()
+                            .filter(each -> each.getAddresses().contains(address))
+                            .forEach(each -> records.add(
+                                    new DnsRecord.Pointer(name, host(each, address) + "." + fullName(service))));
+                }
+            }
+        }
+        return records.isEmpty()
+                ? DnsResponse.UNKNOWN
+                : chosen(records.stream().distinct().toList(), type);
+    }
+
+    private static List<DnsRecord> addresses(String name, Collection<String> ips) {
+        return ips.stream()
+                .map(ip -> (DnsRecord) new DnsRecord.Address(name, ip))
+                .toList();
+    }
+
+    private static DnsResponse chosen(List<DnsRecord> records, RecordType type) {
+        return new DnsResponse(
+                Outcome.KNOWN, records.stream().filter(type::wants).toList(), List.of());
+    }
+
+    /** Returns the Service's fully qualified name, such as {@code db.shop.svc.cluster.local.} */
+    public static String fullName(Key service) {
+        return service.name() + "." + service.namespace() + ".svc." + ROOT;
+    }
+
+    /** Returns the Service that a Service or endpoint name refers to, whether or not it exists. */
+    public static Optional<Key> owner(String name) {
+        String full = name.toLowerCase(Locale.ROOT) + (name.endsWith(".") ? "" : ".");
+        if (!full.endsWith(".svc." + ROOT)) {
+            return Optional.empty();
+        }
+        List<String> labels = Arrays.asList(full.substring(0, full.length() - ".svc.".length() - ROOT.length())
+                        .split("\\."))
+                .reversed();
+        return labels.size() < 2 ? Optional.empty() : Optional.of(new Key(labels.getFirst(), labels.get(1)));
+    }
+}

@@ -1,0 +1,25 @@
+package io.davit.network.dns;
+
+import java.util.List;
+
+/**
+ * A response of the cluster DNS.
+ *
+ * @param additional the records of the additional section
+ */
+public record DnsResponse(Outcome outcome, List<DnsRecord> records, List<DnsRecord> additional) {
+
+    /** Whether the name exists. */
+    public enum Outcome {
+        /** The name exists, but may have no records of the requested type. */
+        KNOWN,
+        /** The name does not exist: NXDOMAIN. */
+        UNKNOWN,
+        /** The name is outside the cluster domain. */
+        ELSEWHERE
+    }
+
+    static final DnsResponse UNKNOWN = new DnsResponse(Outcome.UNKNOWN, List.of(), List.of());
+    static final DnsResponse ELSEWHERE = new DnsResponse(Outcome.ELSEWHERE, List.of(), List.of());
+    static final DnsResponse EMPTY = new DnsResponse(Outcome.KNOWN, List.of(), List.of());
+}

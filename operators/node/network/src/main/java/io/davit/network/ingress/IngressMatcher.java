@@ -1,0 +1,151 @@
+package io.davit.network.ingress;
+
+import static java.util.stream.Collectors.joining;
+
+import io.davit.network.state.NetworkState;
+import io.davit.operator.runtime.watch.Key;
+import io.fabric8.kubernetes.api.model.networking.v1.HTTPIngressPath;
+import io.fabric8.kubernetes.api.model.networking.v1.Ingress;
+import io.fabric8.kubernetes.api.model.networking.v1.IngressBackend;
+import io.fabric8.kubernetes.api.model.networking.v1.IngressRule;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Matches requests against a cluster's Ingresses. The most specific host wins, then an exact path, then the longest
+ * path.
+ *
+ * @see <a href="https://kubernetes.io/docs/concepts/services-networking/ingress/">Ingress</a>
+ */
+public final class IngressMatcher {
+
+    private static final String CLASS = "kubernetes.io/ingress.class";
+
+    private final NetworkState network;
+    private final Set<String> classes;
+
+    public IngressMatcher(NetworkState network) {
+        this.network = network;
+        this.classes = network.ingressClasses().stream()
+                .map(each -> each.getMetadata().getName())
+                .collect(Collectors.toSet());
+    }
+
+    /** A host and path, with the Ingress that defines them. */
+    private record Place(Ingress ingress, String host, PathRule path, IngressBackend backend) {
+
+        String title() {
+            return "rule " + (host.isEmpty() ? "*" : host) + path.path() + " (" + path.type() + ")";
+        }
+    }
+
+    public IngressRoute route(Request request) {
+        List<Ingress> served = served();
+        List<Place> places = places(served);
+        for (String host : hosts(request.host())) {
+            List<Place> ofHost =
+                    places.stream().filter(each -> each.host().equals(host)).toList();
+            boolean patterns = ofHost.stream().anyMatch(each -> PathRewrite.usesPatterns(each.ingress()));
+            Optional<Place> found = ofHost.stream()
+                    .filter(each -> each.path().matches(request.path(), patterns))
+                    .min(Comparator.comparing(Place::path, PathRule.order(patterns)));
+            if (found.isPresent()) {
+                Place place = found.get();
+                return to(
+                        place.ingress(),
+                        place.title(),
+                        place.backend(),
+                        PathRewrite.apply(place.ingress(), place.path(), request.path()));
+            }
+            if (!ofHost.isEmpty()) {
+                // A rule owns its host, even for paths that it does not list.
+                break;
+            }
+        }
+        return served.stream()
+                .filter(each -> each.getSpec().getDefaultBackend() != null)
+                .findFirst()
+                .map(each -> to(each, "its default backend", each.getSpec().getDefaultBackend(), request.path()))
+                .orElseGet(() -> new IngressRoute.NoMatch(nothing(request, places)));
+    }
+
+    private static IngressRoute to(Ingress ingress, String rule, IngressBackend backend, String path) {
+        return backend.getService() != null
+                ? new IngressRoute.ToService(Key.of(ingress), rule, backend.getService(), path)
+                : new IngressRoute.ToResource(
+                        Key.of(ingress),
+                        rule,
+                        backend.getResource() == null
+                                ? "nothing"
+                                : backend.getResource().getKind() + " "
+                                        + backend.getResource().getName());
+    }
+
+    /** Returns the rule hosts that match a host, most specific first. */
+    private static List<String> hosts(String host) {
+        int dot = host.indexOf('.');
+        return dot < 0 ? List.of(host, "") : List.of(host, "*" + host.substring(dot), "");
+    }
+
+    private static List<Place> places(List<Ingress> served) {
+        List<Place> places = new ArrayList<>();
+        for (Ingress ingress : served) {
+            for (IngressRule rule : ingress.getSpec().getRules()) {
+                if (rule.getHttp() != null) {
+                    String host = Objects.requireNonNullElse(rule.getHost(), "");
+                    for (HTTPIngressPath path : rule.getHttp().getPaths()) {
+                        places.add(new Place(ingress, host, PathRule.of(path), path.getBackend()));
+                    }
+                }
+            }
+        }
+        return places;
+    }
+
+    /** Returns the Ingresses with an existing class or none, oldest first, because the oldest wins a conflict. */
+    private List<Ingress> served() {
+        return network.ingresses().stream()
+                .filter(this::serves)
+                .sorted(Comparator.comparing(
+                        each -> Objects.toString(each.getMetadata().getCreationTimestamp(), "")))
+                .toList();
+    }
+
+    /** Returns whether the Ingress's class exists or is unset. */
+    public boolean serves(Ingress ingress) {
+        String name = classOf(ingress);
+        return name == null || classes.contains(name);
+    }
+
+    /** Returns the Ingress's class, or null if it has none. */
+    public static @Nullable String classOf(Ingress ingress) {
+        String name = ingress.getSpec().getIngressClassName();
+        return name != null || ingress.getMetadata().getAnnotations() == null
+                ? name
+                : ingress.getMetadata().getAnnotations().get(CLASS);
+    }
+
+    private String nothing(Request request, List<Place> places) {
+        String unserved = network.ingresses().stream()
+                .filter(each -> !serves(each))
+                .filter(each -> each.getSpec().getRules().stream()
+                        .anyMatch(
+                                rule -> hosts(request.host()).contains(Objects.requireNonNullElse(rule.getHost(), ""))))
+                .map(each -> "Ingress %s specifies the class %s, which does not exist"
+                        .formatted(Key.of(each), classOf(each)))
+                .collect(joining(", "));
+        if (!unserved.isEmpty()) {
+            return unserved;
+        }
+        List<String> hosts = hosts(request.host());
+        return places.stream().anyMatch(each -> hosts.contains(each.host()))
+                ? "no Ingress has a path for %s on %s".formatted(request.path(), request.host())
+                : "no Ingress has a rule for the host " + request.host();
+    }
+}

@@ -1,0 +1,44 @@
+package io.davit.network.ingress;
+
+import io.davit.operator.runtime.watch.Key;
+import io.fabric8.kubernetes.api.model.networking.v1.IngressServiceBackend;
+
+/** The result of routing a request. */
+public sealed interface IngressRoute {
+
+    /**
+     * A Service backend.
+     *
+     * @param rule the matching rule, such as {@code shop.example/cart (Prefix)}
+     * @param path the path that the Service receives
+     */
+    record ToService(Key ingress, String rule, IngressServiceBackend backend, String path) implements IngressRoute {
+
+        public Key service() {
+            return new Key(ingress.namespace(), backend.getName());
+        }
+
+        @Override
+        public String toString() {
+            return "Ingress %s, %s, sends it to Service %s".formatted(ingress, rule, service());
+        }
+    }
+
+    /** A resource backend, which only the Ingress controller can interpret. */
+    record ToResource(Key ingress, String rule, String resource) implements IngressRoute {
+
+        @Override
+        public String toString() {
+            return "Ingress %s, %s, sends it to %s".formatted(ingress, rule, resource);
+        }
+    }
+
+    /** No backend: the controller responds itself, usually with 404. */
+    record NoMatch(String because) implements IngressRoute {
+
+        @Override
+        public String toString() {
+            return because;
+        }
+    }
+}

@@ -1,0 +1,60 @@
+package io.davit.network.ingress;
+
+import com.google.re2j.Matcher;
+import com.google.re2j.Pattern;
+import io.fabric8.kubernetes.api.model.networking.v1.Ingress;
+import java.util.Map;
+import java.util.Objects;
+
+/**
+ * Implements ingress-nginx's path rewriting. An annotation on one Ingress turns all paths of its hosts into regular
+ * expressions.
+ *
+ * @see <a href="https://kubernetes.github.io/ingress-nginx/examples/rewrite/">Rewrite</a>
+ */
+final class PathRewrite {
+
+    private static final String TARGET = "nginx.ingress.kubernetes.io/rewrite-target";
+    private static final String PATTERNS = "nginx.ingress.kubernetes.io/use-regex";
+
+    private PathRewrite() {}
+
+    private static String annotation(Ingress ingress, String name) {
+        return Objects.requireNonNullElse(ingress.getMetadata().getAnnotations(), Map.<String, String>of())
+                .getOrDefault(name, "");
+    }
+
+    static boolean usesPatterns(Ingress ingress) {
+        return annotation(ingress, PATTERNS).equals("true")
+                || !annotation(ingress, TARGET).isEmpty();
+    }
+
+    /**
+     * Replaces the entire path with the rewrite target, in which {@code $1} and so on refer to the rule's capture
+     * groups.
+     */
+    static String apply(Ingress ingress, PathRule rule, String path) {
+        String target = annotation(ingress, TARGET);
+        Pattern pattern = target.isEmpty() ? null : rule.pattern();
+        if (pattern == null) {
+            return path;
+        }
+        Matcher matcher = pattern.matcher(path);
+        if (!matcher.lookingAt()) {
+            return path;
+        }
+        StringBuilder rewritten = new StringBuilder();
+        for (int i = 0; i < target.length(); i++) {
+            char next = i + 1 < target.length() ? target.charAt(i + 1) : ' ';
+            if (target.charAt(i) == '$' && next >= '1' && next <= '9') {
+                int group = next - '0';
+                rewritten.append(
+                        group <= matcher.groupCount() ? Objects.requireNonNullElse(matcher.group(group), "") : "");
+                i++;
+            } else {
+                rewritten.append(target.charAt(i));
+            }
+        }
+        return rewritten.toString();
+    }
+}

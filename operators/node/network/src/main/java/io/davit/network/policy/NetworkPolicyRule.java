@@ -1,0 +1,82 @@
+package io.davit.network.policy;
+
+import io.davit.model.name.Cidr;
+import io.davit.model.name.Ip;
+import io.davit.network.state.NetworkState;
+import io.davit.operator.runtime.match.Selectors;
+import io.fabric8.kubernetes.api.model.networking.v1.IPBlock;
+import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicyPeer;
+import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicyPort;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** A NetworkPolicy rule, which allows any of its peers on any of its ports. An empty list matches everything. */
+record NetworkPolicyRule(List<NetworkPolicyPeer> peers, List<NetworkPolicyPort> ports) {
+
+    /**
+     * @param namespace the policy's namespace
+     */
+    boolean allows(Peer peer, DestinationPort port, String namespace, NetworkState network) {
+        return allows(peer, namespace, network)
+                && (isEmpty(ports) || ports.stream().anyMatch(each -> matches(each, port)));
+    }
+
+    /** Returns whether the rule matches the peer, regardless of port. */
+    boolean allows(Peer peer, String namespace, NetworkState network) {
+        return isEmpty(peers) || peers.stream().anyMatch(each -> matches(each, peer, namespace, network));
+    }
+
+    private static boolean isEmpty(@Nullable List<?> list) {
+        return list == null || list.isEmpty();
+    }
+
+    private static boolean matches(NetworkPolicyPeer wanted, Peer peer, String namespace, NetworkState network) {
+        if (wanted.getIpBlock() != null) {
+            return contains(wanted.getIpBlock(), peer);
+        }
+        if (!(peer instanceof Peer.OfPod(var pod))) {
+            return false;
+        }
+        String theirs = pod.getMetadata().getNamespace();
+        boolean place = wanted.getNamespaceSelector() == null
+                ? theirs.equals(namespace)
+                : Selectors.match(wanted.getNamespaceSelector(), network.labelsOfNamespace(theirs));
+        return place
+                && (wanted.getPodSelector() == null
+                        || Selectors.match(
+                                wanted.getPodSelector(), pod.getMetadata().getLabels()));
+    }
+
+    private static boolean contains(IPBlock block, Peer peer) {
+        Cidr range = Cidr.lenient(block.getCidr());
+        if (range == null) {
+            return false;
+        }
+        if (peer instanceof Peer.Outside(var address) && address == null) {
+            return range.length() == 0;
+        }
+        return peer.addresses().stream()
+                .map(Ip::lenient)
+                .anyMatch(ip -> ip != null
+                        && range.contains(ip)
+                        && block.getExcept().stream()
+                                .map(Cidr::lenient)
+                                .noneMatch(each -> each != null && each.contains(ip)));
+    }
+
+    private static boolean matches(NetworkPolicyPort wanted, DestinationPort port) {
+        if (!Objects.requireNonNullElse(wanted.getProtocol(), "TCP").equals(port.protocol())) {
+            return false;
+        }
+        if (wanted.getPort() == null) {
+            return true;
+        }
+        Integer first = wanted.getPort().getIntVal();
+        if (first == null) {
+            return port.names().contains(wanted.getPort().getStrVal());
+        }
+        int last = wanted.getEndPort() == null ? first : wanted.getEndPort();
+        return first <= port.number() && port.number() <= last;
+    }
+}

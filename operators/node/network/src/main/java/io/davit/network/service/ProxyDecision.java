@@ -1,0 +1,123 @@
+package io.davit.network.service;
+
+import io.davit.model.name.Cidr;
+import io.davit.model.name.Ip;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** What kube-proxy does with a connection to a Service port, and why. */
+public sealed interface ProxyDecision {
+
+    String because();
+
+    /**
+     * The connection is forwarded to one of these endpoints.
+     *
+     * @param masked whether it is masqueraded (SNAT), so that the endpoint sees the node's address
+     */
+    record Sent(List<ServiceEndpoint> to, boolean masked, String because) implements ProxyDecision {}
+
+    /** The connection is rejected immediately. */
+    record Rejected(String because) implements ProxyDecision {}
+
+    /** The connection is dropped, and the client times out. */
+    record Dropped(String because) implements ProxyDecision {}
+
+    /** The types of Service addresses. */
+    enum EntryPoint {
+        CLUSTER_IP("ClusterIP"),
+        EXTERNAL_IP("external IP"),
+        LOAD_BALANCER("load balancer"),
+        NODE_PORT("NodePort");
+
+        private final String title;
+
+        EntryPoint(String title) {
+            this.title = title;
+        }
+
+        @Override
+        public String toString() {
+            return title;
+        }
+    }
+
+    /** The location of a client relative to the cluster. */
+    enum Origin {
+        POD,
+        NODE,
+        OUTSIDE
+    }
+
+    /**
+     * Decides what happens to a connection.
+     *
+     * @param all the port's endpoints
+     * @param at the first node that the connection reaches
+     * @param client null for an unspecified client
+     */
+    static ProxyDecision of(
+            Frontend frontend,
+            EntryPoint entryPoint,
+            Origin origin,
+            @Nullable Ip client,
+            List<ServiceEndpoint> all,
+            Viewpoint at) {
+        UsableEndpoints usable = UsableEndpoints.of(all, at);
+        if (entryPoint == EntryPoint.LOAD_BALANCER && origin != Origin.NODE && !isServed(frontend, client)) {
+            return new Dropped("loadBalancerSourceRanges: only " + String.join(", ", frontend.sourceRanges())
+                    + " may use the load balancer's address");
+        }
+        if (!usable.any()) {
+            return new Rejected(frontend.name() + " has no endpoints");
+        }
+        if (entryPoint == EntryPoint.CLUSTER_IP) {
+            return frontend.staysOnNodeInside()
+                    ? local(usable, "internalTrafficPolicy: Local", at)
+                    : new Sent(usable.cluster(), false, near(usable));
+        }
+        if (!frontend.staysOnNodeFromOutside()) {
+            return new Sent(usable.cluster(), true, near(usable));
+        }
+        if (origin != Origin.OUTSIDE) {
+            return new Sent(
+                    usable.cluster(),
+                    origin == Origin.NODE,
+                    "externalTrafficPolicy: Local applies only to external clients");
+        }
+        return entryPoint == EntryPoint.LOAD_BALANCER
+                ? new Sent(
+                        readyNodes(all),
+                        false,
+                        "externalTrafficPolicy: Local: the load balancer uses only nodes that have an endpoint")
+                : local(usable, "externalTrafficPolicy: Local", at);
+    }
+
+    private static boolean isServed(Frontend frontend, @Nullable Ip client) {
+        List<String> ranges = frontend.sourceRanges();
+        return ranges.isEmpty()
+                || ranges.stream()
+                        .map(Cidr::lenient)
+                        .anyMatch(range ->
+                                range != null && (client == null ? range.length() == 0 : range.contains(client)));
+    }
+
+    private static ProxyDecision local(UsableEndpoints usable, String policy, Viewpoint at) {
+        String node = at.node().isEmpty() ? "that node" : at.node();
+        return usable.local().isEmpty()
+                ? new Dropped(policy + ": there is no endpoint on " + node)
+                : new Sent(usable.local(), false, policy + ": only endpoints on " + node);
+    }
+
+    private static List<ServiceEndpoint> readyNodes(List<ServiceEndpoint> all) {
+        return all.stream()
+                .map(ServiceEndpoint::node)
+                .distinct()
+                .flatMap(node -> UsableEndpoints.of(all, new Viewpoint(node, "")).local().stream())
+                .toList();
+    }
+
+    private static String near(UsableEndpoints usable) {
+        return usable.near().isEmpty() ? "" : "topology hints: only endpoints for " + usable.near();
+    }
+}

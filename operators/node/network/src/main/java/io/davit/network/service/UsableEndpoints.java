@@ -1,0 +1,60 @@
+package io.davit.network.service;
+
+import java.util.List;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Predicate;
+
+/**
+ * The endpoints to which a node routes connections.
+ *
+ * @param cluster the endpoints for the Cluster traffic policy
+ * @param local the endpoints for the Local traffic policy
+ * @param any whether any node has an endpoint
+ * @param near the node or zone to which topology hints restrict the endpoints; empty if hints do not apply
+ * @see <a href="https://kubernetes.io/docs/reference/networking/virtual-ips/">Virtual IPs and service proxies</a>
+ */
+public record UsableEndpoints(List<ServiceEndpoint> cluster, List<ServiceEndpoint> local, boolean any, String near) {
+
+    static UsableEndpoints of(List<ServiceEndpoint> all, Viewpoint from) {
+        List<ServiceEndpoint> ready =
+                all.stream().filter(ServiceEndpoint::ready).toList();
+        Predicate<ServiceEndpoint> here =
+                each -> !from.node().isEmpty() && each.node().equals(from.node());
+        List<ServiceEndpoint> cluster = readyOrEnding(all, any -> true);
+        String near = "";
+        if (hinted(ready, ServiceEndpoint::forNodes, from.node())) {
+            near = "the node " + from.node();
+            cluster = ready.stream()
+                    .filter(each -> each.forNodes().contains(from.node()))
+                    .toList();
+        } else if (hinted(ready, ServiceEndpoint::forZones, from.zone())) {
+            near = "the zone " + from.zone();
+            cluster = ready.stream()
+                    .filter(each -> each.forZones().contains(from.zone()))
+                    .toList();
+        }
+        return new UsableEndpoints(
+                cluster,
+                readyOrEnding(all, here),
+                !readyOrEnding(all, any -> true).isEmpty(),
+                near);
+    }
+
+    /** Returns the ready endpoints or, if there are none, those that are terminating but still serving. */
+    private static List<ServiceEndpoint> readyOrEnding(List<ServiceEndpoint> all, Predicate<ServiceEndpoint> where) {
+        List<ServiceEndpoint> ready =
+                all.stream().filter(where).filter(ServiceEndpoint::ready).toList();
+        return ready.isEmpty()
+                ? all.stream().filter(where).filter(ServiceEndpoint::ending).toList()
+                : ready;
+    }
+
+    /** Returns whether hints apply: every endpoint must have one, and at least one must match this location. */
+    private static boolean hinted(
+            List<ServiceEndpoint> ready, Function<ServiceEndpoint, Set<String>> hints, String here) {
+        return !here.isEmpty()
+                && ready.stream().noneMatch(each -> hints.apply(each).isEmpty())
+                && ready.stream().anyMatch(each -> hints.apply(each).contains(here));
+    }
+}

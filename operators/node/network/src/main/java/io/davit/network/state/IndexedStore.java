@@ -1,0 +1,75 @@
+package io.davit.network.state;
+
+import io.davit.operator.runtime.informer.InformerCache;
+import io.davit.operator.runtime.watch.Key;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Stores objects of one kind by key, with a secondary index. The cost of an update is proportional to the object's
+ * index terms.
+ */
+final class IndexedStore<T extends HasMetadata> {
+
+    private final Class<T> kind;
+    private final Function<T, Set<String>> terms;
+    private final Map<Key, T> byKey = new ConcurrentHashMap<>();
+    private final Map<String, Map<Key, T>> byTerm = new ConcurrentHashMap<>();
+
+    /**
+     * @param terms returns an object's index terms
+     */
+    IndexedStore(Class<T> kind, Function<T, Set<String>> terms) {
+        this.kind = kind;
+        this.terms = terms;
+    }
+
+    synchronized void put(HasMetadata object) {
+        T present = kind.cast(object);
+        Key key = Key.of(object);
+        forget(byKey.put(key, present), key);
+        terms.apply(present)
+                .forEach(term -> byTerm.computeIfAbsent(term, any -> new ConcurrentHashMap<>())
+                        .put(key, present));
+    }
+
+    synchronized void remove(Key key) {
+        forget(byKey.remove(key), key);
+    }
+
+    private void forget(@Nullable T object, Key key) {
+        if (object == null) {
+            return;
+        }
+        for (String term : terms.apply(object)) {
+            byTerm.computeIfPresent(term, (any, found) -> {
+                found.remove(key);
+                return found.isEmpty() ? null : found;
+            });
+        }
+    }
+
+    Optional<T> get(Key key) {
+        return Optional.ofNullable(byKey.get(key));
+    }
+
+    /** Returns the objects with an index term, sorted by namespace and name. */
+    List<T> find(String term) {
+        return sorted(byTerm.getOrDefault(term, Map.of()).values());
+    }
+
+    List<T> all() {
+        return sorted(byKey.values());
+    }
+
+    private static <T extends HasMetadata> List<T> sorted(Collection<T> objects) {
+        return objects.stream().sorted(InformerCache.BY_NAME).toList();
+    }
+}

@@ -1,0 +1,135 @@
+package io.davit.network.state;
+
+import io.davit.model.name.Ip;
+import io.fabric8.kubernetes.api.model.LoadBalancerIngress;
+import io.fabric8.kubernetes.api.model.Node;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.PodIP;
+import io.fabric8.kubernetes.api.model.Service;
+import io.fabric8.kubernetes.api.model.ServicePort;
+import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSlice;
+import java.util.Collection;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Extracts the IP addresses of objects, in canonical form. */
+public final class IpAddresses {
+
+    private static final Set<String> OF_NODES = Set.of("InternalIP", "ExternalIP");
+
+    private IpAddresses() {}
+
+    /** Returns the distinct valid addresses, in canonical form. */
+    private static Set<String> canonical(Stream<@Nullable String> texts) {
+        Set<String> addresses = new LinkedHashSet<>();
+        texts.forEach(text -> {
+            Ip ip = text == null ? null : Ip.lenient(text);
+            if (ip != null) {
+                addresses.add(ip.toString());
+            }
+        });
+        return addresses;
+    }
+
+    public static Set<String> of(Node node) {
+        return node.getStatus() == null
+                ? Set.of()
+                : canonical(node.getStatus().getAddresses().stream()
+                        .filter(each -> OF_NODES.contains(each.getType()))
+                        .map(each -> each.getAddress()));
+    }
+
+    /** Returns the pod's IPs, including its node's for a {@code hostNetwork} pod. */
+    public static Set<String> of(Pod pod) {
+        return pod.getStatus() == null
+                ? Set.of()
+                : canonical(Stream.concat(
+                        Stream.of(pod.getStatus().getPodIP()),
+                        pod.getStatus().getPodIPs().stream().map(PodIP::getIp)));
+    }
+
+    public static boolean sharesNodesNetwork(Pod pod) {
+        return Boolean.TRUE.equals(pod.getSpec().getHostNetwork());
+    }
+
+    /** Returns whether the pod has succeeded or failed, so that its IP may have been reassigned. */
+    public static boolean hasEnded(Pod pod) {
+        return pod.getStatus() != null
+                && ("Succeeded".equals(pod.getStatus().getPhase())
+                        || "Failed".equals(pod.getStatus().getPhase()));
+    }
+
+    /** Returns the cluster IPs; none for a headless Service. */
+    public static Set<String> ofCluster(Service service) {
+        List<String> all = service.getSpec().getClusterIPs();
+        return canonical(
+                all == null || all.isEmpty() ? Stream.of(service.getSpec().getClusterIP()) : all.stream());
+    }
+
+    public static Set<String> external(Service service) {
+        List<String> all = service.getSpec().getExternalIPs();
+        return all == null ? Set.of() : canonical(all.stream());
+    }
+
+    /** Returns the Service's load balancer IPs. */
+    public static Set<String> ofBalancer(Service service) {
+        return canonical(balancer(service).map(LoadBalancerIngress::getIp));
+    }
+
+    /** Returns the load balancer IPs that nodes route directly, bypassing the load balancer. */
+    public static Set<String> ofBalancerOnNodes(Service service) {
+        return canonical(balancer(service)
+                .filter(each -> !"Proxy".equals(each.getIpMode()))
+                .map(LoadBalancerIngress::getIp));
+    }
+
+    private static Stream<LoadBalancerIngress> balancer(Service service) {
+        return service.getStatus() == null || service.getStatus().getLoadBalancer() == null
+                ? Stream.empty()
+                : service.getStatus().getLoadBalancer().getIngress().stream();
+    }
+
+    static String nodePort(int port) {
+        return "port " + port;
+    }
+
+    static String named(String service) {
+        return "name " + service;
+    }
+
+    static String onNetworkOf(String node) {
+        return "node " + node;
+    }
+
+    static Set<String> withNodePorts(Service service) {
+        Set<String> terms = new LinkedHashSet<>(ofCluster(service));
+        terms.addAll(external(service));
+        terms.addAll(ofBalancer(service));
+        terms.add(named(service.getMetadata().getName()));
+        service.getSpec().getPorts().stream()
+                .map(ServicePort::getNodePort)
+                .filter(port -> port != null && port > 0)
+                .forEach(port -> terms.add(nodePort(port)));
+        return terms;
+    }
+
+    static Set<String> withNamespace(Pod pod) {
+        Set<String> terms = new LinkedHashSet<>();
+        if (!hasEnded(pod)) {
+            terms.addAll(
+                    sharesNodesNetwork(pod) ? Set.of(onNetworkOf(pod.getSpec().getNodeName())) : of(pod));
+        }
+        terms.add(pod.getMetadata().getNamespace());
+        return terms;
+    }
+
+    static Set<String> withService(EndpointSlice slice) {
+        Set<String> terms = canonical(
+                slice.getEndpoints().stream().map(each -> each.getAddresses()).flatMap(Collection::stream));
+        NetworkState.serviceOf(slice).ifPresent(service -> terms.add(service.toString()));
+        return terms;
+    }
+}

@@ -1,0 +1,71 @@
+package io.davit.network.state;
+
+import io.davit.operator.runtime.controller.Cluster;
+import io.davit.operator.runtime.informer.InformerCache;
+import io.davit.operator.runtime.informer.ObjectChange;
+import io.davit.operator.runtime.watch.Key;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Keeps a {@link NetworkState} in sync with a running cluster. Indexing starts with the first call to {@link #state}.
+ */
+public final class NetworkInformers {
+
+    private final NetworkState state;
+    private final List<Followed<?>> kinds = new ArrayList<>();
+    private boolean used;
+
+    private NetworkInformers(NetworkState state) {
+        this.state = state;
+    }
+
+    private record Followed<T extends HasMetadata>(Class<T> kind, InformerCache<T> objects) {}
+
+    /** Watches all kinds that affect connectivity. Must be called during controller startup. */
+    public static NetworkInformers of(Cluster cluster) {
+        return of(cluster, NetworkState.KINDS, new NetworkState());
+    }
+
+    /**
+     * Watches only the given kinds.
+     *
+     * @param state the store for the objects
+     */
+    public static NetworkInformers of(Cluster cluster, List<Class<? extends HasMetadata>> kinds, NetworkState state) {
+        NetworkInformers network = new NetworkInformers(state);
+        kinds.forEach(kind -> network.follow(cluster, kind));
+        return network;
+    }
+
+    private <T extends HasMetadata> void follow(Cluster cluster, Class<T> kind) {
+        InformerCache<T> objects = cluster.watch(kind, any -> null);
+        kinds.add(new Followed<>(kind, objects));
+        objects.onChange(change -> apply(kind, change));
+    }
+
+    private synchronized <T extends HasMetadata> void apply(Class<T> kind, ObjectChange<T> change) {
+        if (used) {
+            if (change.after() == null) {
+                state.remove(kind, Key.of(change.object()));
+            } else {
+                state.put(change.after());
+            }
+        }
+    }
+
+    /** Returns the state, which is kept up to date from now on. */
+    public synchronized NetworkState state() {
+        if (!used) {
+            used = true;
+            kinds.forEach(each -> each.objects().all().forEach(state::put));
+        }
+        return state;
+    }
+
+    /** Returns whether the caches have synced. */
+    public boolean isComplete() {
+        return kinds.stream().allMatch(each -> each.objects().isHealthy());
+    }
+}

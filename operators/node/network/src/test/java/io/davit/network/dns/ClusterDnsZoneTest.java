@@ -1,0 +1,145 @@
+package io.davit.network.dns;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.davit.network.NetworkFixture;
+import io.davit.network.dns.DnsResponse.Outcome;
+import io.fabric8.kubernetes.api.model.PodBuilder;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class ClusterDnsZoneTest {
+
+    private static final String SHOP = "shop.svc.cluster.local.";
+
+    private final ClusterDnsZone names =
+            new ClusterDnsZone(new NetworkFixture().lines("""
+                    namespace shop
+                    namespace kube-system
+                    pod shop/web-0 app=web 10.1.0.1 node1 http:8080
+                    pod shop/web-1 app=web 10.1.0.2 node1 http:8080
+                    service kube-system/kube-dns a=b 10.0.0.10 dns:53/UDP>53
+                    service shop/web app=web 10.0.1.1 http:80/TCP>http admin:81/TCP>8080
+                    service shop/empty app=none None http:80/TCP>http
+                    """).yaml("""
+                    {apiVersion: v1, kind: Service, metadata: {namespace: shop, name: peers},
+                     spec: {clusterIP: None, selector: {app: web}, ports: [{name: http, port: 80, targetPort: http}]}}
+                    ---
+                    {apiVersion: v1, kind: Service, metadata: {namespace: shop, name: mail}, spec: {type: ExternalName, externalName: mail.example.com}}
+                    ---
+                    {apiVersion: v1, kind: Service, metadata: {namespace: shop, name: alias}, spec: {type: ExternalName, externalName: web.shop.svc.cluster.local}}
+                    ---
+                    {apiVersion: v1, kind: Service, metadata: {namespace: shop, name: both},
+                     spec: {clusterIP: 10.0.1.2, clusterIPs: [10.0.1.2, "fd00::2"], selector: {app: none}, ports: [{port: 80}]}}
+                    """).network());
+
+    @ParameterizedTest
+    @CsvSource({
+        "web, A, 10.0.1.1",
+        "WEB, A, 10.0.1.1",
+        "peers, A, 10.1.0.1 10.1.0.2",
+        "10-1-0-2.peers, A, 10.1.0.2",
+        "both, A, 10.0.1.2",
+        "both, AAAA, fd00::2",
+        "_http._tcp.web, A, 10.0.1.1"
+    })
+    void servicesHaveAddresses(String name, RecordType type, String addresses) {
+        assertThat(names.answer(name + "." + SHOP, type).records())
+                .extracting(each -> ((DnsRecord.Address) each).address())
+                .containsExactlyInAnyOrder(addresses.split(" "));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "nothing.shop.svc.cluster.local, UNKNOWN",
+        "empty.shop.svc.cluster.local, UNKNOWN",
+        "web.nowhere.svc.cluster.local, UNKNOWN",
+        "_https._tcp.web.shop.svc.cluster.local, UNKNOWN",
+        "a.b.c.web.shop.svc.cluster.local, UNKNOWN",
+        "shop.svc.cluster.local, KNOWN",
+        "svc.cluster.local, KNOWN",
+        "mail.shop.svc.cluster.local, KNOWN",
+        "1-2-3-4.nowhere.pod.cluster.local, UNKNOWN",
+        "web.pod.cluster.local, UNKNOWN",
+        "example.com, ELSEWHERE",
+        "notcluster.local, ELSEWHERE"
+    })
+    void knowsWhatExists(String name, Outcome outcome) {
+        assertThat(names.answer(name, RecordType.A).outcome()).isEqualTo(outcome);
+    }
+
+    @Test
+    void portsHaveNames() {
+        DnsResponse answer = names.answer("_http._tcp.web." + SHOP, RecordType.SRV);
+        assertThat(answer.records())
+                .containsExactly(new DnsRecord.Location("_http._tcp.web." + SHOP, 100, 80, "web." + SHOP));
+        assertThat(answer.additional()).containsExactly(new DnsRecord.Address("web." + SHOP, "10.0.1.1"));
+
+        assertThat(names.answer("_http._tcp.peers." + SHOP, RecordType.SRV).records())
+                .containsExactlyInAnyOrder(
+                        new DnsRecord.Location("_http._tcp.peers." + SHOP, 50, 8080, "10-1-0-1.peers." + SHOP),
+                        new DnsRecord.Location("_http._tcp.peers." + SHOP, 50, 8080, "10-1-0-2.peers." + SHOP));
+    }
+
+    @Test
+    void aliasesAreFollowedWithinTheCluster() {
+        assertThat(names.answer("mail." + SHOP, RecordType.A).records())
+                .containsExactly(new DnsRecord.Alias("mail." + SHOP, "mail.example.com."));
+        assertThat(names.answer("alias." + SHOP, RecordType.A).records())
+                .containsExactly(
+                        new DnsRecord.Alias("alias." + SHOP, "web." + SHOP),
+                        new DnsRecord.Address("web." + SHOP, "10.0.1.1"));
+    }
+
+    @Test
+    void addressesHaveNames() {
+        assertThat(names.answer("1.1.0.10.in-addr.arpa.", RecordType.PTR).records())
+                .containsExactly(new DnsRecord.Pointer("1.1.0.10.in-addr.arpa.", "web." + SHOP));
+        assertThat(names.answer("2.0.1.10.in-addr.arpa.", RecordType.PTR).records())
+                .contains(new DnsRecord.Pointer("2.0.1.10.in-addr.arpa.", "10-1-0-2.peers." + SHOP));
+        String six = "2." + "0.".repeat(27) + "0.0.d.f.ip6.arpa.";
+        assertThat(names.answer(six, RecordType.PTR).records())
+                .containsExactly(new DnsRecord.Pointer(six, "both." + SHOP));
+        assertThat(names.answer("9.9.9.9.in-addr.arpa.", RecordType.PTR).outcome())
+                .isEqualTo(Outcome.UNKNOWN);
+    }
+
+    @Test
+    void podsAndTheZoneHaveNames() {
+        assertThat(names.answer("10-9-8-7.shop.pod.cluster.local.", RecordType.A)
+                        .records())
+                .containsExactly(new DnsRecord.Address("10-9-8-7.shop.pod.cluster.local.", "10.9.8.7"));
+        assertThat(names.answer("dns-version.cluster.local.", RecordType.TXT).records())
+                .containsExactly(new DnsRecord.Text("dns-version.cluster.local.", "1.1.0"));
+        assertThat(names.answer("cluster.local.", RecordType.NS).records())
+                .containsExactly(new DnsRecord.Server("cluster.local.", "ns.dns.cluster.local."));
+        assertThat(names.answer("ns.dns.cluster.local.", RecordType.A).records())
+                .containsExactly(new DnsRecord.Address("ns.dns.cluster.local.", "10.0.0.10"));
+    }
+
+    @Test
+    void podsTrySearchDomainsFirstForShortNames() {
+        PodBuilder pod = new PodBuilder()
+                .withNewMetadata()
+                .withNamespace("shop")
+                .endMetadata()
+                .withNewSpec()
+                .endSpec();
+
+        assertThat(PodResolver.of(pod.build()).candidates("web"))
+                .containsExactly("web.shop.svc.cluster.local.", "web.svc.cluster.local.", "web.cluster.local.", "web.");
+        assertThat(PodResolver.of(pod.build()).candidates("a.b.c.d.e.f")).startsWith("a.b.c.d.e.f.");
+        assertThat(PodResolver.of(pod.build()).candidates("web.")).containsExactly("web.");
+        assertThat(PodResolver.of(pod.editSpec()
+                                .withNewDnsConfig()
+                                .withSearches("example.com")
+                                .addNewOption("ndots", "1")
+                                .endDnsConfig()
+                                .endSpec()
+                                .build())
+                        .candidates("db.pay"))
+                .startsWith("db.pay.")
+                .endsWith("db.pay.example.com.");
+    }
+}

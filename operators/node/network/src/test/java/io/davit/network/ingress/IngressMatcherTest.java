@@ -1,0 +1,150 @@
+package io.davit.network.ingress;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.davit.network.NetworkFixture;
+import io.davit.network.state.NetworkState;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class IngressMatcherTest {
+
+    private static String ingress(String name, String metadata, String spec) {
+        return """
+                apiVersion: networking.k8s.io/v1
+                kind: Ingress
+                metadata: {namespace: shop, name: %s%s}
+                spec: {%s}
+                """.formatted(name, metadata, spec);
+    }
+
+    private static String path(String path, String type, String service) {
+        return "{path: \"%s\", pathType: %s, backend: {service: {name: %s, port: {number: 80}}}}"
+                .formatted(path, type, service);
+    }
+
+    private static String rule(String host, String... paths) {
+        return "rules: [{host: \"%s\", http: {paths: [%s]}}]".formatted(host, String.join(", ", paths));
+    }
+
+    private static IngressRoute route(NetworkFixture networkFixture, String host, String path) {
+        return new IngressMatcher(networkFixture.network()).route(new Request(false, host, path));
+    }
+
+    private static IngressCertificate tls(String host, NetworkFixture networkFixture) {
+        NetworkState network = networkFixture.network();
+        return IngressCertificate.of(host, network, network::secret);
+    }
+
+    /* The examples of the documentation. */
+    @ParameterizedTest
+    @CsvSource({
+        "Prefix, /, /foo/bar, true",
+        "Exact, /foo, /foo, true",
+        "Exact, /foo, /bar, false",
+        "Exact, /foo, /foo/, false",
+        "Exact, /foo/, /foo, false",
+        "Prefix, /foo, /foo, true",
+        "Prefix, /foo, /foo/, true",
+        "Prefix, /foo/, /foo, true",
+        "Prefix, /foo/, /foo/, true",
+        "Prefix, /aaa/bb, /aaa/bbb, false",
+        "Prefix, /aaa/bbb, /aaa/bbb, true",
+        "Prefix, /aaa/bbb/, /aaa/bbb, true",
+        "Prefix, /aaa/bbb, /aaa/bbb/, true",
+        "Prefix, /aaa/bbb, /aaa/bbb/ccc, true",
+        "Prefix, /aaa/bbb, /aaa/bbbxyz, false"
+    })
+    void pathsMatchByElements(String type, String path, String asked, boolean matches) {
+        assertThat(new PathRule(path, type).matches(asked, false)).isEqualTo(matches);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "a.example, /x, exact",
+        "a.example, /x/y, long",
+        "a.example, /z, short",
+        "b.example, /x, nothing",
+        "b.c.example, /, star",
+        "a.b.c.example, /, nothing"
+    })
+    void theMostExactRuleWins(String host, String path, String service) {
+        NetworkFixture networkFixture = new NetworkFixture()
+                .yaml(ingress(
+                        "a",
+                        "",
+                        rule(
+                                "a.example",
+                                path("/", "Prefix", "short"),
+                                path("/x", "Prefix", "long"),
+                                path("/x", "Exact", "exact"))))
+                .yaml(ingress("c", "", rule("*.c.example", path("/", "Prefix", "star"))));
+
+        IngressRoute route = route(networkFixture, host, path);
+
+        if (service.equals("nothing")) {
+            assertThat(route).hasToString("no Ingress has a rule for the host " + host);
+        } else {
+            assertThat(((IngressRoute.ToService) route).service().name()).isEqualTo(service);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "/cart(/|$)(.*), /$2, /cart/items/3, /items/3",
+        "/cart(/|$)(.*), /$2, /cart, /",
+        "/cart, /, /cart/items/3, /",
+        "/cart, '', /cart/items/3, /cart/items/3"
+    })
+    void pathsAreRewritten(String path, String target, String asked, String seen) {
+        NetworkFixture networkFixture = new NetworkFixture()
+                .yaml(ingress(
+                        "a",
+                        ", annotations: {nginx.ingress.kubernetes.io/rewrite-target: \"" + target + "\"}",
+                        rule("a.example", path(path, "ImplementationSpecific", "cart"))));
+
+        assertThat(((IngressRoute.ToService) route(networkFixture, "a.example", asked)).path())
+                .isEqualTo(seen);
+    }
+
+    @Test
+    void anIngressOfAMissingClassIsNobodys() {
+        NetworkFixture networkFixture = new NetworkFixture()
+                .yaml(ingress("a", "", "ingressClassName: nginx, " + rule("a.example", path("/", "Prefix", "s"))));
+
+        assertThat(route(networkFixture, "a.example", "/"))
+                .hasToString("Ingress shop/a specifies the class nginx, which does not exist");
+
+        networkFixture.yaml("""
+                apiVersion: networking.k8s.io/v1
+                kind: IngressClass
+                metadata: {name: nginx}
+                spec: {controller: k8s.io/ingress-nginx}
+                """);
+        assertThat(route(networkFixture, "a.example", "/")).isInstanceOf(IngressRoute.ToService.class);
+    }
+
+    @Test
+    void certificatesComeFromSecrets() {
+        NetworkFixture networkFixture = new NetworkFixture()
+                .yaml(ingress(
+                        "a",
+                        "",
+                        "tls: [{hosts: [\"*.example\"], secretName: cert}], "
+                                + rule("a.example", path("/", "Prefix", "s"))));
+        assertThat(tls("a.example", networkFixture).problem()).isEqualTo("there is no Secret shop/cert");
+        assertThat(tls("a.b.example", networkFixture).problem())
+                .isEqualTo("no Ingress specifies a TLS Secret for a.b.example");
+
+        networkFixture.yaml(
+                "{apiVersion: v1, kind: Secret, metadata: {namespace: shop, name: cert}, data: {tls.crt: aGk=}}");
+        assertThat(tls("a.example", networkFixture).problem())
+                .isEqualTo("the Secret shop/cert lacks tls.crt or tls.key");
+
+        networkFixture.yaml(
+                "{apiVersion: v1, kind: Secret, metadata: {namespace: shop, name: cert}, data: {tls.crt: aGk=, tls.key: aGk=}}");
+        assertThat(tls("a.example", networkFixture).problem())
+                .isEqualTo("the Secret shop/cert holds no certificate in tls.crt");
+    }
+}
