@@ -1,4 +1,4 @@
-# Autoscaling, @RbacRule
+# HpaController, @RbacRule
 - apiGroups: [metrics.k8s.io]
   resources: [pods]
   verbs: [list]

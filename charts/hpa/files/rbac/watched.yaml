@@ -1,28 +1,28 @@
-# Autoscaling, @RbacRule
+# HpaController, @RbacRule
 - apiGroups: ['']
   resources: [events]
   verbs: [create, patch]
-# Autoscaling, @RbacRule
+# HpaController, @RbacRule
 - apiGroups: ['']
   resources: [pods]
   verbs: [list, watch]
-# Autoscaling, @RbacRule
+# HpaController, @RbacRule
 - apiGroups: ['*']
   resources: ['*/scale']
   verbs: [get, update]
-# Autoscaling, @RbacRule
+# HpaController, @RbacRule
 - apiGroups: [autoscaling]
   resources: [horizontalpodautoscalers]
   verbs: [get, list, watch]
-# Autoscaling, @RbacRule
+# HpaController, @RbacRule
 - apiGroups: [autoscaling]
   resources: [horizontalpodautoscalers/status]
   verbs: [update]
-# Autoscaling, @RbacRule
+# HpaController, @RbacRule
 - apiGroups: [custom.metrics.k8s.io]
   resources: ['*']
   verbs: [get]
-# Autoscaling, @RbacRule
+# HpaController, @RbacRule
 - apiGroups: [external.metrics.k8s.io]
   resources: ['*']
   verbs: [list]

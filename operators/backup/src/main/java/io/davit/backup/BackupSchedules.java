@@ -84,8 +84,8 @@ final class BackupSchedules {
     }
 
     /**
-     * Returns the latest scheduled time that has been handled. It never precedes the Backup's creation, which may be in
-     * the future on this operator's clock.
+     * Returns the latest scheduled time that has been handled. Times before the Backup was created are ignored: with clock
+     * skew, the creation time can be in the future.
      */
     static Optional<Instant> settled(Backup backup, ScheduleDecision scheduleDecision) {
         return Optional.of(scheduleDecision.last()).filter(last -> last.isAfter(created(backup)));

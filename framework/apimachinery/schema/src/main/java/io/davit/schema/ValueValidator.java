@@ -24,7 +24,7 @@ import tools.jackson.databind.node.ObjectNode;
 /**
  * Validates one value against a schema, with Kubernetes' messages and order.
  *
- * <p>Checks are counted, so that if all alternatives fail, the one with the most checks is reported.
+ * <p>If no alternative of an {@code anyOf} or {@code oneOf} matches, the errors of the closest one are reported.
  */
 final class ValueValidator {
 

@@ -92,7 +92,7 @@ final class KeyStates {
         versions[place] = version;
     }
 
-    /** Passes the {@link #created} value of each live key in this pass to the action. */
+    /** Calls the action with the {@link #created} entry of each tracked key that is not deleted. */
     void forEachLive(LongConsumer action) {
         for (int place = 0; place < versions.length; place++) {
             if (versions[place] > 0) {

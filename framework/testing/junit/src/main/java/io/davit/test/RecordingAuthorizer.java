@@ -14,7 +14,7 @@ import java.util.Set;
 /** An authorizer that delegates, and records the decisions for selected accounts. */
 record RecordingAuthorizer(Authorizer usual, Map<String, AccountRequests> accounts) implements Authorizer {
 
-    /** These admission checks authorize verbs beyond the request's own, and deny the request without them. */
+    /** The admission plugins that reject a request unless the user has additional permissions. */
     private static final Set<Class<?>> STRICT =
             Set.of(CreateOnUpdateAuthorization.class, OwnerReferencesPermissionEnforcement.class);
 

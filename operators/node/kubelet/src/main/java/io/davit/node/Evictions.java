@@ -19,7 +19,7 @@ import java.util.function.Supplier;
 /** Evicts pods under node pressure, and preempts pods for critical ones. */
 final class Evictions {
 
-    /** The wait before each eviction, for node-level reclaim or the previous eviction to free resources. */
+    /** The delay before each eviction. It gives the node time to reclaim resources. */
     private static final Duration PAUSE = Duration.ofSeconds(10);
 
     /** By node, when the pressure began or the last pod was evicted. */

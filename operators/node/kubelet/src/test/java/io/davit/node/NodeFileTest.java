@@ -123,7 +123,7 @@ class NodeFileTest {
             {metadata: {name: a, annotations: {simulated.davit.io/count: "0"}}} | must be a positive integer or a range such as 1-5
             {metadata: {name: a}, spec: {taints: [{key: k, effect: No}]}}       | spec.taints[0].effect: Unsupported value: "No"
             {metadata: {name: a}, status: {capacity: {cpu: eight}}}             | status.capacity.cpu: Invalid value: "eight"
-            {metadata: {name: a}, status: {capacity: {pods: 200000}}}           | there are 131,072 addresses
+            {metadata: {name: a}, status: {capacity: {pods: 200000}}}           | 131,072 addresses are not enough
             {metadata: {name: [}}                           | it is not valid YAML
             """)
     void saysWhatIsWrong(String text, String message) {

@@ -137,7 +137,7 @@ final class ProtobufWriter {
         }
     }
 
-    /** The v3 messages cannot represent an object as a default value. */
+    /** Returns whether the message type can hold the value. In v3, for example, a default cannot be an object. */
     private boolean fits(String type, JsonNode value) {
         List<Slot> slots = layout.message(type);
         return !slots.getFirst().key().equals("choice") || slots.stream().anyMatch(slot -> holds(slot.test(), value));
