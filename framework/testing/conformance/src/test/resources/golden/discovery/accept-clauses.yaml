@@ -142,7 +142,7 @@ steps:
       - name: Data
         type: string
         format: ''
-        description: How many entries it has.
+        description: The number of data entries.
         priority: 0
       - name: Age
         type: string
@@ -193,7 +193,7 @@ steps:
       - name: Data
         type: string
         format: ''
-        description: How many entries it has.
+        description: The number of data entries.
         priority: 0
       - name: Age
         type: string
@@ -244,7 +244,7 @@ steps:
       - name: Data
         type: string
         format: ''
-        description: How many entries it has.
+        description: The number of data entries.
         priority: 0
       - name: Age
         type: string
