@@ -1,20 +1,20 @@
-# BackupLocations, @RbacRule
+# BackupLocationController, @RbacRule
 - apiGroups: ['']
   resources: [secrets]
   verbs: [create]
-# ClusterCopier, @RbacRule
+# ClusterBackupEngine, @RbacRule
 - apiGroups: ['*']
   resources: ['*']
   verbs: [get, list]
-# GarbageCollection, @RbacRule
+# LocationGarbageCollector, @RbacRule
 - apiGroups: [coordination.k8s.io]
   resources: [leases]
   verbs: [create, update]
-# ClusterCopier, @RbacRule
+# ClusterBackupEngine, @RbacRule
 - apiGroups: [snapshot.storage.k8s.io]
   resources: [volumesnapshotcontents]
   verbs: [create, patch, delete]
-# ClusterCopier, @RbacRule
+# ClusterBackupEngine, @RbacRule
 - apiGroups: [snapshot.storage.k8s.io]
   resources: [volumesnapshots]
   verbs: [create, patch, delete]

@@ -1,36 +1,36 @@
-# BackupLocations; BackupPlans; BackupRuns; Restores
+# BackupController; BackupLocationController; BackupRunController; RestoreController
 - apiGroups: ['']
   resources: [events]
   verbs: [create, patch]
-# BackupLocations
+# BackupLocationController
 - apiGroups: [davit.io]
   resources: [backuplocations]
   verbs: [list, watch]
-# BackupLocations
+# BackupLocationController
 - apiGroups: [davit.io]
   resources: [backuplocations/status]
   verbs: [patch]
-# BackupPlans, @RbacRule; BackupPlans.next; BackupPlans.runs; BackupRuns
+# BackupController, @RbacRule; BackupController.next; BackupController.runs; BackupRunController
 - apiGroups: [davit.io]
   resources: [backupruns]
   verbs: [get, list, watch, create, patch, delete]
-# BackupRuns
+# BackupRunController
 - apiGroups: [davit.io]
   resources: [backupruns/status]
   verbs: [patch]
-# BackupPlans
+# BackupController
 - apiGroups: [davit.io]
   resources: [backups]
   verbs: [list, watch]
-# BackupPlans
+# BackupController
 - apiGroups: [davit.io]
   resources: [backups/status]
   verbs: [patch]
-# Restores
+# RestoreController
 - apiGroups: [davit.io]
   resources: [restores]
   verbs: [list, watch]
-# Restores
+# RestoreController
 - apiGroups: [davit.io]
   resources: [restores/status]
   verbs: [patch]

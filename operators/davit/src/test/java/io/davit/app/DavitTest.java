@@ -148,7 +148,7 @@ class DavitTest {
         assertThat(err.toString())
                 .contains(
                         "there is no admission plugin \"Priorities\"; the known plugins are NamespaceLifecycle, LimitRanger")
-                .doesNotContain("NoEscalation");
+                .doesNotContain("EscalationPrevention");
     }
 
     @Test

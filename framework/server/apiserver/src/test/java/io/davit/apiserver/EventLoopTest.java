@@ -94,7 +94,7 @@ class EventLoopTest {
             long used = threads.getThreadCpuTime(thread.getThreadId());
             boolean ours = Arrays.stream(thread.getStackTrace())
                     .map(StackTraceElement::getClassName)
-                    .anyMatch(name -> name.startsWith("io.davit") && !name.contains("PacedBody"));
+                    .anyMatch(name -> name.startsWith("io.davit") && !name.contains("BackpressuredBody"));
             if (!ours) {
                 since.put(thread.getThreadId(), used);
             } else if (used - since.getOrDefault(thread.getThreadId(), used) > LONGEST.toNanos()) {

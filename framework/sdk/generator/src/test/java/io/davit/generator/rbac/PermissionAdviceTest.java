@@ -54,12 +54,12 @@ class PermissionAdviceTest {
 
     @Test
     void whatNoMethodCanSay() {
-        Caller logs = Caller.of(PermissionAdviceTest.class, "lambda$read$0", "RemedyTest.java:7");
+        Caller logs = Caller.of(PermissionAdviceTest.class, "lambda$read$0", "PermissionAdviceTest.java:7");
 
         assertThat(remedy(new Refused(List.of("get"), "", "pods/log", "", false, logs)))
                 .isEqualTo(
-                        "RemedyTest.read (RemedyTest.java:7) may not get pods/log;"
-                                + " if that is intended, add @RbacRule(resources = \"pods/log\", verbs = \"get\") to RemedyTest");
+                        "PermissionAdviceTest.read (PermissionAdviceTest.java:7) may not get pods/log;"
+                                + " if that is intended, add @RbacRule(resources = \"pods/log\", verbs = \"get\") to PermissionAdviceTest");
         assertThat(remedy(
                         new Refused(List.of("bind"), "rbac.authorization.k8s.io", "clusterroles", "admin", true, null)))
                 .isEqualTo("Shops may not bind clusterroles admin; if that is intended,"
