@@ -1,18 +1,18 @@
-# EtcdSnapshots, @RbacRule
+# EtcdSnapshotController, @RbacRule
 - apiGroups: ['']
   resources: [namespaces]
   resourceNames: [kube-system]
   verbs: [list]
-# EtcdSnapshots, @RbacRule
+# EtcdSnapshotController, @RbacRule
 - apiGroups: [coordination.k8s.io]
   resources: [leases]
   verbs: [create]
-# EtcdSnapshots, @RbacRule
+# EtcdSnapshotController, @RbacRule
 - apiGroups: [coordination.k8s.io]
   resources: [leases]
   resourceNames: [davit-cluster-identity]
   verbs: [get, update]
-# EtcdSnapshotSchedules, @RbacRule
+# EtcdSnapshotScheduleController, @RbacRule
 - apiGroups: [davit.io]
   resources: [etcdsnapshots]
   verbs: [connect]

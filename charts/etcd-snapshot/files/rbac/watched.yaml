@@ -1,12 +1,12 @@
-# EtcdMaintenances; EtcdRestores; EtcdSnapshotSchedules; EtcdSnapshots
+# EtcdMaintenanceController; EtcdRestoreController; EtcdSnapshotController; EtcdSnapshotScheduleController
 - apiGroups: ['']
   resources: [events]
   verbs: [create, patch]
-# EtcdSnapshots, @RbacRule
+# EtcdSnapshotController, @RbacRule
 - apiGroups: ['']
   resources: [secrets]
   verbs: [get, create]
-# EtcdSnapshotSchedules.locations; EtcdSnapshots, @RbacRule; LocationStatusController, @RbacRule
+# EtcdSnapshotController, @RbacRule; EtcdSnapshotScheduleController.locations; LocationStatusController, @RbacRule
 - apiGroups: [davit.io]
   resources: [backuplocations]
   verbs: [get, list, watch]
@@ -14,35 +14,35 @@
 - apiGroups: [davit.io]
   resources: [backuplocations/status]
   verbs: [patch]
-# EtcdMaintenances
+# EtcdMaintenanceController
 - apiGroups: [davit.io]
   resources: [etcdmaintenances]
   verbs: [list, watch]
-# EtcdMaintenances
+# EtcdMaintenanceController
 - apiGroups: [davit.io]
   resources: [etcdmaintenances/status]
   verbs: [patch]
-# EtcdRestores
+# EtcdRestoreController
 - apiGroups: [davit.io]
   resources: [etcdrestores]
   verbs: [list, watch]
-# EtcdRestores
+# EtcdRestoreController
 - apiGroups: [davit.io]
   resources: [etcdrestores/status]
   verbs: [patch]
-# EtcdSnapshotSchedules, @RbacRule; EtcdSnapshotSchedules.next; EtcdSnapshotSchedules.snapshots; EtcdSnapshots
+# EtcdSnapshotController; EtcdSnapshotScheduleController, @RbacRule; EtcdSnapshotScheduleController.next; EtcdSnapshotScheduleController.snapshots
 - apiGroups: [davit.io]
   resources: [etcdsnapshots]
   verbs: [get, list, watch, create, patch, delete]
-# EtcdSnapshots
+# EtcdSnapshotController
 - apiGroups: [davit.io]
   resources: [etcdsnapshots/status]
   verbs: [patch]
-# EtcdSnapshotSchedules
+# EtcdSnapshotScheduleController
 - apiGroups: [davit.io]
   resources: [etcdsnapshotschedules]
   verbs: [list, watch]
-# EtcdSnapshotSchedules
+# EtcdSnapshotScheduleController
 - apiGroups: [davit.io]
   resources: [etcdsnapshotschedules/status]
   verbs: [patch]

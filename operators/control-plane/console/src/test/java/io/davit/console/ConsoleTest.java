@@ -167,7 +167,7 @@ class ConsoleTest {
                         send(administrator, "POST", MAPS, "Sec-Fetch-Site", "cross-site", "Sec-Fetch-Dest", "document"),
                         send(administrator, "POST", Console.CODE_PATH, "Sec-Fetch-Site", "same-site"),
                         send(administrator, "GET", MAPS, "Origin", "https://other.example", "User-Agent", mozilla)))
-                .allSatisfy(refused -> assertThat(refused.body()).contains("other sites are forbidden"));
+                .allSatisfy(refused -> assertThat(refused.body()).contains("cross-site requests are forbidden"));
         assertThat(List.of(
                         send(administrator, "GET", MAPS, "Sec-Fetch-Site", "cross-site", "Sec-Fetch-Dest", "document"),
                         send(administrator, "GET", MAPS, "Origin", own, "User-Agent", mozilla),
