@@ -85,7 +85,9 @@ class ConsoleTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"none.js", "../libraries.lock", "%2e%2e/ConsoleRoutes.class", "lib/none.js", "views/", "a%00.js"})
+    @ValueSource(
+            strings = {"none.js", "../libraries.lock", "%2e%2e/ConsoleRoutes.class", "lib/none.js", "views/", "a%00.js"
+            })
     void servesNoOtherFiles(String name) {
         assertThat(send(browser, "GET", "/console/" + name).statusCode()).isEqualTo(404);
     }
