@@ -13,8 +13,8 @@ import org.springframework.stereotype.Component;
  *
  * <p>The methods must depend only on their arguments. They may be called again at any time and concurrently, so fields
  * should hold
- * beans, not state. A parameter other than the resource and {@link Now} receives the result of the method with the same
- * name.
+ * beans, not state. A parameter other than the resource, {@link Now} and {@link Events} receives the result of the
+ * method with the same name.
  *
  * <pre>{@code
  * @Operator

@@ -12,6 +12,9 @@ public sealed interface Input {
     /** The callback for intermediate results. The method runs in the background. */
     record Progress() implements Input {}
 
+    /** The Event recorder. */
+    record Recorder() implements Input {}
+
     /** The admission request. */
     record Asked() implements Input {}
 

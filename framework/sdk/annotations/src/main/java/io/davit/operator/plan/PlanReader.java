@@ -1,6 +1,7 @@
 package io.davit.operator.plan;
 
 import io.davit.operator.Admission;
+import io.davit.operator.Events;
 import io.davit.operator.Now;
 import io.davit.operator.Operator;
 import io.davit.operator.Progress;
@@ -120,6 +121,9 @@ final class PlanReader {
     private Input input(Method method, Parameter parameter) {
         if (parameter.getType() == Now.class) {
             return new Input.Time();
+        }
+        if (parameter.getType() == Events.class) {
+            return new Input.Recorder();
         }
         if (parameter.getType() == Progress.class) {
             progress(method, parameter);

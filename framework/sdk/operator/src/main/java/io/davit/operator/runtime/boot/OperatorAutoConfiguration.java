@@ -1,6 +1,8 @@
 package io.davit.operator.runtime.boot;
 
+import io.davit.operator.Events;
 import io.davit.operator.Operator;
+import io.davit.operator.ReconcileTrigger;
 import io.davit.operator.plan.InvalidOperatorException;
 import io.davit.operator.plan.OperatorPlan;
 import io.davit.operator.runtime.Operators;
@@ -106,6 +108,19 @@ public final class OperatorAutoConfiguration {
     @Bean
     ReadinessGate operatorsReadiness(ApplicationContext context, ObjectProvider<Operators> operators) {
         return new ReadinessGate(context, operators);
+    }
+
+    @Bean
+    @ConditionalOnMissingBean
+    Events operatorEvents(ObjectProvider<Operators> operators, Environment environment) {
+        return new ApplicationEvents(
+                operators::getObject, environment.getProperty("spring.application.name", "operator"));
+    }
+
+    @Bean
+    @ConditionalOnMissingBean
+    ReconcileTrigger operatorReconcileTrigger(ObjectProvider<Operators> operators) {
+        return new OperatorsTrigger(operators::getObject);
     }
 
     @Bean

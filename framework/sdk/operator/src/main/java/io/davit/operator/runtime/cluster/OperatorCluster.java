@@ -39,6 +39,7 @@ public final class OperatorCluster implements AutoCloseable {
     private final JosdkReconcilers plain;
     private final List<RunningOperator<?>> operators;
     private final List<RunningController> controllers;
+    private final EventRecorder events;
     private final Gauges gauges;
     private volatile boolean started;
 
@@ -74,7 +75,7 @@ public final class OperatorCluster implements AutoCloseable {
         ApiClient api = new ApiClient(leading, json, settings.requestTimeout());
         this.informerFactory = new InformerFactory(api);
         Settings.Retry retry = settings.retry();
-        EventRecorder events = new EventRecorder(api, clock);
+        this.events = new EventRecorder(api, clock);
         this.plain = new JosdkReconcilers(leading, json, events, settings, beans.reconcilers());
         SharedRuntime shared = new SharedRuntime(
                 api,
@@ -168,6 +169,10 @@ public final class OperatorCluster implements AutoCloseable {
     /** The annotated operators by name. */
     public List<RunningOperator<?>> operators() {
         return operators;
+    }
+
+    public EventRecorder events() {
+        return events;
     }
 
     public List<RunningController> controllers() {

@@ -2,6 +2,7 @@ package io.davit.operator.runtime.event;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.davit.operator.Events;
 import io.davit.operator.runtime.api.ApiClient;
 import io.davit.operator.runtime.api.Kind;
 import io.davit.operator.runtime.schedule.OperatorClock;
@@ -44,6 +45,23 @@ public final class EventRecorder {
     /** Returns a recorder that uses another client but shares this one's correlator and queue. */
     public EventRecorder through(ApiClient other) {
         return new EventRecorder(other, said, queue);
+    }
+
+    /** Returns the public view of this recorder for one reporting component. */
+    public Events from(String component) {
+        return new Events() {
+            @Override
+            public void record(HasMetadata about, Events.Type type, String reason, String message) {
+                EventRecorder.Type known =
+                        type == Events.Type.WARNING ? EventRecorder.Type.Warning : EventRecorder.Type.Normal;
+                EventRecorder.this.record(about, component, known, reason, message);
+            }
+
+            @Override
+            public Events from(String other) {
+                return EventRecorder.this.from(other);
+            }
+        };
     }
 
     /** The Event type. */

@@ -1,5 +1,6 @@
 package io.davit.operator.runtime.reconcile;
 
+import io.davit.operator.Events;
 import io.davit.operator.Now;
 import io.davit.operator.Progress;
 import io.davit.operator.plan.Input;
@@ -42,6 +43,7 @@ final class ArgumentResolver {
     }
 
     private final ApiClient api;
+    private final Events events;
     private final HasMetadata resource;
     private final Now now;
     private final Map<String, StepResult> results;
@@ -52,12 +54,13 @@ final class ArgumentResolver {
      * @param present looks up a method's previous result
      */
     ArgumentResolver(
-            ApiClient api,
+            OperatorContext<?> operator,
             HasMetadata resource,
             Now now,
             Map<String, StepResult> results,
             Function<String, List<?>> present) {
-        this.api = api;
+        this.api = operator.api();
+        this.events = operator.events().from(operator.plan().name());
         this.resource = resource;
         this.now = now;
         this.results = results;
@@ -70,6 +73,7 @@ final class ArgumentResolver {
             arguments[i] = switch (step.inputs().get(i)) {
                 case Input.Resource ignored -> resource;
                 case Input.Time ignored -> now;
+                case Input.Recorder ignored -> events;
                 case Input.Progress ignored -> (Progress<Object>) soFar -> {};
                 case Input.Asked ignored ->
                     throw new IllegalStateException(step + " can be called only during admission");

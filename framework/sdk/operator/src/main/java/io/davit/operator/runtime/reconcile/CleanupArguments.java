@@ -36,7 +36,7 @@ final class CleanupArguments<P extends HasMetadata> {
     }
 
     Object[] of(Step cleanup) throws ArgumentResolver.NotYet {
-        return new ArgumentResolver(operator.api(), resource, now, Map.of(), this::present).of(cleanup);
+        return new ArgumentResolver(operator, resource, now, Map.of(), this::present).of(cleanup);
     }
 
     private List<?> present(String method) {
@@ -85,7 +85,7 @@ final class CleanupArguments<P extends HasMetadata> {
         }
         try {
             Object[] arguments =
-                    new ArgumentResolver(operator.api(), resource, now, results, _ -> List.of()).of(external);
+                    new ArgumentResolver(operator, resource, now, results, _ -> List.of()).of(external);
             ExternalResults.Call call = new ExternalResults.Call(
                     ExternalResults.given(arguments), operator.methods().call(external, arguments), now.instant());
             operator.external().add(key, external.name(), call);

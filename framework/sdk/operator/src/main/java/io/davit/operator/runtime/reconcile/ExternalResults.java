@@ -1,5 +1,6 @@
 package io.davit.operator.runtime.reconcile;
 
+import io.davit.operator.Events;
 import io.davit.operator.Now;
 import io.davit.operator.Progress;
 import io.davit.operator.runtime.watch.Key;
@@ -38,6 +39,14 @@ final class ExternalResults {
         calls.computeIfAbsent(resource, any -> new ConcurrentHashMap<>()).put(method, call);
     }
 
+    /** Makes the resource's methods due, but keeps their results. */
+    void expire(Key resource) {
+        Map<String, Call> made = calls.get(resource);
+        if (made != null) {
+            made.replaceAll((method, call) -> new Call(call.given(), call.value(), Instant.EPOCH));
+        }
+    }
+
     void forget(Key resource) {
         calls.remove(resource);
     }
@@ -60,6 +69,7 @@ final class ExternalResults {
     private static void add(Object argument, List<Object> given) {
         switch (argument) {
             case Now ignored -> {}
+            case Events ignored -> {}
             case Progress<?> ignored -> {}
             case Optional<?> optional -> {
                 given.add(optional.isPresent());

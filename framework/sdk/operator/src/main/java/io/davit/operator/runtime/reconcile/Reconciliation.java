@@ -66,7 +66,7 @@ final class Reconciliation<P extends HasMetadata> {
         boolean valid = complete != null && isValid(complete);
         attempt("adoption", () -> desired.claimExisting(resource, problems));
         if (complete != null && valid) {
-            ArgumentResolver arguments = new ArgumentResolver(operator.api(), complete, now, results, this::present);
+            ArgumentResolver arguments = new ArgumentResolver(operator, complete, now, results, this::present);
             for (Step step : operator.plan().steps()) {
                 if (step.role() != Role.DEFAULTS && step.role() != Role.CHECK && step.role() != Role.CLEANUP) {
                     run(step, arguments);

@@ -29,6 +29,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -65,6 +66,7 @@ public final class RunningOperator<P extends HasMetadata> implements AutoCloseab
     private final Map<Key, String> reasons = new ConcurrentHashMap<>();
     private final Map<Key, String> uids = new ConcurrentHashMap<>();
     private final Map<Key, Integer> conflicts = new ConcurrentHashMap<>();
+    private final Set<Key> triggered = ConcurrentHashMap.newKeySet();
     private volatile boolean started;
 
     RunningOperator(OperatorContext<P> operator, SharedRuntime shared) {
@@ -104,6 +106,28 @@ public final class RunningOperator<P extends HasMetadata> implements AutoCloseab
                 operator.resources().scope());
         started = true;
         operator.resources().all().forEach(resource -> loop.addToBacklog(Key.of(resource)));
+    }
+
+    /** Enqueues a watched resource, and makes its {@code @External} methods due. */
+    public void trigger(Key key) {
+        if (operator.resources().get(key).isPresent()) {
+            triggered.add(key);
+            wake(key, "a reconciliation was triggered");
+        }
+    }
+
+    /** Triggers all watched resources. */
+    public void triggerAll() {
+        operator.resources().all().forEach(resource -> trigger(Key.of(resource)));
+    }
+
+    /** Returns whether the object is one of the resources that this operator watches. */
+    public boolean reconciles(HasMetadata object) {
+        return operator.resources()
+                .get(Key.of(object))
+                .filter(known ->
+                        known.getMetadata().getUid().equals(object.getMetadata().getUid()))
+                .isPresent();
     }
 
     /** Returns whether the operator is idle. */
@@ -164,6 +188,9 @@ public final class RunningOperator<P extends HasMetadata> implements AutoCloseab
         if (key.equals(STRAYS)) {
             adoptStrays();
             return;
+        }
+        if (triggered.remove(key)) {
+            operator.external().expire(key);
         }
         Optional<Instant> later = hotLoopLimiter.tooFast(key, operator.clock().now());
         if (later.isPresent()) {

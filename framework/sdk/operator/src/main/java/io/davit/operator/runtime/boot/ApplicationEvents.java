@@ -1,0 +1,42 @@
+package io.davit.operator.runtime.boot;
+
+import io.davit.operator.Events;
+import io.davit.operator.runtime.Operators;
+import io.davit.operator.runtime.cluster.OperatorCluster;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import java.util.List;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The {@link Events} bean. With several clusters, an Event goes to the one whose operators reconcile the object.
+ *
+ * @param operators resolved on use, because the operators depend on the beans that record Events
+ */
+record ApplicationEvents(Supplier<Operators> operators, String component) implements Events {
+
+    private static final Logger LOG = LoggerFactory.getLogger(ApplicationEvents.class);
+
+    @Override
+    public void record(HasMetadata about, Type type, String reason, String message) {
+        Operators running = operators.get();
+        List<OperatorCluster> clusters = running.clusters();
+        boolean single = clusters.size() == 1 && running.isStarted();
+        clusters.stream()
+                .filter(cluster -> single || cluster.operators().stream().anyMatch(each -> each.reconciles(about)))
+                .findFirst()
+                .ifPresentOrElse(
+                        cluster -> cluster.events().from(component).record(about, type, reason, message),
+                        () -> LOG.warn(
+                                "Dropped the Event {} for {} {}: no started cluster is known to have the object",
+                                reason,
+                                about.getKind(),
+                                about.getMetadata().getName()));
+    }
+
+    @Override
+    public Events from(String other) {
+        return new ApplicationEvents(operators, other);
+    }
+}
