@@ -17,7 +17,8 @@ public final class PolicyExport {
     /**
      * Returns the objects to apply. Exceptions become match conditions of their policies; expired ones are omitted.
      *
-     * @throws io.davit.admission.manifest.UnreadableManifestException if a binding refers to a Java policy
+     * @throws io.davit.admission.manifest.UnreadableManifestException if a binding refers to a Java policy, or a policy
+     *     has an annotation that only Davit evaluates
      */
     public static List<ObjectNode> of(List<Manifest> manifests, Collection<? extends JavaPolicy> java, Clock clock) {
         List<PolicyException> exceptions = manifests.stream()
@@ -34,6 +35,7 @@ public final class PolicyExport {
                         bound, "is written in Java, so only the webhook service can evaluate it");
             }
             if (PolicyObjects.is(object, PolicyObjects.VALIDATING)) {
+                requireNative(each);
                 exceptions.stream()
                         .filter(exception ->
                                 exception.policies().contains(Meta.of(object).name()))
@@ -47,5 +49,17 @@ public final class PolicyExport {
             }
         }
         return objects;
+    }
+
+    private static void requireNative(Manifest policy) {
+        PolicyOptions options = PolicyOptions.of(policy);
+        if (!options.equals(PolicyOptions.NONE)) {
+            throw PolicyOptions.invalid(
+                    policy,
+                    options.workloads().isEmpty()
+                            ? PolicyObjects.ALLOW_EXISTING_VIOLATIONS
+                            : PolicyObjects.POD_TEMPLATES,
+                    "has no effect in an API server; remove it, or use the webhook service");
+        }
     }
 }

@@ -19,6 +19,15 @@ public final class PolicyObjects {
     public static final String MUTATING = "MutatingAdmissionPolicy";
     public static final String BINDING = "Binding";
 
+    /**
+     * The annotation that applies a validating policy for pods to pod templates: {@code true}, or a comma-separated list
+     * of resources such as {@code deployments,cronjobs}.
+     */
+    public static final String POD_TEMPLATES = "davit.io/pod-templates";
+
+    /** The annotation that, if {@code true}, admits an update whose violations the old object already had. */
+    public static final String ALLOW_EXISTING_VIOLATIONS = "davit.io/allow-existing-violations";
+
     private static final String GROUP = "admissionregistration.k8s.io";
 
     private PolicyObjects() {}

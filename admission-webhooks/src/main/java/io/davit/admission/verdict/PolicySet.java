@@ -49,12 +49,14 @@ public final class PolicySet {
      * @param manifests defaulted policies and bindings, exceptions, and potential parameters
      * @param java the Java policies that bindings may reference
      * @param clock determines which exceptions have expired
-     * @throws io.davit.admission.manifest.UnreadableManifestException if an exception is invalid
+     * @throws io.davit.admission.manifest.UnreadableManifestException if an exception or annotation is invalid
      */
     public PolicySet(Collection<Manifest> manifests, Collection<? extends JavaPolicy> java, Clock clock) {
         List<ObjectNode> objects = manifests.stream().map(Manifest::object).toList();
         List<BoundPolicy<ValidatingPolicy>> inCel = bound(objects, PolicyObjects.VALIDATING, ValidatingPolicy::of);
-        inCel.forEach(each -> validators.add(new Validator.InCel(each)));
+        Map<String, PolicyOptions> options = options(manifests);
+        inCel.forEach(each -> validators.add(
+                Validator.InCel.of(each, options.getOrDefault(each.policy().name(), PolicyOptions.NONE))));
         Map<String, List<PolicyBinding>> bindings = bindings(objects, PolicyObjects.VALIDATING);
         // A CEL policy overrides a Java policy of the same name.
         inCel.forEach(each -> bindings.remove(each.policy().name()));
@@ -79,6 +81,19 @@ public final class PolicySet {
                                 .add(exception)));
         this.given = KnownObjects.of(objects);
         this.clock = clock;
+    }
+
+    /** Validates the annotations of all policies, and returns those of the validating ones by name. */
+    private static Map<String, PolicyOptions> options(Collection<Manifest> manifests) {
+        Map<String, PolicyOptions> options = new HashMap<>();
+        for (Manifest each : manifests) {
+            if (PolicyObjects.is(each.object(), PolicyObjects.VALIDATING)) {
+                options.put(Meta.of(each.object()).name(), PolicyOptions.of(each));
+            } else if (PolicyObjects.is(each.object(), PolicyObjects.MUTATING)) {
+                PolicyOptions.of(each);
+            }
+        }
+        return options;
     }
 
     /** Returns the bound policies sorted by name, which is the API server's evaluation order. */
@@ -113,18 +128,49 @@ public final class PolicySet {
         List<Result> results = new ArrayList<>();
         for (Validator validator :
                 validatorsByResource.of(request.itself().resource().groupResource())) {
+            if (!chosen.test(validator.constraints())) {
+                continue;
+            }
             long began = System.nanoTime();
-            Validator.Said said = chosen.test(validator.constraints()) ? validator.evaluate(request, params) : null;
+            PolicyRequest subject = validator.subject(request);
+            Validator.Said said = validator.evaluate(subject, params);
             if (said != null) {
+                boolean passes = said.violations().isEmpty();
                 results.add(new Result(
                         validator.name(),
-                        said.violations(),
-                        said.violations().isEmpty() ? "" : exception(validator, request),
+                        passes ? said.violations() : tolerating(said.violations(), validator, request, params),
+                        passes ? "" : exception(validator, request),
                         said.annotations(),
                         System.nanoTime() - began));
             }
         }
         return results;
+    }
+
+    /** Turns denials into warnings if the old object had the same violations and may keep them. */
+    private static List<Result.Violation> tolerating(
+            List<Result.Violation> violations, Validator validator, PolicyRequest request, ParamResolver params) {
+        ObjectNode old = request.oldObject(request.itself());
+        if (old == null || !request.operation().equals("UPDATE")) {
+            return violations;
+        }
+        PolicyRequest before;
+        if (Cleanup.is(request)) {
+            before = RequestView.keeping(request, old);
+        } else if (validator.options().allowsExistingViolations()) {
+            before = RequestView.creating(request, old);
+        } else {
+            return violations;
+        }
+        Validator.Said existing = validator.evaluate(validator.subject(before), params);
+        return existing == null
+                ? violations
+                : violations.stream()
+                        .map(each -> each.action() == Action.Deny
+                                        && existing.violations().contains(each)
+                                ? new Result.Violation(Action.Warn, each.message(), each.reason())
+                                : each)
+                        .toList();
     }
 
     private String exception(Validator validator, PolicyRequest request) {
@@ -171,7 +217,7 @@ public final class PolicySet {
         Set<RequiredObjects> needed = new LinkedHashSet<>(List.of(new RequiredObjects(KnownObjects.NAMESPACE, "")));
         for (Validator validator : validators) {
             switch (validator) {
-                case Validator.InCel(BoundPolicy<ValidatingPolicy> bound) -> addParams(bound, needed);
+                case Validator.InCel cel -> addParams(cel.bound(), needed);
                 case Validator.InJava java ->
                     java.policy().reads().forEach(kind -> needed.add(new RequiredObjects(kind, "")));
             }

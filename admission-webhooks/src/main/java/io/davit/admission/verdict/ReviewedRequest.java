@@ -158,7 +158,7 @@ public final class ReviewedRequest implements PolicyRequest {
         return namespace;
     }
 
-    private static boolean isNamespace(GroupVersionResource resource) {
+    static boolean isNamespace(GroupVersionResource resource) {
         return resource.group().isEmpty() && resource.resource().equals("namespaces");
     }
 

@@ -27,9 +27,19 @@ sealed interface Validator {
 
     MatchConstraints constraints();
 
+    PolicyOptions options();
+
     /** Returns null if the policy does not match the request. */
     @Nullable
     Said evaluate(PolicyRequest request, ParamResolver known);
+
+    /**
+     * Returns the request that the policy evaluates: a pod's creation if it checks the request's pod template and does
+     * not match the workload itself, and otherwise the request.
+     */
+    default PolicyRequest subject(PolicyRequest request) {
+        return request;
+    }
 
     /** A {@link Result} before exceptions are applied. */
     record Said(List<Violation> violations, Map<String, String> annotations) {
@@ -37,7 +47,20 @@ sealed interface Validator {
         static final Said NOTHING = new Said(List.of(), Map.of());
     }
 
-    record InCel(BoundPolicy<ValidatingPolicy> bound) implements Validator {
+    /** @param constraints the policy's own, and those of the workloads whose templates it checks */
+    record InCel(BoundPolicy<ValidatingPolicy> bound, PolicyOptions options, MatchConstraints constraints)
+            implements Validator {
+
+        static InCel of(BoundPolicy<ValidatingPolicy> bound, PolicyOptions options) {
+            MatchConstraints own = bound.policy().constraint();
+            List<ResourceRule> rules = new ArrayList<>(own.rules());
+            options.workloads().forEach(workload -> rules.add(workload.rule()));
+            return new InCel(
+                    bound,
+                    options,
+                    new MatchConstraints(
+                            List.copyOf(rules), own.excluded(), own.equivalent(), own.namespaces(), own.objects()));
+        }
 
         @Override
         public String name() {
@@ -45,8 +68,14 @@ sealed interface Validator {
         }
 
         @Override
-        public MatchConstraints constraints() {
-            return bound.policy().constraint();
+        public PolicyRequest subject(PolicyRequest request) {
+            for (int i = 0; i < options.workloads().size(); i++) {
+                PolicyRequest pod = options.workloads().get(i).podCreation(request);
+                if (pod != null) {
+                    return bound.policy().constraint().match(request) == null ? pod : request;
+                }
+            }
+            return request;
         }
 
         @Override
@@ -86,6 +115,11 @@ sealed interface Validator {
         @Override
         public String name() {
             return policy.name();
+        }
+
+        @Override
+        public PolicyOptions options() {
+            return PolicyOptions.NONE;
         }
 
         @Override

@@ -1,0 +1,53 @@
+package io.davit.admission.verdict;
+
+import io.davit.model.meta.Meta;
+import io.davit.policy.PolicyRequest;
+import java.util.Set;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * Recognizes the updates with which controllers and the garbage collector complete a deletion.
+ *
+ * @see <a href="https://kubernetes.io/docs/concepts/overview/working-with-objects/finalizers/">Finalizers</a>
+ */
+public final class Cleanup {
+
+    private static final Set<String> NOT_DESIRED_STATE = Set.of("metadata", "status");
+
+    private Cleanup() {}
+
+    /**
+     * Returns whether a request changes only the metadata or status of a terminating object, or only removes finalizers
+     * or owner references of any object.
+     */
+    public static boolean is(PolicyRequest request) {
+        ObjectNode object = request.object(request.itself());
+        ObjectNode old = request.oldObject(request.itself());
+        return object != null
+                && old != null
+                && (Meta.of(old).isTerminating() || onlyReleases(object.path("metadata"), old.path("metadata")))
+                && hasDesiredStateOf(object, old)
+                && hasDesiredStateOf(old, object);
+    }
+
+    private static boolean onlyReleases(JsonNode metadata, JsonNode old) {
+        return (metadata.path("finalizers").size() < old.path("finalizers").size()
+                        || metadata.path("ownerReferences").size()
+                                < old.path("ownerReferences").size())
+                && isSubset(metadata.path("finalizers"), old.path("finalizers"))
+                && isSubset(metadata.path("ownerReferences"), old.path("ownerReferences"))
+                && metadata.path("labels").equals(old.path("labels"))
+                && metadata.path("annotations").equals(old.path("annotations"));
+    }
+
+    private static boolean isSubset(JsonNode items, JsonNode of) {
+        return items.valueStream().allMatch(item -> of.valueStream().anyMatch(item::equals));
+    }
+
+    private static boolean hasDesiredStateOf(ObjectNode object, ObjectNode other) {
+        return other.propertyStream()
+                .allMatch(field -> NOT_DESIRED_STATE.contains(field.getKey())
+                        || field.getValue().equals(object.get(field.getKey())));
+    }
+}

@@ -1,0 +1,64 @@
+package io.davit.admission.verdict;
+
+import io.davit.admission.manifest.Manifest;
+import io.davit.model.meta.Meta;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/**
+ * The annotations with which a policy selects behavior that the API server does not have.
+ *
+ * @param workloads the resources to whose pod templates the policy applies
+ */
+record PolicyOptions(List<Workload> workloads, boolean allowsExistingViolations) {
+
+    static final PolicyOptions NONE = new PolicyOptions(List.of(), false);
+
+    /** @throws io.davit.admission.manifest.UnreadableManifestException if an annotation is invalid */
+    static PolicyOptions of(Manifest policy) {
+        Map<String, String> annotations = Meta.of(policy.object()).annotations();
+        String existing = annotations.getOrDefault(PolicyObjects.ALLOW_EXISTING_VIOLATIONS, "false");
+        if (!existing.equals("true") && !existing.equals("false")) {
+            throw invalid(
+                    policy, PolicyObjects.ALLOW_EXISTING_VIOLATIONS, "must be true or false, not '" + existing + "'");
+        }
+        List<Workload> workloads = workloads(policy, annotations.getOrDefault(PolicyObjects.POD_TEMPLATES, "false"));
+        if (!workloads.isEmpty() && PolicyObjects.is(policy.object(), PolicyObjects.MUTATING)) {
+            throw invalid(
+                    policy,
+                    PolicyObjects.POD_TEMPLATES,
+                    "is only for validating policies; a mutating policy changes each pod when it is created");
+        }
+        return new PolicyOptions(workloads, existing.equals("true"));
+    }
+
+    private static List<Workload> workloads(Manifest policy, String value) {
+        return switch (value) {
+            case "false" -> List.of();
+            case "true" -> List.of(Workload.values());
+            default ->
+                Stream.of(value.split(",", -1))
+                        .map(each -> workload(policy, each.strip()))
+                        .distinct()
+                        .toList();
+        };
+    }
+
+    private static Workload workload(Manifest policy, String resource) {
+        List<String> names = Stream.of(Workload.values())
+                .map(each -> each.resource().resource())
+                .toList();
+        if (!names.contains(resource)) {
+            throw invalid(
+                    policy,
+                    PolicyObjects.POD_TEMPLATES,
+                    "must be true, false or a comma-separated subset of " + names + ", but has '" + resource + "'");
+        }
+        return Workload.values()[names.indexOf(resource)];
+    }
+
+    static RuntimeException invalid(Manifest policy, String annotation, String why) {
+        return policy.refused("the annotation " + annotation + " " + why);
+    }
+}

@@ -1,0 +1,99 @@
+package io.davit.admission.verdict;
+
+import io.davit.admission.builtin.CheckableKind;
+import io.davit.model.GroupVersionKind;
+import io.davit.model.GroupVersionResource;
+import io.davit.model.error.ApiException;
+import io.davit.model.json.Json;
+import io.davit.policy.MatchedVersion;
+import io.davit.policy.PolicyRequest;
+import io.davit.policy.ResourceRule;
+import java.util.List;
+import java.util.Locale;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JsonPointer;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * A built-in resource with a pod template.
+ *
+ * @see <a href="https://kubernetes.io/docs/concepts/workloads/pods/#pod-templates">Pod templates</a>
+ */
+enum Workload {
+    CRONJOBS("batch", "/spec/jobTemplate/spec/template"),
+    DAEMONSETS("apps", "/spec/template"),
+    DEPLOYMENTS("apps", "/spec/template"),
+    JOBS("batch", "/spec/template"),
+    REPLICASETS("apps", "/spec/template"),
+    REPLICATIONCONTROLLERS("", "/spec/template"),
+    STATEFULSETS("apps", "/spec/template");
+
+    static final MatchedVersion POD =
+            new MatchedVersion(new GroupVersionResource("", "v1", "pods"), new GroupVersionKind("", "v1", "Pod"));
+
+    private final GroupVersionResource resource;
+    private final JsonPointer template;
+
+    Workload(String group, String template) {
+        this.resource = new GroupVersionResource(group, "v1", name().toLowerCase(Locale.ROOT));
+        this.template = JsonPointer.compile(template);
+    }
+
+    GroupVersionResource resource() {
+        return resource;
+    }
+
+    /** Returns the rule that matches the writes that can change a template. */
+    ResourceRule rule() {
+        return new ResourceRule(
+                List.of("CREATE", "UPDATE"),
+                List.of(resource.group()),
+                List.of(resource.version()),
+                List.of(resource.resource()),
+                "*",
+                List.of());
+    }
+
+    /**
+     * Returns the request that would create a pod from the template, or null if the request does not write a new
+     * template of this resource. The pod has the workload's name, and the defaults that only pods get.
+     */
+    @Nullable
+    PolicyRequest podCreation(PolicyRequest request) {
+        if (!request.itself().resource().equals(resource)
+                || !request.subresource().isEmpty()) {
+            return null;
+        }
+        ObjectNode workload = request.object(request.itself());
+        ObjectNode old = request.oldObject(request.itself());
+        if (workload == null
+                || !(workload.at(template) instanceof ObjectNode written)
+                || (old != null && written.equals(old.at(template)))) {
+            return null;
+        }
+        return new RequestView(request, POD, List.of(), "", pod(workload, written), null);
+    }
+
+    private static ObjectNode pod(ObjectNode workload, ObjectNode template) {
+        ObjectNode pod = Json.object().put("apiVersion", "v1").put("kind", "Pod");
+        ObjectNode metadata = pod.putObject("metadata");
+        copy(template.path("metadata"), metadata, "labels", "annotations", "finalizers");
+        copy(workload.path("metadata"), metadata, "name", "generateName", "namespace");
+        copy(template, pod, "spec");
+        try {
+            return CheckableKind.of(POD.kind()).orElseThrow().withDefaults(pod);
+        } catch (ApiException e) {
+            // A newer Kubernetes release may accept a value that this one cannot decode.
+            return pod;
+        }
+    }
+
+    private static void copy(JsonNode from, ObjectNode to, String... fields) {
+        for (String field : fields) {
+            if (from.hasNonNull(field)) {
+                to.set(field, from.get(field));
+            }
+        }
+    }
+}

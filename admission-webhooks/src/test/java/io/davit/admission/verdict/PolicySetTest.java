@@ -1,0 +1,168 @@
+package io.davit.admission.verdict;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.davit.admission.known.KnownObjects;
+import io.davit.admission.manifest.Manifest;
+import io.davit.admission.manifest.Manifests;
+import io.davit.admission.verdict.Result.Outcome;
+import io.davit.model.GroupVersionKind;
+import java.nio.charset.StandardCharsets;
+import java.time.Clock;
+import java.util.List;
+import java.util.Locale;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.node.ObjectNode;
+
+class PolicySetTest {
+
+    private static final String TEMPLATES = "davit.io/pod-templates: 'true'";
+    private static final String EXISTING = "davit.io/allow-existing-violations: 'true'";
+
+    private final KnownObjects known = new KnownObjects();
+
+    private static String policy(String annotations, String more) {
+        return """
+                apiVersion: admissionregistration.k8s.io/v1
+                kind: ValidatingAdmissionPolicy
+                metadata: {name: images, annotations: {%s}}
+                spec:
+                  matchConstraints:
+                    resourceRules: [{apiGroups: [""], apiVersions: [v1], operations: [CREATE, UPDATE], resources: [pods]}]
+                    objectSelector: {matchLabels: {app: web}}
+                  validations:
+                  - expression: object.spec.containers.all(c, c.image.startsWith('good'))
+                    messageExpression: "object.kind + ' runs ' + object.spec.containers[0].image"
+                %s
+                """.formatted(annotations, more);
+    }
+
+    private static String template(String image) {
+        return "{metadata: {labels: {app: web}}, spec: {containers: [{name: a, image: %s, resources: {limits: {cpu: '1'}}}]}}"
+                .formatted(image);
+    }
+
+    private static ObjectNode workload(String apiVersion, String kind, String image) {
+        String spec = "{template: " + template(image) + "}";
+        return object("{apiVersion: %s, kind: %s, metadata: {name: web, namespace: shop}, spec: %s}"
+                .formatted(apiVersion, kind, kind.equals("CronJob") ? "{jobTemplate: {spec: " + spec + "}}" : spec));
+    }
+
+    private static ObjectNode deployment(String image) {
+        return workload("apps/v1", "Deployment", image);
+    }
+
+    private static ObjectNode pod(String image, String metadata) {
+        return object("""
+                {apiVersion: v1, kind: Pod, metadata: {name: web, namespace: shop, labels: {app: web}, %s},
+                 spec: {containers: [{name: a, image: %s}]}}
+                """.formatted(metadata, image));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "apps/v1,Deployment",
+        "apps/v1,ReplicaSet",
+        "apps/v1,StatefulSet",
+        "apps/v1,DaemonSet",
+        "batch/v1,Job",
+        "batch/v1,CronJob",
+        "v1,ReplicationController"
+    })
+    void appliesAPolicyForPodsToTemplates(String apiVersion, String kind) {
+        PolicySet policies = compiled(policy(TEMPLATES, ""));
+        assertThat(judge(policies, workload(apiVersion, kind, "bad"), null))
+                .flatMap(Result::messages)
+                .containsExactly("Pod runs bad");
+        assertThat(outcomes(policies, workload(apiVersion, kind, "good"), null)).containsExactly(Outcome.ALLOW);
+        assertThat(outcomes(compiled(policy("", "")), workload(apiVersion, kind, "bad"), null))
+                .isEmpty();
+    }
+
+    @Test
+    void checksOnlyNewTemplatesOfTheListedResources() {
+        PolicySet policies = compiled(policy("davit.io/pod-templates: 'deployments, cronjobs'", ""));
+        assertThat(outcomes(policies, deployment("bad"), deployment("good"))).containsExactly(Outcome.DENY);
+        assertThat(outcomes(policies, deployment("bad"), deployment("bad"))).isEmpty();
+        assertThat(outcomes(policies, workload("batch/v1", "Job", "bad"), null)).isEmpty();
+        assertThat(outcomes(policies, workload("example.com/v1", "Deployment", "bad"), null))
+                .isEmpty();
+    }
+
+    @Test
+    void givesATemplateTheDefaultsOfAPod() {
+        PolicySet policies =
+                compiled(policy(TEMPLATES, "  - expression: object.spec.containers[0].resources.requests.cpu == '1'"));
+        assertThat(outcomes(policies, deployment("good"), null)).containsExactly(Outcome.ALLOW);
+    }
+
+    @Test
+    void rejectsInvalidAnnotations() {
+        assertThatThrownBy(() -> compiled(policy("davit.io/pod-templates: Deployment", "")))
+                .hasMessageContainingAll("test.yaml:1", "davit.io/pod-templates", "deployments", "'Deployment'");
+        assertThatThrownBy(() -> compiled(policy("davit.io/allow-existing-violations: always", "")))
+                .hasMessageContaining("must be true or false");
+        assertThatThrownBy(() -> PolicyExport.of(manifests(policy(TEMPLATES, "")), List.of(), Clock.systemUTC()))
+                .hasMessageContaining("has no effect in an API server");
+    }
+
+    @Test
+    void allowsExistingViolationsOnRequest() {
+        PolicySet policies = compiled(policy(EXISTING + ", " + TEMPLATES, ""));
+        ObjectNode annotated = pod("bad", "annotations: {a: b}");
+        assertThat(outcomes(policies, annotated, pod("bad", ""))).containsExactly(Outcome.WARN);
+        assertThat(outcomes(policies, annotated, pod("good", ""))).containsExactly(Outcome.DENY);
+        assertThat(outcomes(policies, pod("worse", ""), pod("bad", ""))).containsExactly(Outcome.DENY);
+        assertThat(outcomes(compiled(policy("", "")), annotated, pod("bad", "")))
+                .containsExactly(Outcome.DENY);
+
+        ObjectNode restarted = deployment("bad");
+        restarted.withObject("/spec/template/metadata/annotations").put("restartedAt", "now");
+        assertThat(outcomes(policies, restarted, deployment("bad"))).containsExactly(Outcome.WARN);
+    }
+
+    @Test
+    void alwaysAllowsAViolatorToLoseFinalizers() {
+        PolicySet policies = compiled(policy("", ""));
+        String held = "finalizers: [example.com/keep]";
+        String deleted = "deletionTimestamp: '2026-01-01T00:00:00Z'";
+        assertThat(outcomes(policies, pod("bad", ""), pod("bad", held))).containsExactly(Outcome.WARN);
+        assertThat(outcomes(policies, pod("bad", deleted + ", annotations: {a: b}"), pod("bad", deleted + ", " + held)))
+                .containsExactly(Outcome.WARN);
+        assertThat(outcomes(policies, pod("bad", held), pod("bad", ""))).containsExactly(Outcome.DENY);
+        assertThat(outcomes(policies, pod("bad", deleted), pod("good", deleted + ", " + held)))
+                .containsExactly(Outcome.DENY);
+    }
+
+    private List<Outcome> outcomes(PolicySet policies, ObjectNode object, @Nullable ObjectNode old) {
+        return judge(policies, object, old).stream().map(Result::outcome).toList();
+    }
+
+    private List<Result> judge(PolicySet policies, ObjectNode object, @Nullable ObjectNode old) {
+        GroupVersionKind kind = Manifest.kindOf(object);
+        ObjectNode request = ReviewedRequest.about(
+                        kind.groupVersion().resource(kind.kind().toLowerCase(Locale.ROOT) + "s"), object)
+                .put("operation", old == null ? "CREATE" : "UPDATE");
+        request.set("object", object).set("oldObject", old);
+        return policies.judge(new ReviewedRequest(request, known::namespace, any -> new DenyAllAuthorizer()), known);
+    }
+
+    private static PolicySet compiled(String yaml) {
+        return new PolicySet(
+                PolicyFiles.validated(PolicyObjects.allBound(manifests(yaml), Action.Deny), List.of()),
+                List.of(),
+                Clock.systemUTC());
+    }
+
+    private static List<Manifest> manifests(String yaml) {
+        return Manifests.read("test.yaml", yaml.getBytes(StandardCharsets.UTF_8));
+    }
+
+    private static ObjectNode object(String yaml) {
+        return manifests(yaml).getFirst().object();
+    }
+}
