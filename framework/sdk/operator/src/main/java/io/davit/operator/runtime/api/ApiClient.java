@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -223,15 +224,21 @@ public final class ApiClient {
      */
     public <T extends HasMetadata> Listing<T> list(String path, Class<T> type, UnaryOperator<T> reduction) {
         List<T> items = new ArrayList<>();
+        String revision = forEach(path, type, item -> items.add(reduction.apply(item)));
+        return new Listing<>(revision, items);
+    }
+
+    /** Passes each object of a collection to the action, holding one page at a time, and returns the list's {@code resourceVersion}. */
+    public <T extends HasMetadata> String forEach(String path, Class<T> type, Consumer<T> action) {
         String next = "";
         ListPage<T> page;
         do {
             String part = with(path, "limit=" + PAGE + (next.isEmpty() ? "" : "&continue=" + encoded(next)));
             page = requests.read(part, form(type, "List"), body -> ListPage.read(body, json.mapper(), type));
-            page.items().forEach(item -> items.add(reduction.apply(item)));
+            page.items().forEach(action);
             next = Objects.requireNonNullElse(page.metadata().getContinue(), "");
         } while (!next.isEmpty());
-        return new Listing<>(page.metadata().getResourceVersion(), items);
+        return page.metadata().getResourceVersion();
     }
 
     /**

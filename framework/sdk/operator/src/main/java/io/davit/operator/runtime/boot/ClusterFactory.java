@@ -84,7 +84,8 @@ record ClusterFactory(
     private Optional<Settings.Lease> lease(KubernetesClient client) {
         OperatorProperties.LeaderElection election = properties.leaderElection();
         boolean inPod = System.getenv("KUBERNETES_SERVICE_HOST") != null;
-        if (!Objects.requireNonNullElse(election.enabled(), inPod)) {
+        boolean sharded = properties.sharding().enabled();
+        if (!Objects.requireNonNullElse(election.enabled(), inPod || sharded)) {
             return Optional.empty();
         }
         String host = Objects.requireNonNullElse(System.getenv("HOSTNAME"), application);
@@ -93,6 +94,7 @@ record ClusterFactory(
                         election.leaseNamespace(), Objects.requireNonNullElse(client.getNamespace(), "default")),
                 Objects.requireNonNullElse(election.leaseName(), application),
                 host + "_" + UUID.randomUUID(),
-                new LeaseTimes(election.leaseDuration(), election.renewDeadline(), election.retryPeriod())));
+                new LeaseTimes(election.leaseDuration(), election.renewDeadline(), election.retryPeriod()),
+                sharded));
     }
 }

@@ -25,6 +25,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  *     has operators and is started by its main method, not by a test or a servlet container.
  * @param retry Backoff for failed reconciliations.
  * @param leaderElection Leader election among replicas.
+ * @param sharding Distribution of resources among replicas.
  */
 @ConfigurationProperties("davit.operator")
 public record OperatorProperties(
@@ -39,7 +40,8 @@ public record OperatorProperties(
         @DefaultValue("20s") Duration shutdownTimeout,
         @Nullable Boolean exitOnOutOfMemory,
         @DefaultValue Retry retry,
-        @DefaultValue LeaderElection leaderElection) {
+        @DefaultValue LeaderElection leaderElection,
+        @DefaultValue Sharding sharding) {
 
     public OperatorProperties {
         if (maxConcurrentReconciles < 1) {
@@ -85,4 +87,12 @@ public record OperatorProperties(
             @DefaultValue("15s") Duration leaseDuration,
             @DefaultValue("10s") Duration renewDeadline,
             @DefaultValue("2s") Duration retryPeriod) {}
+
+    /**
+     * Distribution of resources among replicas.
+     *
+     * @param enabled Whether each replica reconciles a share of the resources. Uses the Lease and the timing of leader
+     *     election, and has no effect if leader election is explicitly disabled.
+     */
+    public record Sharding(@DefaultValue("false") boolean enabled) {}
 }

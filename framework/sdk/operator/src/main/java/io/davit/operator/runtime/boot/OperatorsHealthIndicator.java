@@ -2,6 +2,7 @@ package io.davit.operator.runtime.boot;
 
 import io.davit.operator.runtime.Operators;
 import io.davit.operator.runtime.cluster.OperatorCluster;
+import io.davit.operator.runtime.sharding.Shards;
 import org.springframework.boot.health.contributor.AbstractHealthIndicator;
 import org.springframework.boot.health.contributor.Health;
 
@@ -21,8 +22,13 @@ final class OperatorsHealthIndicator extends AbstractHealthIndicator {
         operators
                 .clusters()
                 .forEach(cluster -> health.withDetail(
-                        cluster.name(),
-                        (cluster.isHealthy() ? "connected" : "disconnected")
-                                + (cluster.isLeading() ? ", leader" : ", standby")));
+                        cluster.name(), (cluster.isHealthy() ? "connected" : "disconnected") + role(cluster)));
+    }
+
+    private static String role(OperatorCluster cluster) {
+        return cluster.sharding()
+                .map(sharding -> ", %d of %d shards%s"
+                        .formatted(sharding.shards().openCount(), Shards.COUNT, cluster.isLeading() ? ", leader" : ""))
+                .orElse(cluster.isLeading() ? ", leader" : ", standby");
     }
 }

@@ -11,21 +11,29 @@ import io.davit.operator.runtime.leaderelection.LeaderCallGuard;
 import io.davit.operator.runtime.leaderelection.LeaderElection;
 import io.davit.operator.runtime.leaderelection.LeaderWriteInterceptor;
 import io.davit.operator.runtime.leaderelection.Leadership;
+import io.davit.operator.runtime.leaderelection.LeaseHolder;
 import io.davit.operator.runtime.metrics.Gauges;
 import io.davit.operator.runtime.metrics.Telemetry;
 import io.davit.operator.runtime.reconcile.RunningOperator;
 import io.davit.operator.runtime.reconcile.SharedRuntime;
 import io.davit.operator.runtime.schedule.OperatorClock;
+import io.davit.operator.runtime.sharding.LocalShards;
+import io.davit.operator.runtime.sharding.Sharding;
 import io.davit.operator.runtime.workqueue.Backoff;
 import io.davit.operator.runtime.workqueue.WorkerPool;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Runs all operators of an application against one cluster, like controller-runtime's manager.
  *
- * <p>Caches sync before this replica becomes the leader, so that failover is immediate.
+ * <p>Caches sync before this replica becomes the leader, so that failover is immediate. With sharding, every
+ * replica runs the annotated operators for its shards, and the leader also runs the other controllers.
  */
 public final class OperatorCluster implements AutoCloseable {
 
@@ -33,13 +41,14 @@ public final class OperatorCluster implements AutoCloseable {
     private final KubernetesClient client;
     private final Settings settings;
     private final Leadership leadership;
+    private final @Nullable Sharding sharding;
     private final LeaderCallGuard asLeader;
     private final WorkerPool workerPool;
     private final InformerFactory informerFactory;
     private final JosdkReconcilers plain;
+    private final SharedRuntime operatorRuntime;
     private final List<RunningOperator<?>> operators;
     private final List<RunningController> controllers;
-    private final EventRecorder events;
     private final Gauges gauges;
     private volatile boolean started;
 
@@ -59,27 +68,27 @@ public final class OperatorCluster implements AutoCloseable {
         this.client = client;
         this.settings = settings;
         this.workerPool = new WorkerPool(settings.workers());
-        this.leadership = settings.lease()
-                .<Leadership>map(lease -> new LeaderElection(
-                        client,
-                        lease.namespace(),
-                        lease.name(),
-                        lease.identity(),
-                        lease.times(),
-                        System::nanoTime,
-                        this::lead,
-                        this::follow))
-                .orElseGet(() -> Leadership.alone(this::lead));
+        this.sharding = settings.lease()
+                .filter(Settings.Lease::sharded)
+                .map(this::shard)
+                .orElse(null);
+        this.leadership = sharding != null
+                ? sharding
+                : settings.lease()
+                        .<Leadership>map(lease -> elect(lease, lease::identity, this::lead, this::follow))
+                        .orElseGet(() -> Leadership.alone(this::lead));
+        LocalShards shards = sharding == null ? LocalShards.all() : sharding.shards();
         this.asLeader = new LeaderCallGuard(leadership::isLeading);
         KubernetesClient leading = ClientVariant.of(client, "leader", new LeaderWriteInterceptor(leadership));
         ApiClient api = new ApiClient(leading, json, settings.requestTimeout());
-        this.informerFactory = new InformerFactory(api);
+        this.informerFactory = sharding == null ? new InformerFactory(api) : new InformerFactory(api, shards::isCached);
         Settings.Retry retry = settings.retry();
-        this.events = new EventRecorder(api, clock);
+        EventRecorder events = new EventRecorder(api, clock);
         this.plain = new JosdkReconcilers(leading, json, events, settings, beans.reconcilers());
         SharedRuntime shared = new SharedRuntime(
                 api,
                 asLeader,
+                shards,
                 informerFactory,
                 workerPool,
                 events,
@@ -87,8 +96,11 @@ public final class OperatorCluster implements AutoCloseable {
                 telemetry,
                 settings.namespaces(),
                 () -> new Backoff<>(retry.initialInterval(), retry.maxInterval(), retry.multiplier()));
+        this.operatorRuntime = sharding == null
+                ? shared
+                : shared.guardedBy(sharding::hasLease, client, new WorkerPool(settings.workers()));
         operators = beans.operators().entrySet().stream()
-                .<RunningOperator<?>>map(each -> shared.operator(each.getKey(), each.getValue()))
+                .<RunningOperator<?>>map(each -> operatorRuntime.operator(each.getKey(), each.getValue()))
                 .toList();
         controllers = beans.controllers().stream()
                 .map(controller -> new RunningController(
@@ -102,6 +114,38 @@ public final class OperatorCluster implements AutoCloseable {
                 settings.lease().map(Settings.Lease::name).orElse(name),
                 leadership,
                 each -> each.isLeading() ? 1 : 0);
+        if (sharding != null) {
+            ShardMetrics.register(gauges, settings.lease().orElseThrow().name(), sharding, operators);
+        }
+    }
+
+    private LeaderElection elect(Settings.Lease lease, LeaseHolder holder, Runnable onStart, Runnable onStop) {
+        return new LeaderElection(
+                client, lease.namespace(), lease.name(), holder, lease.times(), System::nanoTime, onStart, onStop);
+    }
+
+    private Sharding shard(Settings.Lease lease) {
+        return new Sharding(
+                lease.identity(),
+                lease.times(),
+                System::nanoTime,
+                (holder, onStop) -> elect(lease, holder, () -> {}, onStop),
+                new ShardedOperators(this::operators, this::operatorRuntime),
+                this::leadControllers,
+                this::followControllers);
+    }
+
+    private SharedRuntime operatorRuntime() {
+        return operatorRuntime;
+    }
+
+    private Stream<WorkerPool> workerPools() {
+        return Stream.of(workerPool, operatorRuntime.turns()).distinct();
+    }
+
+    /** Returns this replica's membership among the sharded replicas, if sharding is enabled. */
+    public Optional<Sharding> sharding() {
+        return Optional.ofNullable(sharding);
     }
 
     public String name() {
@@ -141,8 +185,9 @@ public final class OperatorCluster implements AutoCloseable {
      */
     public boolean isQuiet() {
         return started
-                && workerPool.running() == 0
-                && workerPool.waiting() == 0
+                && (sharding == null || sharding.isSettled())
+                && running() == 0
+                && waiting() == 0
                 && operators.stream().allMatch(RunningOperator::isQuiet)
                 && plain.isQuiet()
                 && controllers.stream().allMatch(RunningController::isQuiet);
@@ -159,11 +204,11 @@ public final class OperatorCluster implements AutoCloseable {
     }
 
     public int waiting() {
-        return workerPool.waiting();
+        return workerPools().mapToInt(WorkerPool::waiting).sum();
     }
 
     public int running() {
-        return workerPool.running();
+        return workerPools().mapToInt(WorkerPool::running).sum();
     }
 
     /** The annotated operators by name. */
@@ -172,7 +217,7 @@ public final class OperatorCluster implements AutoCloseable {
     }
 
     public EventRecorder events() {
-        return events;
+        return operatorRuntime.events();
     }
 
     public List<RunningController> controllers() {
@@ -191,11 +236,14 @@ public final class OperatorCluster implements AutoCloseable {
     @Override
     public void close() {
         started = false;
-        workerPool.stop(settings.stopTimeout());
+        workerPools().forEach(pool -> pool.stop(Duration.ZERO));
+        long deadline = System.nanoTime() + settings.stopTimeout().toNanos();
+        workerPools().forEach(pool -> pool.stop(Duration.ofNanos(deadline - System.nanoTime())));
         operators.forEach(RunningOperator::close);
         controllers.forEach(RunningController::close);
         plain.close();
         asLeader.interruptAll();
+        operatorRuntime.asLeader().interruptAll();
         leadership.close();
         informerFactory.close();
         gauges.close();
@@ -204,14 +252,23 @@ public final class OperatorCluster implements AutoCloseable {
 
     private void lead() {
         operators.forEach(RunningOperator::lead);
+        leadControllers();
+        Thread.ofVirtual().name("strays").start(() -> operators.forEach(RunningOperator::adoptStrays));
+    }
+
+    private void leadControllers() {
         workerPool.open();
         plain.lead();
-        Thread.ofVirtual().name("strays").start(() -> operators.forEach(RunningOperator::adoptStrays));
     }
 
     private void follow() {
         workerPool.close();
         operators.forEach(RunningOperator::follow);
+        followControllers();
+    }
+
+    private void followControllers() {
+        workerPool.close();
         asLeader.interruptAll();
         plain.follow();
     }

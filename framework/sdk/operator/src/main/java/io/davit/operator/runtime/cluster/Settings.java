@@ -29,6 +29,15 @@ public record Settings(
     /** The retry backoff. */
     public record Retry(Duration initialInterval, Duration maxInterval, double multiplier) {}
 
-    /** The leader election Lease. */
-    public record Lease(String namespace, String name, String identity, LeaseTimes times) {}
+    /**
+     * The leader election Lease.
+     *
+     * @param sharded whether the replicas hold it together and divide the resources, instead of electing one of them
+     */
+    public record Lease(String namespace, String name, String identity, LeaseTimes times, boolean sharded) {
+
+        public Lease(String namespace, String name, String identity, LeaseTimes times) {
+            this(namespace, name, identity, times, false);
+        }
+    }
 }

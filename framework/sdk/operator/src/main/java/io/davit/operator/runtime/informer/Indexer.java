@@ -65,6 +65,22 @@ final class Indexer<T extends HasMetadata> {
                         places.computeIfAbsent(place, any -> new HashSet<>()).add(key));
     }
 
+    /** Stores the object if it satisfies the condition, atomically with respect to {@link #removeAll}. */
+    synchronized boolean putIf(T object, Predicate<T> condition) {
+        boolean satisfied = condition.test(object);
+        if (satisfied) {
+            put(object);
+        }
+        return satisfied;
+    }
+
+    /** Removes and returns the objects that satisfy the condition. */
+    synchronized List<T> removeAll(Predicate<T> condition) {
+        List<T> removed = objects.values().stream().filter(condition).toList();
+        removed.forEach(object -> remove(Key.of(object)));
+        return removed;
+    }
+
     synchronized boolean remove(Key key) {
         return removeIf(key, any -> true);
     }

@@ -42,6 +42,7 @@ public final class InformerCache<T extends HasMetadata> {
         this.sharedInformer = sharedInformer;
         this.recent = new RecentWrites<>(sharedInformer::revision);
         sharedInformer.onChange(this::report);
+        sharedInformer.onEviction(object -> recent.forget(Key.of(object)));
     }
 
     public WatchScope<T> scope() {
@@ -51,6 +52,11 @@ public final class InformerCache<T extends HasMetadata> {
     /** Registers a listener for subsequent changes that were not written through this view. */
     public void onChange(Consumer<ObjectChange<T>> listener) {
         listeners.add(listener);
+    }
+
+    /** Registers a listener for objects that leave the cache because their shard has moved to another replica. */
+    public void onEviction(Consumer<T> listener) {
+        sharedInformer.onEviction(listener);
     }
 
     /**

@@ -1,32 +1,47 @@
 package io.davit.operator.runtime.informer;
 
 import io.davit.operator.runtime.api.ApiClient;
+import io.davit.operator.runtime.watch.Key;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The shared informer factory of one cluster, with one informer per scope. */
 public final class InformerFactory implements AutoCloseable {
 
+    private record InformerId(WatchScope<?> scope, boolean sharded) {}
+
     private final ApiClient api;
-    private final Map<WatchScope<?>, SharedInformer<?>> feeds;
-    private final Map<WatchScope<?>, InformerCache<?>> open = new ConcurrentHashMap<>();
+    private final @Nullable Predicate<Key> inShards;
+    private final Map<InformerId, SharedInformer<?>> feeds;
+    private final Map<InformerId, InformerCache<?>> open = new ConcurrentHashMap<>();
 
     public InformerFactory(ApiClient api) {
-        this(api, new ConcurrentHashMap<>());
+        this(api, null, new ConcurrentHashMap<>());
     }
 
-    private InformerFactory(ApiClient api, Map<WatchScope<?>, SharedInformer<?>> feeds) {
+    /** @param inShards whether a resource is in one of the shards that this replica caches */
+    public InformerFactory(ApiClient api, Predicate<Key> inShards) {
+        this(api, inShards, new ConcurrentHashMap<>());
+    }
+
+    private InformerFactory(
+            ApiClient api, @Nullable Predicate<Key> inShards, Map<InformerId, SharedInformer<?>> feeds) {
+        this.inShards = inShards;
         this.api = api;
         this.feeds = feeds;
     }
@@ -36,16 +51,66 @@ public final class InformerFactory implements AutoCloseable {
      * writes.
      */
     public InformerFactory forAnother() {
-        return new InformerFactory(api, feeds);
+        return new InformerFactory(api, inShards, feeds);
     }
 
     /** Returns the cache for a scope, which may not have started yet. */
-    @SuppressWarnings("unchecked")
     public <T extends HasMetadata> InformerCache<T> of(WatchScope<T> scope) {
+        return cache(scope, false, any -> true);
+    }
+
+    /** Returns the cache of an operator's resources. With sharding, it holds only those in this replica's shards. */
+    public <T extends HasMetadata> InformerCache<T> resources(WatchScope<T> scope) {
+        return sharded(scope, resource -> Optional.of(Key.of(resource)));
+    }
+
+    /**
+     * Returns the cache of an operator's dependents, indexed by their resources. With sharding, it holds only those
+     * whose resource is in this replica's shards, and those without a resource, which any resource may adopt.
+     */
+    public <T extends HasMetadata> InformerCache<T> dependents(
+            WatchScope<T> scope, String index, Function<T, Optional<Key>> resourceOf) {
+        InformerCache<T> cache = sharded(scope, resourceOf);
+        cache.index(
+                index,
+                object -> resourceOf.apply(object).map(Key::toString).stream().toList());
+        return cache;
+    }
+
+    private <T extends HasMetadata> InformerCache<T> sharded(
+            WatchScope<T> scope, Function<T, Optional<Key>> resourceOf) {
+        Predicate<Key> shards = inShards;
+        return shards == null
+                ? cache(scope, false, any -> true)
+                : cache(scope, true, object -> resourceOf.apply(object).stream().allMatch(shards));
+    }
+
+    @SuppressWarnings("unchecked")
+    private <T extends HasMetadata> InformerCache<T> cache(WatchScope<T> scope, boolean sharded, Predicate<T> filter) {
         return (InformerCache<T>) open.computeIfAbsent(
-                scope,
-                any -> new InformerCache<>(
-                        (SharedInformer<T>) feeds.computeIfAbsent(scope, none -> new SharedInformer<>(scope, api))));
+                new InformerId(scope, sharded),
+                id -> new InformerCache<>((SharedInformer<T>)
+                        feeds.computeIfAbsent(id, any -> new SharedInformer<>(scope, api, filter))));
+    }
+
+    /** Removes the objects of the shards that this replica no longer caches. */
+    public void evictShards() {
+        shardedInformers().forEach(SharedInformer::evict);
+    }
+
+    /** Blocks until the sharded informers have listed their objects again. */
+    public void relistShards() throws InterruptedException {
+        try {
+            CompletableFuture.allOf(
+                            shardedInformers().map(SharedInformer::relist).toArray(CompletableFuture[]::new))
+                    .get();
+        } catch (ExecutionException e) {
+            throw new IllegalStateException("a relist is retried until it succeeds", e);
+        }
+    }
+
+    private Stream<SharedInformer<?>> shardedInformers() {
+        return feeds.entrySet().stream().filter(each -> each.getKey().sharded()).map(Map.Entry::getValue);
     }
 
     /** Returns the cache for a scope, with an index. */

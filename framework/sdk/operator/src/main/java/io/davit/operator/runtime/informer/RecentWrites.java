@@ -75,6 +75,13 @@ final class RecentWrites<T extends HasMetadata> {
         deleted.put(key, object.getMetadata().getUid());
     }
 
+    /** Discards everything about an object whose events will no longer be reported. */
+    void forget(Key key) {
+        written.remove(key);
+        deleted.remove(key);
+        last.remove(key);
+    }
+
     /** Cancels the record of a deletion that did not happen. */
     void notDeleted(HasMetadata object) {
         deleted.remove(Key.of(object));

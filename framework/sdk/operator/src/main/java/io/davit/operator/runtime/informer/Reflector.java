@@ -2,7 +2,6 @@ package io.davit.operator.runtime.informer;
 
 import io.davit.operator.runtime.api.ApiClient;
 import io.davit.operator.runtime.api.Causes;
-import io.davit.operator.runtime.api.Listing;
 import io.davit.operator.runtime.api.Unreadable;
 import io.davit.operator.runtime.api.WatchStream;
 import io.davit.operator.runtime.watch.Key;
@@ -19,6 +18,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -56,11 +56,12 @@ public final class Reflector<T extends HasMetadata> implements AutoCloseable {
     private final ApiClient api;
     private final String path;
     private final Class<T> type;
+    private final Predicate<T> filter;
     private final UnaryOperator<T> reduction;
     private final Consumer<ObjectChange<T>> listener;
     private final Indexer<T> objects = new Indexer<>();
     private final CompletableFuture<Void> started = new CompletableFuture<>();
-    private @Nullable Thread thread;
+    private volatile @Nullable Thread thread;
     private volatile String revision = "";
     private volatile @Nullable String problem = "the cache has not synced yet";
     private volatile boolean closed;
@@ -76,6 +77,18 @@ public final class Reflector<T extends HasMetadata> implements AutoCloseable {
      */
     public Reflector(
             ApiClient api, String path, Class<T> type, UnaryOperator<T> reduction, Consumer<ObjectChange<T>> listener) {
+        this(api, path, type, any -> true, reduction, listener);
+    }
+
+    /** @param filter selects the objects to cache. After its result changes, call {@link #evict} or {@link #relist}. */
+    Reflector(
+            ApiClient api,
+            String path,
+            Class<T> type,
+            Predicate<T> filter,
+            UnaryOperator<T> reduction,
+            Consumer<ObjectChange<T>> listener) {
+        this.filter = filter;
         this.api = api;
         this.path = path;
         this.type = type;
@@ -89,9 +102,48 @@ public final class Reflector<T extends HasMetadata> implements AutoCloseable {
      */
     public synchronized CompletableFuture<Void> start() {
         if (thread == null) {
-            thread = Thread.ofVirtual().name("watch " + path).start(this::run);
+            replaceThread(started);
         }
         return started;
+    }
+
+    /**
+     * Cancels the watch and starts again with a new list. The future completes when that list has been delivered, and
+     * never if this method is called again before.
+     */
+    synchronized CompletableFuture<Void> relist() {
+        CompletableFuture<Void> synced = new CompletableFuture<>();
+        replaceThread(synced);
+        return synced;
+    }
+
+    /** Removes and returns the objects that the filter no longer selects. The listener is not called. */
+    List<T> evict() {
+        return objects.removeAll(filter.negate());
+    }
+
+    private void replaceThread(CompletableFuture<Void> synced) {
+        Thread previous = thread;
+        Thread next = Thread.ofVirtual().name("watch " + path).unstarted(() -> runAfter(previous, synced));
+        thread = next;
+        next.start();
+    }
+
+    private void runAfter(@Nullable Thread previous, CompletableFuture<Void> synced) {
+        try {
+            if (previous != null) {
+                previous.interrupt();
+                previous.join();
+            }
+            revision = "";
+            run(synced);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private boolean isCancelled() {
+        return closed || !Thread.currentThread().equals(thread);
     }
 
     /** Waits briefly for the watch to be cancelled, so that the client has no open watches when it is closed. */
@@ -99,10 +151,11 @@ public final class Reflector<T extends HasMetadata> implements AutoCloseable {
     public synchronized void close() {
         closed = true;
         started.completeExceptionally(new IllegalStateException("closed"));
-        if (thread != null) {
-            thread.interrupt();
+        Thread running = thread;
+        if (running != null) {
+            running.interrupt();
             try {
-                thread.join(PATIENCE);
+                running.join(PATIENCE);
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
             }
@@ -127,7 +180,8 @@ public final class Reflector<T extends HasMetadata> implements AutoCloseable {
         if (!started.isDone()) {
             return true;
         }
-        List<T> listed = api.list(path, type, reduction).items();
+        List<T> listed =
+                api.list(path, type, reduction).items().stream().filter(filter).toList();
         return listed.size() == objects.size()
                 && listed.stream().allMatch(object -> {
                     T cached = objects.get(Key.of(object));
@@ -158,9 +212,9 @@ public final class Reflector<T extends HasMetadata> implements AutoCloseable {
         objects.index(name, keys);
     }
 
-    private void run() {
+    private void run(CompletableFuture<Void> synced) {
         long lost = System.nanoTime();
-        while (!closed) {
+        while (!isCancelled()) {
             boolean resumes = !revision.isEmpty();
             try {
                 // The first watch that ends early without an error is resumed immediately.
@@ -169,12 +223,15 @@ public final class Reflector<T extends HasMetadata> implements AutoCloseable {
                 if (!resumes) {
                     list();
                 }
-                if (!watch()) {
+                if (!watch(synced)) {
                     failures++;
                 }
             } catch (InterruptedException e) {
                 return;
             } catch (IOException | RuntimeException e) {
+                if (!Thread.currentThread().equals(thread)) {
+                    return; // interrupted for a relist
+                }
                 int code = e instanceof KubernetesClientException refused ? refused.getCode() : 0;
                 if (code == 0) {
                     lost = System.nanoTime();
@@ -226,30 +283,27 @@ public final class Reflector<T extends HasMetadata> implements AutoCloseable {
     }
 
     private void list() {
-        Listing<T> listing = api.list(path, type, reduction);
-        Set<Key> present = new HashSet<>();
-        listing.items().forEach(object -> {
-            present.add(Key.of(object));
+        Set<Key> absent = new HashSet<>(objects.keys());
+        String listed = api.forEach(path, type, object -> {
+            absent.remove(Key.of(object));
             put(object);
         });
-        objects.all().stream()
-                .filter(object -> !present.contains(Key.of(object)))
-                .forEach(this::remove);
-        revision = listing.revision();
+        absent.forEach(this::remove);
+        revision = listed;
     }
 
     /**
      * Watches until the server closes the stream, and returns whether the watch worked. If it did, the failure count is
      * reset however it ends.
      */
-    private boolean watch() throws IOException {
+    private boolean watch(CompletableFuture<Void> synced) throws IOException {
         Duration time = Duration.ofSeconds(SECONDS + ThreadLocalRandom.current().nextInt(SECONDS));
         String from = revision;
         boolean worked;
         try (WatchStream<T> events = api.watch(path, type, from, time)) {
             long connected = System.nanoTime();
             problem = null;
-            started.complete(null);
+            synced.complete(null);
             try {
                 follow(events);
             } finally {
@@ -263,9 +317,9 @@ public final class Reflector<T extends HasMetadata> implements AutoCloseable {
     }
 
     private void follow(WatchStream<T> events) throws IOException {
-        for (var event = events.next(); event != null; event = events.next()) {
+        for (var event = events.next(); event != null && !isCancelled(); event = events.next()) {
             switch (event) {
-                case WatchStream.Present<T>(T object) -> put(reduction.apply(object));
+                case WatchStream.Present<T>(T object) -> put(object);
                 case WatchStream.Gone<T>(T object) -> remove(reduction.apply(object));
                 case WatchStream.Bookmark<T> bookmark -> {
                     // A bookmark carries only a resourceVersion.
@@ -275,10 +329,18 @@ public final class Reflector<T extends HasMetadata> implements AutoCloseable {
         }
     }
 
-    private void put(T after) {
-        T before = objects.get(Key.of(after));
-        if (before == null || !Objects.equals(version(before), version(after))) {
-            objects.put(after);
+    private void put(T read) {
+        Key key = Key.of(read);
+        if (!filter.test(read)) {
+            remove(key);
+            return;
+        }
+        T before = objects.get(key);
+        if (before != null && Objects.equals(version(before), version(read))) {
+            return;
+        }
+        T after = reduction.apply(read);
+        if (objects.putIf(after, filter)) {
             Optional<String> unreadable = Unreadable.of(after).map(Unreadable::message);
             if (unreadable.isPresent()
                     && (before == null
@@ -286,6 +348,13 @@ public final class Reflector<T extends HasMetadata> implements AutoCloseable {
                 LOG.warn("{}", unreadable.get());
             }
             tell(new ObjectChange<>(before, after));
+        }
+    }
+
+    private void remove(Key key) {
+        T last = objects.get(key);
+        if (last != null) {
+            remove(last);
         }
     }
 

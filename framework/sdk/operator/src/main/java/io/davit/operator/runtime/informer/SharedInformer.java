@@ -12,6 +12,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -26,7 +27,10 @@ final class SharedInformer<T extends HasMetadata> implements AutoCloseable {
 
     private final List<Consumer<ObjectChange<T>>> listeners = new CopyOnWriteArrayList<>();
 
-    SharedInformer(WatchScope<T> scope, ApiClient api) {
+    private final List<Consumer<T>> evictionListeners = new CopyOnWriteArrayList<>();
+
+    /** @param filter selects the objects to cache */
+    SharedInformer(WatchScope<T> scope, ApiClient api, Predicate<T> filter) {
         this.scope = scope;
         Set<String> namespaces = scope.namespaces().isEmpty() ? Set.of("") : scope.namespaces();
         namespaces.forEach(namespace -> reflectors.put(
@@ -35,6 +39,7 @@ final class SharedInformer<T extends HasMetadata> implements AutoCloseable {
                         api,
                         scope.path(namespace),
                         scope.kind().type(),
+                        filter,
                         object -> api.observed(object, scope.manager()),
                         change -> IsolatedCallbacks.tell(listeners, change))));
     }
@@ -45,6 +50,23 @@ final class SharedInformer<T extends HasMetadata> implements AutoCloseable {
 
     void onChange(Consumer<ObjectChange<T>> listener) {
         listeners.add(listener);
+    }
+
+    void onEviction(Consumer<T> listener) {
+        evictionListeners.add(listener);
+    }
+
+    /** Removes the objects that the filter no longer selects. */
+    void evict() {
+        reflectors.values().stream()
+                .flatMap(reflector -> reflector.evict().stream())
+                .forEach(object -> evictionListeners.forEach(listener -> listener.accept(object)));
+    }
+
+    /** Lists again, to add the objects that the filter now selects. */
+    CompletableFuture<Void> relist() {
+        return CompletableFuture.allOf(
+                reflectors.values().stream().map(Reflector::relist).toArray(CompletableFuture[]::new));
     }
 
     /** Adds an index. Must be called before the informer starts. */

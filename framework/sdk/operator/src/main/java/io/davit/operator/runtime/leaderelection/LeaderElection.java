@@ -14,6 +14,7 @@ import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
 import java.util.Objects;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -31,10 +32,13 @@ public final class LeaderElection implements Leadership {
 
     private static final Logger LOG = LoggerFactory.getLogger(LeaderElection.class);
 
+    /** Conflicts are normal if several replicas renew one Lease. */
+    private static final int MAX_ATTEMPTS = 5;
+
     private final KubernetesClient client;
     private final String namespace;
     private final String name;
-    private final String identity;
+    private final LeaseHolder holder;
     private final LeaseTimes times;
     private final LongSupplier nanos;
     private final Runnable onStart;
@@ -63,10 +67,23 @@ public final class LeaderElection implements Leadership {
             LongSupplier nanos,
             Runnable onStart,
             Runnable onStop) {
+        this(client, namespace, name, () -> identity, times, nanos, onStart, onStop);
+    }
+
+    /** Creates an election in which this replica acts for the given holder. */
+    public LeaderElection(
+            KubernetesClient client,
+            String namespace,
+            String name,
+            LeaseHolder holder,
+            LeaseTimes times,
+            LongSupplier nanos,
+            Runnable onStart,
+            Runnable onStop) {
         this.client = impatient(client, times);
         this.namespace = namespace;
         this.name = name;
-        this.identity = identity;
+        this.holder = holder;
         this.times = times;
         this.nanos = nanos;
         this.onStart = onStart;
@@ -144,16 +161,17 @@ public final class LeaderElection implements Leadership {
         renewedAt = at;
         if (!leading) {
             leading = true;
-            LOG.info("{} became the leader: acquired Lease {}/{}", identity, namespace, name);
+            LOG.info("{}: acquired Lease {}/{}", holder.describeStart(), namespace, name);
             onStart.run();
         }
+        holder.written();
     }
 
     /** Makes one attempt to acquire or renew the Lease. */
-    void tryOnce() {
+    public void tryOnce() {
         long began = nanos.getAsLong();
         try {
-            if (acquireOrRenew()) {
+            if (retryingConflicts(this::acquireOrRenew)) {
                 lastProblem = null;
                 renewed(began);
                 return;
@@ -167,37 +185,57 @@ public final class LeaderElection implements Leadership {
         }
     }
 
+    private static boolean retryingConflicts(BooleanSupplier update) {
+        for (int attempt = 1; ; attempt++) {
+            try {
+                return update.getAsBoolean();
+            } catch (KubernetesClientException e) {
+                if (e.getCode() != 409 || attempt == MAX_ATTEMPTS) {
+                    throw e;
+                }
+            }
+        }
+    }
+
     private boolean acquireOrRenew() {
         Lease lease = client.leases().inNamespace(namespace).withName(name).get();
         // Read the clock after the response, because the process may have been paused since the request.
         long now = nanos.getAsLong();
         if (lease == null) {
-            client.resource(lease(null)).create();
+            Lease first = lease(null);
+            if (!holder.amend(first, false)) {
+                return false;
+            }
+            client.resource(first).create();
             return true;
         }
         LeaseSpec spec = lease.getSpec();
-        String holder = spec == null ? null : spec.getHolderIdentity();
-        String record = spec == null ? "" : holder + " " + spec.getRenewTime() + " " + spec.getLeaseTransitions();
+        String current = spec == null ? null : spec.getHolderIdentity();
+        String record = spec == null ? "" : current + " " + spec.getRenewTime() + " " + spec.getLeaseTransitions();
         if (!record.equals(seen)) {
             seen = record;
             seenAt = now;
         }
-        boolean mine = identity.equals(holder);
-        boolean free = holder == null || holder.isEmpty();
+        boolean mine = holder.holds(lease);
+        boolean free = current == null || current.isEmpty();
         Duration held = spec == null || spec.getLeaseDurationSeconds() == null
                 ? times.lease()
                 : Duration.ofSeconds(spec.getLeaseDurationSeconds());
         if (!mine && !free && now - seenAt < held.toNanos()) {
             return false;
         }
-        client.resource(lease(lease)).update();
+        Lease next = lease(lease);
+        if (!holder.amend(next, mine)) {
+            return false;
+        }
+        client.resource(next).update();
         return true;
     }
 
     private Lease lease(@Nullable Lease before) {
         ZonedDateTime now = ZonedDateTime.now(ZoneOffset.UTC);
         LeaseSpec spec = before == null ? null : before.getSpec();
-        boolean mine = spec != null && identity.equals(spec.getHolderIdentity());
+        boolean mine = before != null && holder.holds(before);
         int transitions = spec == null ? 0 : Objects.requireNonNullElse(spec.getLeaseTransitions(), 0);
         return (before == null
                         ? new LeaseBuilder()
@@ -207,7 +245,7 @@ public final class LeaderElection implements Leadership {
                                 .endMetadata()
                         : new LeaseBuilder(before))
                 .withNewSpec()
-                .withHolderIdentity(identity)
+                .withHolderIdentity(holder.identity())
                 .withLeaseDurationSeconds(
                         Math.toIntExact(Math.max(1, times.lease().toSeconds())))
                 .withAcquireTime(mine && spec != null ? spec.getAcquireTime() : now)
@@ -220,20 +258,28 @@ public final class LeaderElection implements Leadership {
     private void release() {
         lost("the application is shutting down");
         try {
-            Lease lease = client.leases().inNamespace(namespace).withName(name).get();
-            if (lease != null && identity.equals(lease.getSpec().getHolderIdentity())) {
-                lease.getSpec().setHolderIdentity("");
-                client.resource(lease).update();
-            }
+            retryingConflicts(this::withdraw);
         } catch (KubernetesClientException e) {
             LOG.info("Failed to release Lease {}/{}, which will expire: {}", namespace, name, e.getMessage());
         }
     }
 
+    private boolean withdraw() {
+        Lease lease = client.leases().inNamespace(namespace).withName(name).get();
+        if (lease == null || !holder.holds(lease)) {
+            return false;
+        }
+        if (holder.withdraw(lease)) {
+            lease.getSpec().setHolderIdentity("");
+        }
+        client.resource(lease).update();
+        return true;
+    }
+
     private synchronized void lost(String why) {
         if (leading) {
             leading = false;
-            LOG.info("{} is no longer the leader: {}", identity, why);
+            LOG.info("{}: {}", holder.describeEnd(), why);
             onStop.run();
         }
     }

@@ -15,6 +15,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -101,13 +103,23 @@ final class BackgroundWork {
         return works.keySet().stream().anyMatch(id -> id.resource().equals(resource));
     }
 
+    /** Returns the resources that have a task. */
+    Stream<Key> resources() {
+        return works.keySet().stream().map(Id::resource);
+    }
+
     /** Cancels all tasks of a resource, and returns false if any of them has not stopped. */
     boolean end(Key resource) {
+        return end(resource::equals, PATIENCE);
+    }
+
+    /** Cancels all tasks of these resources, and returns false if any of them has not stopped in time. */
+    boolean end(Predicate<Key> resources, Duration timeout) {
         return end(
                 works.values().stream()
-                        .filter(work -> work.id.resource().equals(resource))
+                        .filter(work -> resources.test(work.id.resource()))
                         .toList(),
-                PATIENCE);
+                timeout);
     }
 
     /** Allows new tasks again after {@link #endAll}. */

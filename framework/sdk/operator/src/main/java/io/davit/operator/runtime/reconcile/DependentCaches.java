@@ -52,11 +52,7 @@ final class DependentCaches {
     private <T extends HasMetadata> InformerCache<T> watch(
             Class<T> type, InformerFactory shared, Set<String> namespaces) {
         WatchScope<T> scope = new WatchScope<>(Kind.of(type), metadata.selector(), "", namespaces, metadata.operator());
-        return shared.of(
-                scope,
-                RESOURCE,
-                object ->
-                        metadata.resourceOf(object).map(Key::toString).stream().toList());
+        return shared.dependents(scope, RESOURCE, metadata::resourceOf);
     }
 
     Collection<InformerCache<?>> watches() {

@@ -23,6 +23,7 @@ final class EventMapper<P extends HasMetadata> {
         this.wake = wake;
         operator.resources().onChange(this::resourceChanged);
         operator.own().watches().forEach(informerCache -> informerCache.onChange(this::ownObjectChanged));
+        operator.own().watches().forEach(informerCache -> informerCache.onEviction(operator.applier()::forget));
         operator.related().onChange(wake);
     }
 

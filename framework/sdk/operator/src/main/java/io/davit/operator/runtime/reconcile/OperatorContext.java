@@ -66,7 +66,7 @@ record OperatorContext<P extends HasMetadata>(
                 plan,
                 kind,
                 namespaces,
-                informerFactory.of(new WatchScope<>(kind, plan.selector(), "", namespaces, "")),
+                informerFactory.resources(new WatchScope<>(kind, plan.selector(), "", namespaces, "")),
                 new MethodInvoker(
                         plan.type(), plan.steps(), bean, resource -> DeepCopy.ofResource(api, resource), asLeader),
                 metadata,

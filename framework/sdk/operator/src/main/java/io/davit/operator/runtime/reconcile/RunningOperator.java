@@ -13,6 +13,7 @@ import io.davit.operator.runtime.informer.InformerCache;
 import io.davit.operator.runtime.informer.ObjectChange;
 import io.davit.operator.runtime.leaderelection.NotLeadingException;
 import io.davit.operator.runtime.metrics.QueueMeters;
+import io.davit.operator.runtime.sharding.LocalShards;
 import io.davit.operator.runtime.status.Problem;
 import io.davit.operator.runtime.status.Problem.Severity;
 import io.davit.operator.runtime.watch.Key;
@@ -31,6 +32,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -55,6 +57,7 @@ public final class RunningOperator<P extends HasMetadata> implements AutoCloseab
     private static final String START = "the operator started";
 
     private final OperatorContext<P> operator;
+    private final LocalShards shards;
     private final Backoff<Key> backoff;
     private final Explanations explanations = new Explanations();
     private final Finalizer finalizer;
@@ -71,12 +74,14 @@ public final class RunningOperator<P extends HasMetadata> implements AutoCloseab
 
     RunningOperator(OperatorContext<P> operator, SharedRuntime shared) {
         this.operator = operator;
+        this.shards = shared.shards();
         this.backoff = shared.backoff().get();
         this.finalizer = new Finalizer(operator.api(), operator.plan().name());
         this.finalization = new Finalization<>(operator, finalizer);
         this.meters = new QueueMeters(operator.plan().name(), shared.telemetry());
-        this.loop = new WorkQueue<>(operator.plan().name(), shared.turns(), meters, this::reconcile);
+        this.loop = new WorkQueue<>(operator.plan().name(), shared.turns(), meters, this::process);
         this.requeueTimer = new RequeueTimer<>(operator.clock(), key -> wake(key, "a scheduled requeue was due"));
+        operator.resources().onEviction(resource -> handOver(Key.of(resource)));
         new EventMapper<>(operator, this::wake);
         operator.background().onNews(this::wake);
     }
@@ -130,6 +135,27 @@ public final class RunningOperator<P extends HasMetadata> implements AutoCloseab
                 .isPresent();
     }
 
+    /** Enqueues the resources of shards that this replica has acquired, and the scan for stray ones. */
+    public void enqueue(Predicate<Key> resources) {
+        operator.resources().all().stream().map(Key::of).filter(resources).forEach(loop::addToBacklog);
+        loop.addToBacklog(STRAYS);
+    }
+
+    /** Returns the resources that have a background task. */
+    public Stream<Key> busy() {
+        return operator.background().resources();
+    }
+
+    /** Cancels the background tasks of these resources, and waits up to the timeout for them. */
+    public void interrupt(Predicate<Key> resources, Duration timeout) {
+        operator.background().end(resources, timeout);
+    }
+
+    /** Returns the number of cached resources. */
+    public int cachedResources() {
+        return operator.resources().size();
+    }
+
     /** Returns whether the operator is idle. */
     public boolean isQuiet() {
         return loop.isQuiet()
@@ -149,7 +175,8 @@ public final class RunningOperator<P extends HasMetadata> implements AutoCloseab
     public void adoptStrays() {
         try {
             new UnwatchedResources<>(operator, finalizer)
-                    .find(key -> operator.resources().get(key).isPresent())
+                    .find(key ->
+                            !shards.isOpen(key) || operator.resources().get(key).isPresent())
                     .forEach(loop::addToBacklog);
             backoff.reset(STRAYS);
         } catch (RuntimeException e) {
@@ -181,6 +208,27 @@ public final class RunningOperator<P extends HasMetadata> implements AutoCloseab
             reasons.putIfAbsent(key, reason);
             loop.wake(key);
         }
+    }
+
+    private void process(Key key) {
+        try {
+            if (key.equals(STRAYS)) {
+                reconcile(key);
+            } else if (!shards.run(key, () -> reconcile(key))) {
+                handOver(key);
+            }
+        } catch (NotLeadingException e) {
+            requeueTimer.set(key, operator.clock().now().plus(SOON));
+        }
+    }
+
+    /** Discards the state of a resource that another replica may reconcile before this one does again. */
+    private void handOver(Key key) {
+        reasons.remove(key);
+        triggered.remove(key);
+        operator.external().forget(key);
+        operator.related().forget(key);
+        forget(key);
     }
 
     private void reconcile(Key key) {
@@ -230,6 +278,10 @@ public final class RunningOperator<P extends HasMetadata> implements AutoCloseab
         } else {
             finalization.sweep(key);
         }
+        forget(key);
+    }
+
+    private void forget(Key key) {
         uids.remove(key);
         conflicts.remove(key);
         hotLoopLimiter.forget(key);

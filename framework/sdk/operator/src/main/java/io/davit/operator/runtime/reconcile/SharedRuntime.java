@@ -2,16 +2,20 @@ package io.davit.operator.runtime.reconcile;
 
 import io.davit.operator.plan.OperatorPlan;
 import io.davit.operator.runtime.api.ApiClient;
+import io.davit.operator.runtime.api.ClientVariant;
 import io.davit.operator.runtime.event.EventRecorder;
 import io.davit.operator.runtime.informer.InformerFactory;
 import io.davit.operator.runtime.leaderelection.LeaderCallGuard;
+import io.davit.operator.runtime.leaderelection.LeaderWriteInterceptor;
 import io.davit.operator.runtime.metrics.Telemetry;
 import io.davit.operator.runtime.schedule.OperatorClock;
+import io.davit.operator.runtime.sharding.LocalShards;
 import io.davit.operator.runtime.watch.Key;
 import io.davit.operator.runtime.workqueue.Backoff;
 import io.davit.operator.runtime.workqueue.WorkerPool;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /**
@@ -23,6 +27,7 @@ import java.util.function.Supplier;
 public record SharedRuntime(
         ApiClient api,
         LeaderCallGuard asLeader,
+        LocalShards shards,
         InformerFactory watches,
         WorkerPool turns,
         EventRecorder events,
@@ -37,8 +42,29 @@ public record SharedRuntime(
         return new SharedRuntime(
                 own,
                 asLeader,
+                shards,
                 watches.forAnother(),
                 turns,
+                new EventRecorder(own, clock),
+                clock,
+                telemetry,
+                namespaces,
+                backoff);
+    }
+
+    /**
+     * Returns a copy with its own workers, which acts under another condition than the leadership.
+     *
+     * @param client a client whose writes are not restricted yet
+     */
+    public SharedRuntime guardedBy(BooleanSupplier mayAct, KubernetesClient client, WorkerPool workers) {
+        ApiClient own = api.through(ClientVariant.of(client, "leader", new LeaderWriteInterceptor(mayAct)));
+        return new SharedRuntime(
+                own,
+                new LeaderCallGuard(mayAct),
+                shards,
+                watches,
+                workers,
                 new EventRecorder(own, clock),
                 clock,
                 telemetry,

@@ -1,0 +1,154 @@
+package io.davit.operator.runtime.sharding;
+
+import io.davit.operator.runtime.leaderelection.NotLeadingException;
+import io.davit.operator.runtime.watch.Key;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.function.BooleanSupplier;
+
+/**
+ * The state of each shard in this replica, and the gate through which reconciliations start.
+ *
+ * <p>A shard is <em>held</em> once the Lease assigns it to this replica, <em>cached</em> while the informers keep its
+ * objects, and <em>open</em> once they have been listed after the assignment. Only the resources of open shards are
+ * reconciled, and a shard is given up only while none of them is.
+ */
+public final class LocalShards {
+
+    private final BooleanSupplier hasLease;
+    private final int[] running = new int[Shards.COUNT];
+    private Shards held;
+    private Shards loading = Shards.NONE;
+    private volatile Shards cached;
+    private volatile Shards open;
+
+    /** @param hasLease whether this replica has renewed the Lease recently enough to act */
+    LocalShards(Shards initial, BooleanSupplier hasLease) {
+        this.hasLease = hasLease;
+        this.held = initial;
+        this.cached = initial;
+        this.open = initial;
+    }
+
+    /** Returns the state of a replica that is not sharded: every shard is always open. */
+    public static LocalShards all() {
+        return new LocalShards(Shards.ALL, () -> true);
+    }
+
+    /** Returns whether the informers keep this resource and its dependents. */
+    public boolean isCached(Key resource) {
+        return cached.contains(resource);
+    }
+
+    /** Returns whether this replica reconciles the resource. */
+    public boolean isOpen(Key resource) {
+        return open.contains(resource);
+    }
+
+    /** Returns the number of shards whose resources this replica reconciles. */
+    public int openCount() {
+        return open.size();
+    }
+
+    /**
+     * Runs a reconciliation if the resource's shard is open, and keeps the shard in this replica until it returns.
+     *
+     * @return false if the shard is not open. Its resources are enqueued again if it opens.
+     * @throws NotLeadingException if the renew deadline has passed, as after a pause of the process
+     */
+    public boolean run(Key resource, Runnable reconciliation) {
+        int shard = Shards.indexOf(resource);
+        if (!enter(shard)) {
+            return false;
+        }
+        try {
+            reconciliation.run();
+            return true;
+        } finally {
+            exit(shard);
+        }
+    }
+
+    private synchronized boolean enter(int shard) {
+        if (!open.contains(shard)) {
+            return false;
+        }
+        if (!hasLease.getAsBoolean()) {
+            throw new NotLeadingException();
+        }
+        running[shard]++;
+        return true;
+    }
+
+    private synchronized void exit(int shard) {
+        if (--running[shard] == 0 && !open.contains(shard)) {
+            notifyAll();
+        }
+    }
+
+    synchronized Shards held() {
+        return held;
+    }
+
+    /** Returns whether no reconciliation is running. */
+    synchronized boolean isIdle() {
+        return Arrays.stream(running).allMatch(count -> count == 0);
+    }
+
+    /** Returns whether exactly the held shards are cached and open. */
+    synchronized boolean isSettled() {
+        return open.equals(held) && cached.equals(held);
+    }
+
+    /** Sets the held shards, and closes all others immediately. */
+    synchronized void hold(Shards shards) {
+        held = shards;
+        open = open.within(shards);
+        loading = loading.within(shards);
+        notifyAll();
+    }
+
+    /**
+     * Gives up as many as {@code count} of the candidates in which no reconciliation is running, and returns them.
+     * Shards that are not open go first, and those in {@code reluctantly} last.
+     */
+    synchronized Shards closeIdle(Shards candidates, int count, Shards reluctantly) {
+        Shards closed = Shards.of(candidates.stream()
+                .filter(shard -> running[shard] == 0)
+                .boxed()
+                .sorted(Comparator.<Integer, Boolean>comparing(reluctantly::contains)
+                        .thenComparing(shard -> open.contains(shard))
+                        .thenComparing(Comparator.<Integer>reverseOrder()))
+                .limit(count)
+                .mapToInt(Integer::intValue));
+        hold(held.minus(closed));
+        return closed;
+    }
+
+    /** Blocks until the caches need to change and no reconciliation is running in a closed shard. */
+    synchronized void awaitChange() throws InterruptedException {
+        while (isSettled() || Shards.ALL.minus(open).stream().anyMatch(shard -> running[shard] > 0)) {
+            wait();
+        }
+    }
+
+    /** Stops caching the shards that are not open, because another replica may have changed their resources. */
+    synchronized void uncacheClosed() {
+        cached = open;
+    }
+
+    /** Starts caching the held shards that are not cached, and returns whether there are any. */
+    synchronized boolean beginLoading() {
+        loading = held.minus(cached);
+        cached = cached.plus(loading);
+        return !loading.isEmpty();
+    }
+
+    /** Opens and returns the shards that have been held without interruption since {@link #beginLoading}. */
+    synchronized Shards finishLoading() {
+        Shards loaded = loading;
+        open = open.plus(loaded);
+        loading = Shards.NONE;
+        return loaded;
+    }
+}

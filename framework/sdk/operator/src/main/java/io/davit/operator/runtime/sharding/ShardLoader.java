@@ -1,0 +1,34 @@
+package io.davit.operator.runtime.sharding;
+
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Makes the caches follow the held shards. It has its own thread, so that a slow list never delays a Lease renewal. */
+record ShardLoader(LocalShards shards, ShardedWork work) implements Runnable {
+
+    private static final Logger LOG = LoggerFactory.getLogger(ShardLoader.class);
+
+    /** Runs until it is interrupted. */
+    @Override
+    public void run() {
+        try {
+            while (!Thread.currentThread().isInterrupted()) {
+                shards.awaitChange();
+                follow();
+                LOG.info("This replica reconciles {} of {} shards", shards.openCount(), Shards.COUNT);
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /** Evicts the shards that were closed, then loads and opens the newly held ones. */
+    void follow() throws InterruptedException {
+        shards.uncacheClosed();
+        work.evict();
+        if (shards.beginLoading()) {
+            work.load();
+            work.enqueue(shards.finishLoading()::contains);
+        }
+    }
+}

@@ -1,0 +1,169 @@
+package io.davit.operator.runtime.sharding;
+
+import io.davit.operator.runtime.lead.LeaseTimes;
+import io.davit.operator.runtime.leaderelection.LeaseHolder;
+import io.davit.operator.runtime.sharding.ShardTable.Replica;
+import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.LongSupplier;
+
+/**
+ * Maintains this replica's entry in the {@link ShardTable} with each renewal of the Lease.
+ *
+ * <p>A replica gives up a shard locally before it writes that to the table, and uses a shard only after the API server
+ * has accepted its claim. It claims only free shards, and removes another replica only after that replica's entry has
+ * been unchanged for its lease duration. The group holds the Lease under one identity, which excludes a replica that
+ * uses leader election for the same Lease.
+ */
+final class ShardMember implements LeaseHolder {
+
+    static final String GROUP = "sharded-replicas";
+
+    /** When a replica's renewal counter was first seen with this value, on the local monotonic clock. */
+    private record Sighting(long renewals, long at) {}
+
+    private final String identity;
+    private final LeaseTimes times;
+    private final LongSupplier nanos;
+    private final LocalShards local;
+    private final ShardedWork work;
+    private final Listener listener;
+    private final Map<String, Sighting> sightings = new HashMap<>();
+    private Set<String> known = Set.of();
+    private long joinedAt;
+    private long renewals;
+    private ShardTable proposed = ShardTable.EMPTY;
+
+    /** The replica's view of its term. */
+    interface Listener {
+
+        /** Returns whether the replica has been in the table without interruption since its last renewal. */
+        boolean isMember();
+
+        /** Called after each successful renewal. */
+        void assigned(Replica entry, int replicas);
+    }
+
+    ShardMember(
+            String identity,
+            LeaseTimes times,
+            LongSupplier nanos,
+            LocalShards local,
+            ShardedWork work,
+            Listener listener) {
+        this.identity = identity;
+        this.times = times;
+        this.nanos = nanos;
+        this.local = local;
+        this.work = work;
+        this.listener = listener;
+    }
+
+    @Override
+    public String identity() {
+        return GROUP;
+    }
+
+    /** Nobody renews a Lease whose table is invalid, so it expires like that of another holder. */
+    @Override
+    public boolean holds(Lease lease) {
+        return LeaseHolder.super.holds(lease) && ShardTable.of(lease).isPresent();
+    }
+
+    @Override
+    public boolean amend(Lease lease, boolean renewal) {
+        ShardTable table = renewal ? withoutExpired(ShardTable.of(lease).orElseThrow()) : ShardTable.EMPTY;
+        Replica before = table.replicas().get(identity);
+        if (listener.isMember()
+                ? before == null || !local.held().minus(before.shards()).isEmpty()
+                : !local.isIdle()) {
+            // This replica was removed, or a reconciliation of its previous term could still write.
+            return false;
+        }
+        Shards mine = before == null ? Shards.NONE : before.shards();
+        boolean leader = (before != null && before.leader()) || !table.hasLeader();
+        int seconds = Math.toIntExact(Math.ceilDiv(times.lease().toMillis(), 1000));
+        table = table.with(identity, new Replica(mine, leader, ++renewals, seconds));
+        proposed = table.with(identity, new Replica(rebalanced(table, mine), leader, renewals, seconds));
+        proposed.writeTo(lease);
+        return true;
+    }
+
+    @Override
+    public void written() {
+        listener.assigned(
+                proposed.replicas().getOrDefault(identity, new Replica(Shards.NONE, false, 0, 0)),
+                proposed.replicas().size());
+    }
+
+    /** The entry of a replica that is still reconciling is left to expire. */
+    @Override
+    public boolean withdraw(Lease lease) {
+        if (!local.isIdle()) {
+            return false;
+        }
+        ShardTable rest = ShardTable.of(lease).orElseThrow().without(identity::equals);
+        rest.writeTo(lease);
+        return rest.replicas().isEmpty();
+    }
+
+    @Override
+    public String describeStart() {
+        return identity + " joined the sharded replicas";
+    }
+
+    @Override
+    public String describeEnd() {
+        return identity + " gave up its shards";
+    }
+
+    private ShardTable withoutExpired(ShardTable table) {
+        long now = nanos.getAsLong();
+        sightings.keySet().retainAll(table.replicas().keySet());
+        Map<String, Boolean> expired = new HashMap<>();
+        table.replicas().forEach((other, replica) -> {
+            Sighting last = sightings.merge(
+                    other,
+                    new Sighting(replica.renewals(), now),
+                    (old, fresh) -> old.renewals() == fresh.renewals() ? old : fresh);
+            long duration = Duration.ofSeconds(replica.leaseDurationSeconds()).toNanos();
+            expired.put(other, !other.equals(identity) && now - last.at() >= duration);
+        });
+        return table.without(other -> expired.getOrDefault(other, false));
+    }
+
+    private Shards rebalanced(ShardTable table, Shards mine) {
+        int missing = table.quota(identity) - mine.size();
+        if (isForming(table)) {
+            return mine;
+        }
+        return missing >= 0
+                ? mine.plus(Shards.of(table.free().stream().limit(missing)))
+                : mine.minus(release(mine, -missing));
+    }
+
+    /** Replicas that start together wait for each other, so that the first does not load all resources. */
+    private boolean isForming(ShardTable table) {
+        long now = nanos.getAsLong();
+        if (!known.containsAll(table.replicas().keySet()) || !listener.isMember()) {
+            joinedAt = now;
+        }
+        known = Set.copyOf(table.replicas().keySet());
+        return table.free().equals(Shards.ALL)
+                && now - joinedAt < times.retry().multipliedBy(2).toNanos();
+    }
+
+    /** Returns up to {@code count} shards in which nothing runs any more. One whose background task does not stop is kept. */
+    private Shards release(Shards mine, int count) {
+        Shards closed = local.closeIdle(mine, count, busy());
+        work.interrupt(closed::contains, times.retry().dividedBy(4));
+        return closed.minus(busy());
+    }
+
+    private Shards busy() {
+        return Shards.of(work.busy().mapToInt(Shards::indexOf));
+    }
+}

@@ -1,0 +1,131 @@
+package io.davit.operator.runtime.sharding;
+
+import io.davit.operator.runtime.lead.LeaseTimes;
+import io.davit.operator.runtime.leaderelection.LeaderElection;
+import io.davit.operator.runtime.leaderelection.Leadership;
+import io.davit.operator.runtime.leaderelection.LeaseHolder;
+import io.davit.operator.runtime.sharding.ShardTable.Replica;
+import java.util.function.BiFunction;
+import java.util.function.LongSupplier;
+
+/**
+ * A replica's membership among the sharded replicas of an operator. One of them is also the leader, which runs the
+ * controllers that are not sharded.
+ *
+ * <p>A term ends at the renew deadline, as in leader election. The replica then drops all its shards, and starts a new
+ * term only after the reconciliations of the previous one have returned.
+ */
+public final class Sharding implements Leadership {
+
+    private final LocalShards local = new LocalShards(Shards.NONE, this::hasLease);
+    private final ShardedWork work;
+    private final Runnable onLead;
+    private final Runnable onFollow;
+    private final LeaderElection election;
+    private final ShardLoader loader;
+    private final Thread loading;
+    private volatile boolean member;
+    private volatile boolean leader;
+    private volatile int replicas;
+
+    /**
+     * @param identity distinct for each replica
+     * @param elect creates the election for a holder, and with a callback for the end of a term
+     * @param onLead called when this replica begins to lead
+     * @param onFollow called when it no longer does
+     */
+    public Sharding(
+            String identity,
+            LeaseTimes times,
+            LongSupplier nanos,
+            BiFunction<LeaseHolder, Runnable, LeaderElection> elect,
+            ShardedWork work,
+            Runnable onLead,
+            Runnable onFollow) {
+        this.work = work;
+        this.onLead = onLead;
+        this.onFollow = onFollow;
+        this.election = elect.apply(new ShardMember(identity, times, nanos, local, work, new Term()), this::endTerm);
+        this.loader = new ShardLoader(local, work);
+        this.loading = Thread.ofVirtual().name("shard-loader").unstarted(loader);
+    }
+
+    public LocalShards shards() {
+        return local;
+    }
+
+    @Override
+    public void start() {
+        loading.start();
+        election.start();
+    }
+
+    /** Returns whether this replica may act on its shards. Checked before each write of a sharded operator. */
+    public boolean hasLease() {
+        return member && election.isLeading();
+    }
+
+    @Override
+    public boolean isLeading() {
+        return leader && hasLease();
+    }
+
+    /** Returns the number of replicas at the last renewal, or 0 if this replica is not among them. */
+    public int replicas() {
+        return replicas;
+    }
+
+    /** Returns whether this replica reconciles all the shards that it holds, and has evicted the others. */
+    public boolean isSettled() {
+        return local.isSettled();
+    }
+
+    /** Gives up the shards, and releases the Lease if this is the last replica. */
+    @Override
+    public void close() {
+        loading.interrupt();
+        election.close();
+    }
+
+    ShardLoader loader() {
+        return loader;
+    }
+
+    private void endTerm() {
+        member = false;
+        replicas = 0;
+        local.hold(Shards.NONE);
+        work.suspend();
+        lead(false);
+    }
+
+    private void lead(boolean leads) {
+        if (leads != leader) {
+            leader = leads;
+            (leads ? onLead : onFollow).run();
+        }
+    }
+
+    /** The election serializes {@link #assigned} with {@link #endTerm}. */
+    private final class Term implements ShardMember.Listener {
+
+        @Override
+        public boolean isMember() {
+            return member;
+        }
+
+        @Override
+        public void assigned(Replica entry, int count) {
+            if (!member) {
+                if (!local.isIdle()) {
+                    return; // the previous term ended during this renewal
+                }
+                member = true;
+                work.resume();
+            }
+            replicas = count;
+            local.hold(entry.shards());
+            lead(entry.leader());
+        }
+    }
+}

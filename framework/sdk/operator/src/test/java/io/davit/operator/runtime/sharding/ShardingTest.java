@@ -1,0 +1,324 @@
+package io.davit.operator.runtime.sharding;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.davit.operator.runtime.TestServer;
+import io.davit.operator.runtime.lead.LeaseTimes;
+import io.davit.operator.runtime.leaderelection.LeaderElection;
+import io.davit.operator.runtime.leaderelection.NotLeadingException;
+import io.davit.operator.runtime.watch.Key;
+import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
+import io.fabric8.kubernetes.client.dsl.Resource;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Random;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+
+/** Drives replicas step by step against an API server, with a clock that only the test advances. */
+class ShardingTest {
+
+    private static final LeaseTimes TIMES =
+            new LeaseTimes(Duration.ofSeconds(15), Duration.ofSeconds(10), Duration.ofSeconds(2));
+
+    /** One resource for each shard. */
+    private static final List<Key> KEYS = IntStream.range(0, Shards.COUNT)
+            .mapToObj(shard -> Stream.iterate(0, i -> i + 1)
+                    .map(i -> new Key("default", "r" + i))
+                    .filter(key -> Shards.indexOf(key) == shard)
+                    .findFirst()
+                    .orElseThrow())
+            .toList();
+
+    private static TestServer server;
+
+    private final List<Replica> replicas = new ArrayList<>();
+    private final List<LeaderElection> elected = new ArrayList<>();
+    private long seconds;
+
+    @BeforeAll
+    static void start() {
+        server = new TestServer();
+    }
+
+    @AfterAll
+    static void stop() {
+        server.close();
+    }
+
+    @AfterEach
+    void deleteLease() {
+        lease().delete();
+    }
+
+    private static Resource<Lease> lease() {
+        return server.client().leases().inNamespace("default").withName("operator");
+    }
+
+    private final class Replica implements ShardedWork {
+
+        private final Set<Key> stuck = new HashSet<>();
+        private final Sharding sharding;
+        private @Nullable LeaderElection election;
+
+        Replica() {
+            long skew = Duration.ofDays(replicas.size()).toNanos();
+            sharding = new Sharding(
+                    "replica-" + replicas.size(),
+                    TIMES,
+                    () -> nanos() + skew,
+                    (holder, onStop) -> election = new LeaderElection(
+                            server.client(),
+                            "default",
+                            "operator",
+                            holder,
+                            TIMES,
+                            () -> nanos() + skew,
+                            () -> {},
+                            onStop),
+                    this,
+                    () -> {},
+                    () -> {});
+            replicas.add(this);
+        }
+
+        void renew() {
+            Objects.requireNonNull(election).tryOnce();
+            assertExclusive();
+        }
+
+        void step() {
+            renew();
+            try {
+                sharding.loader().follow();
+            } catch (InterruptedException e) {
+                throw new IllegalStateException(e);
+            }
+            assertExclusive();
+        }
+
+        List<Key> reconciles() {
+            return sharding.hasLease()
+                    ? KEYS.stream().filter(sharding.shards()::isOpen).toList()
+                    : List.of();
+        }
+
+        @Override
+        public void resume() {}
+
+        @Override
+        public void suspend() {}
+
+        @Override
+        public void evict() {}
+
+        @Override
+        public void load() {}
+
+        @Override
+        public void enqueue(Predicate<Key> resources) {}
+
+        @Override
+        public Stream<Key> busy() {
+            return stuck.stream();
+        }
+
+        @Override
+        public void interrupt(Predicate<Key> resources, Duration timeout) {}
+    }
+
+    private long nanos() {
+        return Duration.ofSeconds(seconds).toNanos();
+    }
+
+    private LeaderElection electedReplica() {
+        elected.add(new LeaderElection(
+                server.client(), "default", "operator", "elected", TIMES, this::nanos, () -> {}, () -> {}));
+        return elected.getLast();
+    }
+
+    private void assertExclusive() {
+        List<Key> all = Stream.concat(
+                        replicas.stream().flatMap(each -> each.reconciles().stream()),
+                        elected.stream().filter(LeaderElection::isLeading).flatMap(any -> KEYS.stream()))
+                .toList();
+        assertThat(new HashSet<>(all)).as("no resource has two replicas").hasSameSizeAs(all);
+        assertThat(replicas.stream().filter(each -> each.sharding.isLeading())).hasSizeLessThan(2);
+    }
+
+    private void run(int periods, Replica... running) {
+        for (int i = 0; i < periods; i++) {
+            seconds += 2;
+            Stream.of(running).forEach(Replica::step);
+        }
+    }
+
+    private static List<Integer> shares(Replica... running) {
+        return Stream.of(running).map(each -> each.reconciles().size()).toList();
+    }
+
+    @Test
+    void replicasThatStartTogetherNeverLoadMoreThanTheirShare() {
+        Replica a = new Replica();
+        Replica b = new Replica();
+        Replica c = new Replica();
+        for (int i = 0; i < 5; i++) {
+            run(1, a, b, c);
+            assertThat(shares(a, b, c)).allMatch(share -> share <= 86);
+        }
+        assertThat(shares(a, b, c)).containsExactly(86, 85, 85);
+        assertThat(a.sharding.isLeading()).isTrue();
+        assertThat(c.sharding.replicas()).isEqualTo(3);
+    }
+
+    @Test
+    void aJoiningReplicaMovesOnlyItsOwnShare() {
+        Replica a = new Replica();
+        Replica b = new Replica();
+        run(5, a, b);
+        List<Key> before = a.reconciles();
+        Replica c = new Replica();
+        run(2, a, b, c);
+        assertThat(shares(a, b, c)).containsExactly(86, 85, 85);
+        assertThat(before).containsAll(a.reconciles());
+        assertThat(KEYS.stream().filter(a.sharding.shards()::isCached)).containsExactlyElementsOf(a.reconciles());
+    }
+
+    @Test
+    void aShardIsNotReconciledBeforeItIsLoaded() {
+        Replica a = new Replica();
+        for (int i = 0; i < 4; i++) {
+            seconds += 2;
+            a.renew();
+        }
+        assertThat(a.sharding.shards().held().size()).isEqualTo(Shards.COUNT);
+        assertThat(a.sharding.shards().run(KEYS.getFirst(), () -> {})).isFalse();
+    }
+
+    @Test
+    void aShardStaysWhileOneOfItsResourcesIsReconciled() {
+        Replica a = new Replica();
+        run(4, a);
+        Replica b = new Replica();
+        assertThat(a.sharding.shards().run(KEYS.getLast(), () -> run(3, a, b))).isTrue();
+        assertThat(shares(a, b)).containsExactly(128, 128);
+        assertThat(a.reconciles()).contains(KEYS.getLast());
+    }
+
+    @Test
+    void aShardStaysUntilItsBackgroundTasksHaveStopped() {
+        Replica a = new Replica();
+        run(4, a);
+        a.stuck.addAll(KEYS);
+        Replica b = new Replica();
+        run(3, a, b);
+        assertThat(shares(a, b)).containsExactly(256, 0);
+        a.stuck.retainAll(Set.of(KEYS.getLast()));
+        run(1, a, b);
+        assertThat(shares(a, b)).containsExactly(128, 128);
+        assertThat(a.reconciles()).contains(KEYS.getLast());
+    }
+
+    @Test
+    void aPausedReplicaStopsBeforeTheOthersTakeOverAndThenRejoins() {
+        Replica a = new Replica();
+        Replica b = new Replica();
+        run(5, a, b);
+        Key resource = a.reconciles().getFirst();
+        run(7, b);
+        assertThat(shares(a, b)).containsExactly(0, 128);
+        assertThatThrownBy(() -> a.sharding.shards().run(resource, () -> {})).isInstanceOf(NotLeadingException.class);
+        run(1, b);
+        assertThat(shares(a, b)).containsExactly(0, 256);
+        assertThat(b.sharding.isLeading()).isTrue();
+        run(3, a, b);
+        assertThat(shares(a, b)).containsExactly(128, 128);
+    }
+
+    @Test
+    void aReconciliationThatOutlivesItsTermCannotWriteInTheNext() {
+        Replica a = new Replica();
+        run(4, a);
+        a.sharding.shards().run(KEYS.getFirst(), () -> {
+            seconds += 11;
+            run(3, a);
+            assertThat(a.sharding.hasLease()).isFalse();
+        });
+        run(1, a);
+        assertThat(shares(a)).containsExactly(256);
+    }
+
+    @Test
+    void shardedAndLeaderElectedReplicasExcludeEachOther() {
+        LeaderElection old = electedReplica();
+        Replica a = new Replica();
+        for (int i = 0; i < 10; i++) {
+            old.tryOnce();
+            run(1, a);
+        }
+        assertThat(shares(a)).containsExactly(0);
+        run(10, a);
+        for (int i = 0; i < 10; i++) {
+            old.tryOnce();
+            run(1, a);
+        }
+        assertThat(shares(a)).containsExactly(256);
+        seconds += 16;
+        old.tryOnce();
+        seconds += 16;
+        old.tryOnce();
+        run(1, a);
+        assertThat(old.isLeading()).isTrue();
+        assertThat(shares(a)).containsExactly(0);
+    }
+
+    @Test
+    void anInvalidTableIsReplacedOnlyAfterTheLeaseHasExpired() {
+        Replica a = new Replica();
+        run(4, a);
+        Lease edited = lease().get();
+        edited.getMetadata().getAnnotations().put(ShardTable.ANNOTATION, "{\"x\": {\"shards\": \"9-999\"}}");
+        server.client().resource(edited).update();
+        run(7, a);
+        assertThat(shares(a)).containsExactly(0);
+        run(5, a);
+        assertThat(shares(a)).containsExactly(256);
+    }
+
+    @Test
+    void randomPausesNeverGiveAResourceToTwoReplicas() {
+        Random random = new Random(1);
+        Replica[] all = {new Replica(), new Replica(), new Replica(), new Replica()};
+        long[] pausedUntil = new long[all.length];
+        for (int i = 0; i < 250; i++) {
+            seconds += random.nextInt(2);
+            int next = random.nextInt(all.length);
+            if (random.nextInt(15) == 0) {
+                pausedUntil[next] = seconds + random.nextInt(25);
+            } else if (seconds >= pausedUntil[next]) {
+                all[next].step();
+            }
+        }
+        run(6, all);
+        assertThat(shares(all)).containsOnly(64);
+    }
+
+    @Test
+    void theHashAndTheTableFormatAreStableAcrossReleases() {
+        assertThat(Shards.indexOf(new Key(null, "123456789"))).isEqualTo(0x26);
+        assertThat(Shards.of(IntStream.of(0, 1, 2, 7, 255))).hasToString("0-2,7,255");
+        assertThat(Shards.parse("0-2,7,255").stream()).containsExactly(0, 1, 2, 7, 255);
+        assertThat(Shards.parse("")).isEqualTo(Shards.NONE);
+    }
+}
