@@ -21,6 +21,8 @@ imagePullSecrets: []
 replicas: 1
 # Elect one active replica; the others stand by. Required for more than one replica.
 leaderElection: true
+# Divide the resources among the replicas instead of keeping all but one on standby. Requires leaderElection.
+sharding: false
 # The Deployment's update strategy. Defaults to RollingUpdate, or Recreate without leaderElection.
 strategy: {}
 podDisruptionBudget:

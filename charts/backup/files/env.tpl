@@ -1,3 +1,6 @@
+{{- if .Values.sharding }}
+{{- fail "this operator does not support sharding, because it limits concurrent backups in one process" }}
+{{- end }}
 {{- $mover := .Values.dataMover | default dict }}
 {{- $own := $mover.image | default dict }}
 {{- $image := $own.repository | default (printf "%s-data-mover" .Values.image.repository) }}

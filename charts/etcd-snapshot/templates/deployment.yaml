@@ -1,6 +1,9 @@
 {{- if and (gt (int .Values.replicas) 1) (not .Values.leaderElection) }}
 {{- fail "multiple replicas require leaderElection: true, otherwise all of them reconcile concurrently" }}
 {{- end }}
+{{- if and .Values.sharding (not .Values.leaderElection) }}
+{{- fail "sharding requires leaderElection: true, because the replicas coordinate through its Lease" }}
+{{- end }}
 {{- $strategy := .Values.strategy | default dict }}
 {{- if not .Values.leaderElection }}
 {{- if and $strategy (ne ($strategy.type | default "") "Recreate") }}
@@ -47,6 +50,10 @@ spec:
           value: {{ .Values.leaderElection | quote }}
         - name: DAVIT_OPERATOR_LEADERELECTION_LEASENAME
           value: {{ include "davit.name" . }}
+        {{- if .Values.sharding }}
+        - name: DAVIT_OPERATOR_SHARDING_ENABLED
+          value: "true"
+        {{- end }}
         - name: MANAGEMENT_SERVER_PORT
           value: {{ .Values.managementPort | quote }}
         - name: MANAGEMENT_ENDPOINT_HEALTH_PROBES_ENABLED

@@ -168,11 +168,20 @@ class HelmValuesTest {
                 .containsOnly("123", "456");
     }
 
+    @Test
+    void enablesSharding() throws Exception {
+        assertThat(one("Deployment", "{replicas: 3, sharding: true}").toString())
+                .contains("{\"name\":\"DAVIT_OPERATOR_SHARDING_ENABLED\",\"value\":\"true\"}");
+        assertThat(one("Deployment", "replicas: 3").toString()).doesNotContain("SHARDING");
+    }
+
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             image.digest=abc | digest
             commonLabels.team=1 | commonLabels
             extraObjects[0].kind=ConfigMap | apiVersion
+            leaderElection=false,sharding=true | sharding requires leaderElection
+            sharding=3 | sharding
             leaderElection=false,strategy.type=RollingUpdate | a rolling update needs leaderElection
             podDisruptionBudget.enabled=true,podDisruptionBudget.minAvailable=1,podDisruptionBudget.maxUnavailable=1 | not both
             """)

@@ -171,11 +171,17 @@ class ShardingOnKubernetesTest {
         Await.atMost(TIMEOUT).pollInterval(Duration.ofMillis(200)).untilAsserted(() -> {
             List<String> all = new ArrayList<>();
             for (Replica replica : active) {
-                assertThat(replica.resources()).as(Files.readString(replica.log())).isNotEmpty();
+                assertThat(replica.resources())
+                        .as(Files.readString(replica.log()))
+                        .isNotEmpty();
                 all.addAll(replica.resources());
             }
             assertThat(all).containsExactlyInAnyOrderElementsOf(NAMES);
-            assertThat(client.configMaps().inNamespace("default").withLabel("notes/part").list().getItems())
+            assertThat(client.configMaps()
+                            .inNamespace("default")
+                            .withLabel("notes/part")
+                            .list()
+                            .getItems())
                     .hasSameSizeAs(NAMES)
                     .allMatch(note -> value.equals(note.getData().get("value")));
         });
@@ -185,10 +191,12 @@ class ShardingOnKubernetesTest {
     void noResourceHasTwoReplicasWhileTheyJoinPauseAndAreKilled() throws Exception {
         run(CONTROL_PLANE.toString(), "up", directory.toString());
         try (KubernetesClient client = new KubernetesClientBuilder()
-                .withConfig(Config.fromKubeconfig(directory.resolve("kubeconfig").toFile()))
+                .withConfig(
+                        Config.fromKubeconfig(directory.resolve("kubeconfig").toFile()))
                 .withKubernetesSerialization(new KubernetesJson().serialization())
                 .build()) {
-            CrdGenerator.of(List.of(Item.class)).forEach(crd -> client.resource(crd).serverSideApply());
+            CrdGenerator.of(List.of(Item.class))
+                    .forEach(crd -> client.resource(crd).serverSideApply());
             Replica steady = start();
             Replica paused = start();
             Await.atMost(TIMEOUT).until(() -> Files.readString(steady.log()).contains("reconciles"));

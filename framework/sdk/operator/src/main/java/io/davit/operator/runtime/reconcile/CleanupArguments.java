@@ -84,8 +84,7 @@ final class CleanupArguments<P extends HasMetadata> {
             }
         }
         try {
-            Object[] arguments =
-                    new ArgumentResolver(operator, resource, now, results, _ -> List.of()).of(external);
+            Object[] arguments = new ArgumentResolver(operator, resource, now, results, _ -> List.of()).of(external);
             ExternalResults.Call call = new ExternalResults.Call(
                     ExternalResults.given(arguments), operator.methods().call(external, arguments), now.instant());
             operator.external().add(key, external.name(), call);
