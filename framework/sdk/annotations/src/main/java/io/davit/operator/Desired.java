@@ -1,5 +1,6 @@
 package io.davit.operator;
 
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.lang.annotation.Documented;
 import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;
@@ -13,6 +14,9 @@ import java.lang.annotation.Target;
  * <p>The object's name, namespace and owner reference default to those derived from the resource. It is written with
  * server-side apply if it differs from the live object. Objects that an empty {@code Optional} or a shorter {@code
  * List} no longer includes are deleted. Throwing an exception or returning {@code null} deletes nothing.
+ *
+ * <p>A kind of another API group may be missing from the cluster. Only the resources that want such an object wait for
+ * its CRD, and with {@code awaited = false} none does.
  */
 @Documented
 @Target(ElementType.METHOD)
@@ -24,6 +28,25 @@ public @interface Desired {
      * object's name and as a label value, so renaming the method does not affect the object.
      */
     String value() default "";
+
+    /**
+     * The kinds of the objects, required if the method returns {@code HasMetadata} or {@code GenericKubernetesResource},
+     * such as a rendered {@link Template}. The watches and the RBAC rules are derived from them.
+     */
+    Class<? extends HasMetadata>[] kinds() default {};
+
+    /**
+     * Whether the method returns only some fields of objects that others manage, which it takes from a {@link Related}
+     * method. Only these fields are applied. The objects are never created, labeled or deleted, and they keep the last
+     * values when they are no longer returned.
+     */
+    boolean partial() default false;
+
+    /**
+     * Whether a Job runs once per pod template. It is ready only when it is complete. A changed template replaces the
+     * Job after its pods have terminated.
+     */
+    boolean once() default false;
 
     /** Whether the objects may be in namespaces other than the resource's. */
     boolean anyNamespace() default false;
@@ -53,6 +76,8 @@ public @interface Desired {
         /** Dependents keep running, and the replacement adopts those that match its selector. */
         ORPHAN,
         /** Dependents are deleted. */
-        BACKGROUND
+        BACKGROUND,
+        /** Dependents are deleted, and the replacement is created after they are gone. */
+        FOREGROUND
     }
 }

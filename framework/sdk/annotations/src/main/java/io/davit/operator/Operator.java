@@ -45,4 +45,10 @@ public @interface Operator {
      * Kinds that an earlier release of this operator created and this one does not. Their leftover objects are deleted.
      */
     Class<?>[] retired() default {};
+
+    /**
+     * Whether a deleted resource's objects are deleted in reverse dependency order, after the {@link Cleanup} method.
+     * The objects of a method are then deleted only when those of all methods that take it are gone, with their pods.
+     */
+    boolean orderedTeardown() default false;
 }

@@ -6,8 +6,15 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
-/** Marks a parameter whose object must be ready, according to the kstatus rules, before the method is called. */
+/**
+ * Marks a parameter whose object must be ready before the method is called, or a method that defines readiness.
+ *
+ * <p>By default, readiness follows the kstatus rules, and a custom resource without a status is not ready as an
+ * argument. A {@code @Ready} method replaces these rules for the objects of the method after which its second parameter
+ * is named. It is called for each object and returns a {@code boolean}, or throws {@link Waiting} or {@link Stalled}
+ * with the cause.
+ */
 @Documented
-@Target(ElementType.PARAMETER)
+@Target({ElementType.PARAMETER, ElementType.METHOD})
 @Retention(RetentionPolicy.RUNTIME)
 public @interface Ready {}

@@ -8,10 +8,10 @@ import java.lang.annotation.Target;
 
 /**
  * Marks a method that references objects which the operator reads and watches but does not manage. It returns a {@link
- * Ref}, an {@code Optional} of one, or a {@link Selection}.
+ * Ref}, an {@code Optional} or a {@code List} of them, or a {@link Selection}.
  *
- * <p>It takes only the resource, because it is also used to map a changed object to the resources that must be
- * reconciled.
+ * <p>It may take the results of other methods, for example to follow a reference in a referenced object. Methods that
+ * take a {@code List} of references wait until all of them exist.
  */
 @Documented
 @Target(ElementType.METHOD)
@@ -23,6 +23,12 @@ public @interface Related {
      * missing.
      */
     String selector() default "";
+
+    /**
+     * Whether a referenced object must exist even for methods that take it as an {@code Optional}. They then wait while
+     * it is missing, and an empty argument means that no reference was given.
+     */
+    boolean required() default false;
 
     /** Whether the objects may be in namespaces other than the resource's. */
     boolean anyNamespace() default false;

@@ -5,6 +5,7 @@ import io.davit.operator.Operator;
 import io.davit.operator.Webhook;
 import io.davit.operator.plan.OperatorPlan;
 import io.davit.operator.plan.WebhookPlan;
+import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.javaoperatorsdk.operator.api.reconciler.Reconciler;
 import java.util.LinkedHashSet;
@@ -42,7 +43,11 @@ record OperatedKinds(
         if (bean.isAnnotationPresent(Operator.class)) {
             OperatorPlan plan = OperatorPlan.of(bean);
             own.add(plan.resource());
-            plan.steps().forEach(step -> addTo(others, step.gives().type()));
+            // An untyped kind has no schema, and must not replace a model class in the test's serialization.
+            plan.steps().stream()
+                    .flatMap(step -> step.kinds().stream())
+                    .filter(kind -> !GenericKubernetesResource.class.isAssignableFrom(kind))
+                    .forEach(others::add);
         }
         if (bean.isAnnotationPresent(Webhook.class)) {
             WebhookPlan.of(bean)

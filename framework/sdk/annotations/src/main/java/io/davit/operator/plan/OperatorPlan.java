@@ -4,6 +4,7 @@ import io.davit.operator.Operator;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Namespaced;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -38,6 +39,34 @@ public record OperatorPlan(
         return steps.stream().filter(step -> step.role() == role);
     }
 
+    /** Returns the method with this name, which must exist. */
+    public Step step(String name) {
+        return steps.stream()
+                .filter(step -> step.name().equals(name))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    /** Returns the {@code @Ready} method for the objects of a method, if there is one. */
+    public Optional<Step> readinessOf(Step source) {
+        return steps(Role.READY)
+                .filter(step -> step.takes().anyMatch(source.name()::equals))
+                .findFirst();
+    }
+
+    /**
+     * Returns whether the operator starts without a kind that its methods use. That holds for kinds that a CRD outside
+     * the resource's API group may define.
+     */
+    public boolean mayBeMissing(Class<?> kind) {
+        String group = Objects.requireNonNullElse(HasMetadata.getGroup(kind), "");
+        return group.contains(".") && !group.equals(HasMetadata.getGroup(resource));
+    }
+
+    public boolean hasOrderedTeardown() {
+        return annotation(type).filter(Operator::orderedTeardown).isPresent();
+    }
+
     public Optional<Step> cleanup() {
         return steps(Role.CLEANUP).findFirst();
     }
@@ -52,11 +81,12 @@ public record OperatorPlan(
     }
 
     /**
-     * Returns whether deleting the resource requires more than garbage collection: a cleanup method, or objects that
+     * Returns whether deleting the resource requires more than garbage collection: a cleanup method, an ordered teardown, or objects that
      * cannot have an owner reference because they are in other namespaces.
      */
     public boolean needsFinalizer() {
         return cleanup().isPresent()
+                || hasOrderedTeardown()
                 || steps(Role.DESIRED).anyMatch(step -> !step.desired().keep() && !isOwned(step));
     }
 
@@ -65,9 +95,9 @@ public record OperatorPlan(
      * with it.
      */
     public boolean isOwned(Step desired) {
-        Class<?> kind = desired.gives().type();
+        boolean allNamespaced = desired.kinds().stream().allMatch(OperatorPlan::isNamespaced);
         return !desired.desired().keep()
-                && (!namespaced() || (isNamespaced(kind) && !desired.desired().anyNamespace()));
+                && (!namespaced() || (allNamespaced && !desired.desired().anyNamespace()));
     }
 
     static Optional<Operator> annotation(Class<?> type) {

@@ -1,6 +1,7 @@
 package io.davit.operator.plan;
 
 import io.davit.operator.Admission;
+import io.davit.operator.Desired;
 import io.davit.operator.Events;
 import io.davit.operator.Now;
 import io.davit.operator.Operator;
@@ -21,7 +22,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.springframework.core.ResolvableType;
 
 /** Reads an operator class into an {@link OperatorPlan}, or reports all of its errors. */
 final class PlanReader {
@@ -63,44 +66,85 @@ final class PlanReader {
                 settings == null ? List.of() : retired(settings));
     }
 
-    /** Returns the annotated methods of the class and its superclasses in a deterministic order. */
+    /** Returns the annotated methods of the class and its supertypes in a deterministic order. */
     static List<Method> annotated(Class<?> type) {
         Map<String, Method> found = new TreeMap<>();
         for (Class<?> at = type; at != null && at != Object.class; at = at.getSuperclass()) {
-            for (Method method : at.getDeclaredMethods()) {
-                if (Role.of(method).isPresent() && !method.isSynthetic()) {
-                    found.putIfAbsent(method.getName() + Arrays.toString(method.getParameterTypes()), method);
-                }
+            add(at.getDeclaredMethods(), type, found);
+        }
+        add(type.getMethods(), type, found); // the default methods of interfaces
+        return List.copyOf(found.values());
+    }
+
+    private static void add(Method[] methods, Class<?> type, Map<String, Method> found) {
+        for (Method method : methods) {
+            if (Role.of(method).isPresent() && !method.isSynthetic()) {
+                List<Class<?>> parameters = IntStream.range(0, method.getParameterCount())
+                        .<Class<?>>mapToObj(i -> ResolvableType.forMethodParameter(method, i, type)
+                                .toClass())
+                        .toList();
+                found.putIfAbsent(method.getName() + parameters, method);
             }
         }
-        return List.copyOf(found.values());
     }
 
     private void readable(Method method) {
         if (Modifier.isPrivate(method.getModifiers()) || Modifier.isStatic(method.getModifiers())) {
             mistakes.add(at(method) + " is private or static; make it a package-private instance method");
         }
+        if (Role.annotations(method).size() > 1) {
+            mistakes.add("%s is annotated with %s; write one method for each"
+                    .formatted(at(method), String.join(" and ", Role.annotations(method))));
+        }
         if (method.getParameterCount() == 0) {
             mistakes.add(at(method) + " has no parameters; the first one is the resource");
-        } else if (!HasMetadata.class.isAssignableFrom(method.getParameterTypes()[0])) {
+        } else if (!HasMetadata.class.isAssignableFrom(first(method))) {
             mistakes.add("%s: the first parameter must be the resource, not a %s"
-                    .formatted(at(method), method.getParameterTypes()[0].getSimpleName()));
+                    .formatted(at(method), first(method).getSimpleName()));
         } else if (!method.getParameters()[0].isNamePresent() && mistakes.isEmpty()) {
             mistakes.add(type.getSimpleName() + ": no parameter names; compile with -parameters");
         }
     }
 
+    /** An inherited method may take a supertype of the resource. */
     private Class<? extends HasMetadata> resource() {
-        Class<?> first = methods.getFirst().getParameterTypes()[0];
+        Method naming = methods.stream()
+                .reduce((one, other) ->
+                        first(one) != first(other) && first(one).isAssignableFrom(first(other)) ? other : one)
+                .orElseThrow();
+        Class<?> kind = first(naming);
         methods.stream()
-                .filter(method -> method.getParameterTypes()[0] != first)
+                .filter(method -> !first(method).isAssignableFrom(kind))
                 .forEach(method -> mistakes.add("%s takes a %s first, %s a %s; an operator reconciles only one kind"
-                        .formatted(
-                                at(method),
-                                method.getParameterTypes()[0].getSimpleName(),
-                                dot(methods.getFirst()),
-                                first.getSimpleName())));
-        return first.asSubclass(HasMetadata.class);
+                        .formatted(at(method), first(method).getSimpleName(), dot(naming), kind.getSimpleName())));
+        if (!ResultValidator.isKind(kind)) {
+            mistakes.add("%s takes a %s first, which is not a kind; take a class with @Group and @Version"
+                    .formatted(at(naming), kind.getSimpleName()));
+        }
+        return kind.asSubclass(HasMetadata.class);
+    }
+
+    private Class<?> first(Method method) {
+        return ResolvableType.forMethodParameter(method, 0, type).toClass();
+    }
+
+    /** Returns what other methods receive from a method. Objects are converted to the declared kinds. */
+    private Shape gives(Method method) {
+        Shape returned = Shape.of(ResolvableType.forMethodReturnType(method, type));
+        if (method.getAnnotation(Desired.class) instanceof Desired desired
+                && desired.kinds().length > 0
+                && HasMetadata.class.isAssignableFrom(returned.type())) {
+            Class<?> common = Stream.of(desired.kinds()).allMatch(returned.type()::isAssignableFrom)
+                    ? returned.type()
+                    : HasMetadata.class;
+            return new Shape(returned.many(), desired.kinds().length == 1 ? desired.kinds()[0] : common);
+        }
+        return returned;
+    }
+
+    private Shape shape(Method method, Parameter parameter) {
+        int index = List.of(method.getParameters()).indexOf(parameter);
+        return Shape.of(ResolvableType.forMethodParameter(method, index, type));
     }
 
     private void namesAreDistinct() {
@@ -115,7 +159,7 @@ final class PlanReader {
         List<Input> inputs = new ArrayList<>();
         inputs.add(new Input.Resource());
         Stream.of(method.getParameters()).skip(1).forEach(parameter -> inputs.add(input(method, parameter)));
-        return new Step(method, role(method), Shape.of(method.getGenericReturnType()), List.copyOf(inputs));
+        return new Step(method, role(method), gives(method), List.copyOf(inputs));
     }
 
     private Input input(Method method, Parameter parameter) {
@@ -132,19 +176,19 @@ final class PlanReader {
         if (parameter.getType() == Admission.class) {
             if (role(method) != Role.CHECK) {
                 mistakes.add(at(method) + " takes an Admission; only a @Check method receives admission requests");
-            } else if (!isOfTheSameKind(method, parameter)) {
+            } else if (!shape(method, parameter).type().isAssignableFrom(first(method))) {
                 mistakes.add(otherKind(at(method), method));
             }
             return new Input.Asked();
         }
-        Shape wanted = Shape.of(parameter.getParameterizedType());
+        Shape wanted = shape(method, parameter);
         Method source = sources.get(parameter.getName());
         if (source == null) {
             mistakes.add("%s: no method named '%s' provides this parameter%s"
                     .formatted(at(method), parameter.getName(), suggestion(method, parameter.getName(), wanted)));
             return new Input.Time();
         }
-        Shape given = Shape.of(source.getGenericReturnType());
+        Shape given = gives(source);
         if (!wanted.type().isAssignableFrom(given.type())) {
             mistakes.add("%s: '%s' is a %s, not a %s"
                     .formatted(
@@ -152,6 +196,11 @@ final class PlanReader {
                             parameter.getName(),
                             given.type().getSimpleName(),
                             wanted.type().getSimpleName()));
+        } else if (role(method) == Role.READY) {
+            if (wanted.many() != Shape.Many.ONE) {
+                mistakes.add("%s is called for each object; declare '%s' as %s"
+                        .formatted(at(method), parameter.getName(), given.type().getSimpleName()));
+            }
         } else if (source.equals(method)) {
             previous(method, parameter, wanted, given);
             return new Input.Previous(wanted.many());
@@ -172,11 +221,11 @@ final class PlanReader {
     }
 
     private void progress(Method method, Parameter parameter) {
-        Class<?> type = Shape.of(method.getGenericReturnType()).type();
+        Class<?> type = gives(method).type();
         Class<?> returned = type == void.class ? Void.class : type;
         if (role(method) != Role.EXTERNAL) {
             mistakes.add(at(method) + " takes a Progress; only an @External method runs in the background");
-        } else if (Shape.of(parameter.getParameterizedType()).type() != returned) {
+        } else if (shape(method, parameter).type() != returned) {
             mistakes.add("%s reports a different type than it returns; declare Progress<%s>"
                     .formatted(at(method), returned.getSimpleName()));
         }
@@ -206,9 +255,7 @@ final class PlanReader {
     private String suggestion(Method method, String name, Shape wanted) {
         return sources.values().stream()
                 .filter(source -> !source.equals(method))
-                .filter(source -> wanted.type()
-                        .isAssignableFrom(
-                                Shape.of(source.getGenericReturnType()).type()))
+                .filter(source -> wanted.type().isAssignableFrom(gives(source).type()))
                 .map(Method::getName)
                 .min(Comparator.comparingInt(other -> EditDistance.distance(name, other)))
                 .map("; did you mean '%s'?"::formatted)

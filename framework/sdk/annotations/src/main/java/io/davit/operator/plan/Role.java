@@ -5,11 +5,13 @@ import io.davit.operator.Cleanup;
 import io.davit.operator.Defaults;
 import io.davit.operator.Desired;
 import io.davit.operator.External;
+import io.davit.operator.Ready;
 import io.davit.operator.Related;
 import io.davit.operator.Reported;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.Method;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
 
 /** The role of an operator method. Methods that do not depend on each other run in the order of these constants. */
@@ -18,8 +20,11 @@ public enum Role {
     CHECK(Check.class),
     RELATED(Related.class),
     DESIRED(Desired.class),
+    /** A {@code @Desired} method with {@code partial = true}, whose objects are not dependents. */
+    PARTIAL(Desired.class),
     EXTERNAL(External.class),
     REPORTED(Reported.class),
+    READY(Ready.class),
     CLEANUP(Cleanup.class);
 
     private final Class<? extends Annotation> annotation;
@@ -28,7 +33,19 @@ public enum Role {
         this.annotation = annotation;
     }
 
+    /** Returns the method's annotations that assign a role, such as {@code @Desired}. */
+    static List<String> annotations(Method method) {
+        return Arrays.stream(values())
+                .filter(role -> method.isAnnotationPresent(role.annotation))
+                .map(role -> "@" + role.annotation.getSimpleName())
+                .distinct()
+                .toList();
+    }
+
     static Optional<Role> of(Method method) {
+        if (method.getAnnotation(Desired.class) instanceof Desired desired && desired.partial()) {
+            return Optional.of(PARTIAL);
+        }
         return Arrays.stream(values())
                 .filter(role -> method.isAnnotationPresent(role.annotation))
                 .findFirst();
@@ -36,6 +53,11 @@ public enum Role {
 
     /** Returns whether other methods may take the result as a parameter. */
     boolean gives() {
-        return this == RELATED || this == DESIRED || this == EXTERNAL;
+        return hasObjects() || this == EXTERNAL;
+    }
+
+    /** Returns whether the method returns or references Kubernetes objects. */
+    public boolean hasObjects() {
+        return this == RELATED || this == DESIRED || this == PARTIAL;
     }
 }

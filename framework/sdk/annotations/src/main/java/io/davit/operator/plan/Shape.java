@@ -8,6 +8,7 @@ import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
 import java.util.List;
 import java.util.Optional;
+import org.springframework.core.ResolvableType;
 
 /**
  * The cardinality and element type of a method's result or parameter.
@@ -24,11 +25,15 @@ public record Shape(Many many, Class<?> type) {
     }
 
     static Shape of(Type type) {
-        if (!(type instanceof ParameterizedType generic)) {
-            return new Shape(Many.ONE, raw(type));
+        return of(ResolvableType.forType(type));
+    }
+
+    static Shape of(ResolvableType type) {
+        Class<?> container = type.toClass();
+        if (!type.hasGenerics() || type.getType() instanceof Class<?>) {
+            return new Shape(Many.ONE, container);
         }
-        Type argument = generic.getActualTypeArguments()[0];
-        Type container = generic.getRawType();
+        ResolvableType argument = type.getGeneric(0);
         if (container == Optional.class) {
             return new Shape(Many.OPTIONAL, of(argument).type());
         }
@@ -36,16 +41,8 @@ public record Shape(Many many, Class<?> type) {
             return new Shape(Many.LIST, of(argument).type());
         }
         return container == Ref.class || container == Progress.class || container == Admission.class
-                ? new Shape(Many.ONE, raw(argument))
-                : new Shape(Many.ONE, raw(container));
-    }
-
-    private static Class<?> raw(Type type) {
-        return switch (type) {
-            case Class<?> plain -> plain;
-            case ParameterizedType generic -> (Class<?>) generic.getRawType();
-            default -> Object.class;
-        };
+                ? new Shape(Many.ONE, argument.toClass())
+                : new Shape(Many.ONE, container);
     }
 
     /** Returns the type as written in source code, such as {@code List<Secret>}. */

@@ -3,6 +3,7 @@ package io.davit.operator.plan;
 import io.davit.operator.Desired;
 import io.davit.operator.External;
 import io.davit.operator.Related;
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.Method;
 import java.time.Duration;
@@ -22,7 +23,17 @@ public record Step(Method method, Role role, Shape gives, List<Input> inputs) {
         return method.getName();
     }
 
-    /** Returns the annotation of a {@link Role#DESIRED} method. */
+    /** Returns the kinds that the method returns or references; none unless its role {@linkplain Role#hasObjects has objects}. */
+    public List<Class<? extends HasMetadata>> kinds() {
+        if (role != Role.RELATED && role.hasObjects() && desired().kinds().length > 0) {
+            return Stream.of(desired().kinds()).distinct().toList();
+        }
+        return role.hasObjects() && HasMetadata.class.isAssignableFrom(gives.type())
+                ? List.of(gives.type().asSubclass(HasMetadata.class))
+                : List.of();
+    }
+
+    /** Returns the annotation of a {@link Role#DESIRED} or {@link Role#PARTIAL} method. */
     public Desired desired() {
         return annotation(Desired.class);
     }

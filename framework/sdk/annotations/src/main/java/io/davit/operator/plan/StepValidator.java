@@ -9,14 +9,17 @@ import java.lang.reflect.Modifier;
 import java.lang.reflect.Parameter;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.springframework.core.ResolvableType;
 
 /** Validates the methods of an operator, apart from parameter resolution. */
 final class StepValidator {
@@ -29,17 +32,21 @@ final class StepValidator {
     private final Class<? extends HasMetadata> resource;
     private final List<Step> steps;
     private final List<String> mistakes;
+    private final ResultValidator results;
 
     StepValidator(Class<?> type, Class<? extends HasMetadata> resource, List<Step> steps, List<String> mistakes) {
         this.type = type;
         this.resource = resource;
         this.steps = steps;
         this.mistakes = mistakes;
+        this.results = new ResultValidator(type, steps, mistakes);
     }
 
     void check() {
         steps.forEach(this::check);
         partsAreDistinct();
+        steps.forEach(source -> atMostOne(
+                Role.READY, step -> step.takes().anyMatch(source.name()::equals), "the readiness of " + source.name()));
         atMostOne(Role.CLEANUP, step -> true, "@Cleanup");
         atMostOne(Role.DEFAULTS, step -> true, "@Defaults");
         atMostOne(Role.REPORTED, step -> step.gives().type() != Condition.class, "the status");
@@ -52,15 +59,12 @@ final class StepValidator {
                 returns(step, SPEC, "the spec");
             }
             case CHECK -> takesTheResourceAlone(step);
-            case RELATED -> {
-                takesTheResourceAlone(step);
-                returnsAKind(step);
-            }
-            case DESIRED -> {
-                returnsAKind(step);
+            case RELATED -> results.related(step);
+            case DESIRED, PARTIAL -> {
+                results.desired(step);
                 part(step);
-                cascade(step);
             }
+            case READY -> results.readiness(step);
             case EXTERNAL -> external(step);
             case REPORTED -> {
                 if (step.gives().type() != Condition.class) {
@@ -69,26 +73,13 @@ final class StepValidator {
             }
             case CLEANUP -> {}
         }
-        Stream.of(step.method().getParameters()).forEach(parameter -> readiness(step, parameter));
+        IntStream.range(0, step.method().getParameterCount()).forEach(index -> readiness(step, index));
+        results.restarts(step);
     }
 
     private void takesTheResourceAlone(Step step) {
         if (step.inputs().stream().skip(1).anyMatch(input -> !(input instanceof Input.Asked))) {
-            mistakes.add(at(step) + " must take only the resource; " + reason(step.role()));
-        }
-    }
-
-    private static String reason(Role role) {
-        return role == Role.RELATED
-                ? "it is also used to map a changed object to its resources"
-                : "it runs before all other methods";
-    }
-
-    private void returnsAKind(Step step) {
-        Class<?> kind = step.gives().type();
-        if (!HasMetadata.class.isAssignableFrom(kind) || Modifier.isAbstract(kind.getModifiers())) {
-            mistakes.add("%s returns %s; return one kind, such as ConfigMap, an Optional or a List of it"
-                    .formatted(at(step), step.gives()));
+            mistakes.add(at(step) + " must take only the resource; it runs before all other methods");
         }
     }
 
@@ -97,12 +88,6 @@ final class StepValidator {
         if (!part.isEmpty() && !PART.matcher(part).matches()) {
             mistakes.add("%s: '%s' is not a valid name suffix; use at most 30 lower case letters, digits and '-'"
                     .formatted(at(step), part));
-        }
-    }
-
-    private void cascade(Step step) {
-        if (step.desired().cascade() != Desired.Cascade.AUTO && !step.desired().recreate()) {
-            mistakes.add(at(step) + ": cascade applies to recreation only; add recreate = true");
         }
     }
 
@@ -128,7 +113,9 @@ final class StepValidator {
         }
         Type named = argument(resource, argument);
         boolean mayBeEmpty = argument == STATUS && step.gives().many() == Shape.Many.OPTIONAL;
-        Type given = mayBeEmpty ? step.gives().type() : step.method().getGenericReturnType();
+        Class<?> given = mayBeEmpty
+                ? step.gives().type()
+                : ResolvableType.forMethodReturnType(step.method(), type).toClass();
         if (named != null && named != given) {
             mistakes.add("%s returns %s; %s of %s is %s"
                     .formatted(
@@ -142,41 +129,37 @@ final class StepValidator {
 
     /** Returns the spec or status type argument of a custom resource class. */
     static @Nullable Type argument(Class<?> resource, int index) {
-        for (Class<?> at = resource; at != null; at = at.getSuperclass()) {
-            if (at.getGenericSuperclass() instanceof ParameterizedType generic
-                    && generic.getRawType() == CustomResource.class) {
-                return generic.getActualTypeArguments()[index];
-            }
-        }
-        return null;
+        return ResolvableType.forClass(resource).as(CustomResource.class).resolveGeneric(index);
     }
 
-    private void readiness(Step step, Parameter parameter) {
+    private void readiness(Step step, int index) {
+        Parameter parameter = step.method().getParameters()[index];
         if (parameter.isAnnotationPresent(Ready.class)
                 && !HasMetadata.class.isAssignableFrom(
-                        Shape.of(parameter.getParameterizedType()).type())) {
+                        Shape.of(ResolvableType.forMethodParameter(step.method(), index, type)).type())) {
             mistakes.add("%s: @Ready applies only to Kubernetes objects, not to '%s'"
                     .formatted(at(step), parameter.getName()));
         }
     }
 
     private void partsAreDistinct() {
-        Map<String, List<Step>> parts = steps.stream()
-                .filter(step -> step.role() == Role.DESIRED)
-                .collect(Collectors.groupingBy(
-                        step -> step.gives().type().getName() + " "
-                                + step.desired().value(),
-                        LinkedHashMap::new,
-                        Collectors.toList()));
-        parts.values().stream().filter(same -> same.size() > 1).forEach(same -> {
-            String names = same.stream().map(Step::name).sorted().collect(Collectors.joining(" and ."));
-            String last = same.stream().map(Step::name).sorted().toList().getLast();
-            mistakes.add("%s.%s both return a %s; distinguish them with @Desired(\"%s\")"
-                    .formatted(
-                            type.getSimpleName(),
-                            names,
-                            same.getFirst().gives().type().getSimpleName(),
-                            last));
+        record Part(Role role, Class<?> kind, String name) {}
+        Map<Part, List<String>> parts = new LinkedHashMap<>();
+        steps.stream()
+                .filter(step -> step.role() == Role.DESIRED || step.role() == Role.PARTIAL)
+                .forEach(step -> step.kinds().forEach(kind -> parts.computeIfAbsent(
+                                new Part(step.role(), kind, step.desired().value()), any -> new ArrayList<>())
+                        .add(step.name())));
+        parts.forEach((part, methods) -> {
+            List<String> names = methods.stream().sorted().toList();
+            if (names.size() > 1) {
+                mistakes.add("%s.%s both return a %s; distinguish them with @Desired(\"%s\")"
+                        .formatted(
+                                type.getSimpleName(),
+                                String.join(" and .", names),
+                                part.kind().getSimpleName(),
+                                names.getLast()));
+            }
         });
     }
 

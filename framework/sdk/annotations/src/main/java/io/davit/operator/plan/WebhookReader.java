@@ -91,7 +91,7 @@ final class WebhookReader {
         Type spec =
                 CustomResource.class.isAssignableFrom(kind) ? StepValidator.argument(kind, StepValidator.SPEC) : null;
         Type given = method.getGenericReturnType();
-        if (given != kind && !given.equals(spec)) {
+        if (given != kind && method.getReturnType() != spec) {
             mistakes.add("%s returns %s; return the %s with its defaults"
                     .formatted(at(method), Shape.of(given), kind.getSimpleName()));
         }

@@ -8,8 +8,14 @@ import io.davit.operator.Check;
 import io.davit.operator.Desired;
 import io.davit.operator.External;
 import io.davit.operator.Progress;
+import io.davit.operator.Ready;
+import io.davit.operator.Ref;
+import io.davit.operator.Related;
 import io.davit.operator.Reported;
+import io.davit.operator.RestartOnChange;
 import io.fabric8.kubernetes.api.model.ConfigMap;
+import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Namespaced;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
@@ -23,7 +29,9 @@ import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import javax.tools.ToolProvider;
 import org.junit.jupiter.api.Test;
@@ -127,8 +135,72 @@ class MessagesTest {
         }
     }
 
+    static class Unversioned extends GenericKubernetesResource {}
+
+    abstract static class Unsupported {
+        @Desired
+        abstract List<HasMetadata> rendered(WebPage page);
+
+        @Desired
+        abstract Set<Secret> set(WebPage page);
+
+        @Desired
+        abstract Unversioned unversioned(WebPage page);
+
+        @Related
+        abstract Secret direct(WebPage page);
+
+        @Related
+        abstract Ref<GenericKubernetesResource> generic(WebPage page);
+
+        @Desired(partial = true)
+        abstract Ingress partial(WebPage page);
+
+        @Desired(once = true)
+        abstract ConfigMap once(WebPage page, @RestartOnChange Secret direct);
+
+        @Desired
+        abstract Ingress podless(WebPage page, @RestartOnChange Secret direct);
+
+        @Ready
+        abstract boolean ready(WebPage page);
+    }
+
+    @Test
+    void whatTheModelCannotDoNamesTheAlternative() {
+        assertThat(catchThrowableOfType(InvalidOperatorException.class, () -> OperatorPlan.of(Unsupported.class))
+                        .mistakes())
+                .containsExactlyInAnyOrder(
+                        "Unsupported.rendered returns List<HasMetadata>, from which watches and RBAC rules cannot be derived; list the kinds with @Desired(kinds = …)",
+                        "Unsupported.set returns Set; return one kind, such as ConfigMap, an Optional or a List of it",
+                        "Unsupported.unversioned: Unversioned names no API version; annotate it with @Group and @Version",
+                        "Unsupported.direct does not return a reference; return a Ref, an Optional or a List of Refs, or a Selection",
+                        "Unsupported.generic: GenericKubernetesResource names no kind; use an empty subclass of it with @Group and @Version",
+                        "Unsupported.partial is partial, so it needs the objects that it changes; take a @Related method that references the Ingress",
+                        "Unsupported.once: once applies only to Jobs; to keep a generated value, take the method's previous result",
+                        "Unsupported.podless has no pods to restart; move @RestartOnChange to the method that returns the Deployment, StatefulSet, DaemonSet, or Job with once = true",
+                        "Unsupported.ready defines readiness; return a boolean, and take the resource and one object, named after its @Desired or @Related method");
+    }
+
+    abstract static class TwoRoles {
+        @Desired
+        @External
+        abstract Secret both(WebPage page);
+    }
+
+    abstract static class OfAnyKind<R extends HasMetadata> {
+        @Desired
+        abstract Secret login(R resource);
+    }
+
     static Stream<Arguments> mistakes() {
         return Stream.of(
+                Arguments.of(
+                        TwoRoles.class,
+                        "TwoRoles.both is annotated with @Desired and @External; write one method for each"),
+                Arguments.of(
+                        OfAnyKind.class,
+                        "OfAnyKind.login takes a HasMetadata first, which is not a kind; take a class with @Group and @Version"),
                 Arguments.of(
                         Misspelt.WebPages.class,
                         "WebPages.server: no method named 'htm' provides this parameter; did you mean 'html'?"),

@@ -166,7 +166,6 @@ class OperatorPlanTest {
                         "Misspelt.status: 'door' may be absent; declare it as Optional<Service>",
                         "Misspelt.status returns String; the status or a Condition of Page is Status",
                         "Misspelt.outside manages an external resource; add a @Cleanup method or set keep = true",
-                        "Misspelt.any must take only the resource; it is also used to map a changed object to its resources",
                         "Misspelt.any returns HasMetadata; return one kind, such as ConfigMap, an Optional or a List of it",
                         "Misspelt.server and .worker both return a Deployment; distinguish them with @Desired(\"worker\")");
     }

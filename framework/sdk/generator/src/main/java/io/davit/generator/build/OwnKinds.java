@@ -3,7 +3,6 @@ package io.davit.generator.build;
 import io.davit.generator.josdk.Reconcilers;
 import io.davit.operator.Operator;
 import io.davit.operator.plan.OperatorPlan;
-import io.davit.operator.plan.Role;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.CustomResource;
 import java.util.Collection;
@@ -26,9 +25,7 @@ final class OwnKinds {
             if (type.isAnnotationPresent(Operator.class)) {
                 OperatorPlan plan = OperatorPlan.of(type);
                 groups.add(HasMetadata.getGroup(plan.resource()));
-                plan.steps().stream()
-                        .filter(step -> step.role() == Role.DESIRED || step.role() == Role.RELATED)
-                        .forEach(step -> used.add(step.gives().type()));
+                plan.steps().forEach(step -> used.addAll(step.kinds()));
             }
             Reconcilers.resourceOf(type).ifPresent(kind -> groups.add(HasMetadata.getGroup(kind)));
             Reconcilers.dependentsOf(type).forEach(dependent -> used.add(dependent.kind()));

@@ -30,12 +30,12 @@ final class EscalationWarnings {
 
     static void warn(OperatorPlan plan, Consumer<String> warnings) {
         plan.steps(Role.DESIRED)
-                .filter(step -> HasMetadata.getGroup(step.gives().type()).equals(GROUP))
-                .forEach(step -> warn(plan, step, warnings));
+                .forEach(step -> step.kinds().stream()
+                        .filter(kind -> HasMetadata.getGroup(kind).equals(GROUP))
+                        .forEach(kind -> warn(plan, step, HasMetadata.getPlural(kind), warnings)));
     }
 
-    private static void warn(OperatorPlan plan, Step step, Consumer<String> warnings) {
-        String resource = HasMetadata.getPlural(step.gives().type());
+    private static void warn(OperatorPlan plan, Step step, String resource, Consumer<String> warnings) {
         String verb = VERBS.getOrDefault(resource, "bind");
         boolean isSaid = Arrays.stream(plan.type().getAnnotationsByType(RbacRule.class))
                 .flatMap(rule -> Arrays.stream(rule.verbs()))

@@ -1,5 +1,6 @@
 package io.davit.generator.rbac;
 
+import io.davit.operator.Desired;
 import io.davit.operator.plan.OperatorPlan;
 import io.davit.operator.plan.Role;
 import io.davit.operator.plan.Step;
@@ -25,6 +26,7 @@ final class OperatorPermissions {
         OperatorPermissions rights = new OperatorPermissions(plan);
         rights.onResource();
         plan.steps(Role.DESIRED).forEach(rights::onDesired);
+        plan.steps(Role.PARTIAL).forEach(rights::onPartial);
         plan.steps(Role.RELATED).forEach(rights::onRelated);
         plan.retired().forEach(rights::onRetired);
         return rights.rights.stream();
@@ -51,13 +53,22 @@ final class OperatorPermissions {
     }
 
     private void onDesired(Step step) {
-        boolean anywhere = step.desired().anyNamespace();
-        Class<?> kind = step.gives().type();
-        add(Permission.on(kind, "", name(step), WATCH), anywhere);
-        add(Permission.on(kind, "", name(step), "get", "create", "patch"), anywhere);
-        if (!step.desired().keep() || step.desired().recreate()) {
-            add(Permission.on(kind, "", name(step), "delete"), anywhere);
+        Desired desired = step.desired();
+        for (Class<?> kind : step.kinds()) {
+            add(Permission.on(kind, "", name(step), WATCH), desired.anyNamespace());
+            add(Permission.on(kind, "", name(step), "get", "create", "patch"), desired.anyNamespace());
+            if (!desired.keep() || desired.recreate() || desired.once()) {
+                add(Permission.on(kind, "", name(step), "delete"), desired.anyNamespace());
+            }
         }
+    }
+
+    /** The objects are read through a {@code @Related} method. */
+    private void onPartial(Step step) {
+        step.kinds()
+                .forEach(kind -> add(
+                        Permission.on(kind, "", name(step), "patch"),
+                        step.desired().anyNamespace()));
     }
 
     private void onRelated(Step step) {

@@ -148,7 +148,6 @@ public final class PermissionAdvice {
         List<String> methods = new ArrayList<>();
         for (OperatorPlan plan : plans) {
             plan.steps().stream()
-                    .filter(step -> step.role() == Role.DESIRED || step.role() == Role.RELATED)
                     .filter(step -> isAbout(step, refused) && wanted.test(step))
                     .forEach(step -> methods.add(plan.type().getSimpleName() + "." + step.name()));
         }
@@ -156,9 +155,9 @@ public final class PermissionAdvice {
     }
 
     private static boolean isAbout(Step step, Refused refused) {
-        Class<?> kind = step.gives().type();
-        return HasMetadata.getGroup(kind).equals(refused.group())
-                && HasMetadata.getPlural(kind).equals(refused.resource());
+        return step.kinds().stream()
+                .anyMatch(kind -> HasMetadata.getGroup(kind).equals(refused.group())
+                        && HasMetadata.getPlural(kind).equals(refused.resource()));
     }
 
     private static String annotation(Refused refused) {

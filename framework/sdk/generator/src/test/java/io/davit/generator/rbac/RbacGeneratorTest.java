@@ -7,6 +7,8 @@ import io.davit.generator.samples.webpage.WebPage;
 import io.davit.operator.Desired;
 import io.davit.operator.Operator;
 import io.davit.operator.RbacRule;
+import io.davit.operator.Ref;
+import io.davit.operator.Related;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -47,6 +49,31 @@ class RbacGeneratorTest {
                         "secrets [get, list, watch, create, patch]",
                         "jobs [get, list, watch, create, patch, delete]",
                         "services [list, watch, delete]");
+    }
+
+    @Operator
+    abstract static class Rendering {
+        @Desired(kinds = {ConfigMap.class, Service.class})
+        abstract List<HasMetadata> rendered(WebPage page);
+
+        @Related
+        abstract List<Ref<Pod>> pods(WebPage page);
+
+        @Desired(partial = true)
+        abstract List<Pod> annotated(WebPage page, List<Pod> pods);
+
+        @Desired(keep = true, once = true)
+        abstract Job migration(WebPage page);
+    }
+
+    @Test
+    void eachDeclaredKindIsCoveredAndPartialObjectsAreOnlyPatched() {
+        assertThat(verbs(Rendering.class))
+                .contains(
+                        "configmaps [get, list, watch, create, patch, delete]",
+                        "services [get, list, watch, create, patch, delete]",
+                        "pods [list, watch, patch]",
+                        "jobs [get, list, watch, create, patch, delete]");
     }
 
     @RbacRule(

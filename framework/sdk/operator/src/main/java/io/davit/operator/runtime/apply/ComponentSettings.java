@@ -25,8 +25,10 @@ public record ComponentSettings(
                 plan.isOwned(step),
                 desired.anyNamespace() || !plan.namespaced(),
                 desired.keep(),
-                desired.recreate(),
-                desired.cascade());
+                desired.recreate() || desired.once(),
+                desired.once() && desired.cascade() == Desired.Cascade.AUTO
+                        ? Desired.Cascade.FOREGROUND
+                        : desired.cascade());
     }
 
     /**

@@ -45,7 +45,7 @@ final class ManifestWriter {
             @Nullable HasMetadata present,
             String method) {
         Kind<?> kind = Kind.of(object);
-        ObjectNode tree = api.tree(object);
+        ObjectNode tree = api.tree(object).put("apiVersion", kind.apiVersion()).put("kind", kind.name());
         tree.remove("status");
         ObjectNode metadata = tree.withObjectProperty("metadata");
         metadata.remove(SET_BY_THE_SERVER);
@@ -109,7 +109,7 @@ final class ManifestWriter {
      * Moves {@code stringData} to {@code data} as the API server does. Otherwise the desired and live objects would
      * always differ.
      */
-    private static void encodeTexts(ObjectNode tree) {
+    static void encodeTexts(ObjectNode tree) {
         if (tree.remove("stringData") instanceof ObjectNode texts) {
             ObjectNode data = tree.withObjectProperty("data");
             texts.properties()

@@ -1,6 +1,7 @@
 package io.davit.operator.runtime.apply;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.davit.operator.Desired;
 import io.davit.operator.runtime.api.ApiClient;
 import io.davit.operator.runtime.api.Kind;
 import io.fabric8.kubernetes.api.model.DeletionPropagation;
@@ -57,9 +58,12 @@ final class Recreation {
     }
 
     static DeletionPropagation propagation(ComponentSettings settings, JsonNode replacement, JsonNode present) {
+        if (settings.cascade() == Desired.Cascade.FOREGROUND) {
+            return DeletionPropagation.FOREGROUND;
+        }
         boolean orphan = switch (settings.cascade()) {
             case ORPHAN -> true;
-            case BACKGROUND -> false;
+            case BACKGROUND, FOREGROUND -> false;
             case AUTO ->
                 present.path("apiVersion").asText().equals("apps/v1")
                         && present.path("kind").asText().equals("StatefulSet")

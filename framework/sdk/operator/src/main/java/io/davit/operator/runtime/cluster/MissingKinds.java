@@ -43,8 +43,8 @@ public final class MissingKinds {
         return Stream.concat(
                 Stream.of(plan.resource()),
                 plan.steps().stream()
-                        .filter(step -> step.role() == Role.DESIRED || step.role() == Role.RELATED)
-                        .map(step -> step.gives().type().asSubclass(HasMetadata.class)));
+                        .flatMap(step -> step.kinds().stream())
+                        .filter(kind -> !plan.mayBeMissing(kind)));
     }
 
     private static List<APIResource> served(String apiVersion, KubernetesClient client) {

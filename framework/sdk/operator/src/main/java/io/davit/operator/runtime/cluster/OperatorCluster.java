@@ -154,6 +154,7 @@ public final class OperatorCluster implements AutoCloseable {
 
     /** Syncs all caches, and starts reconciling as soon as this replica is the leader. */
     public void start() {
+        operators.forEach(RunningOperator::discover);
         informerFactory.start(
                 operators.stream().flatMap(RunningOperator::watches).toList(), settings.startTimeout());
         operators.forEach(RunningOperator::start);

@@ -4,6 +4,8 @@ import io.davit.operator.Events;
 import io.davit.operator.Now;
 import io.davit.operator.Progress;
 import io.davit.operator.plan.Input;
+import io.davit.operator.plan.OperatorPlan;
+import io.davit.operator.plan.Role;
 import io.davit.operator.plan.Shape.Many;
 import io.davit.operator.plan.Step;
 import io.davit.operator.runtime.api.ApiClient;
@@ -42,6 +44,8 @@ final class ArgumentResolver {
         }
     }
 
+    private final OperatorPlan plan;
+    private final ReadinessRules readiness;
     private final ApiClient api;
     private final Events events;
     private final HasMetadata resource;
@@ -59,6 +63,8 @@ final class ArgumentResolver {
             Now now,
             Map<String, StepResult> results,
             Function<String, List<?>> present) {
+        this.plan = operator.plan();
+        this.readiness = new ReadinessRules(operator, resource);
         this.api = operator.api();
         this.events = operator.events().from(operator.plan().name());
         this.resource = resource;
@@ -67,7 +73,7 @@ final class ArgumentResolver {
         this.present = present;
     }
 
-    Object[] of(Step step) throws NotYet {
+    Object[] of(Step step) throws Exception {
         Object[] arguments = new Object[step.inputs().size()];
         for (int i = 0; i < arguments.length; i++) {
             arguments[i] = switch (step.inputs().get(i)) {
@@ -125,7 +131,7 @@ final class ArgumentResolver {
         return renewed;
     }
 
-    private Object result(Step step, Input.Result input) throws NotYet {
+    private Object result(Step step, Input.Result input) throws Exception {
         StepResult result = results.get(input.step());
         return switch (result) {
             case StepResult.Objects objects -> {
@@ -138,11 +144,20 @@ final class ArgumentResolver {
                 value instanceof Optional<?> optional ? optional : Optional.ofNullable(value);
             case StepResult.Value(Object value) when value != null -> value;
             case StepResult.Value ignored -> throw new NotYet(waiting(step, "Waiting", "waits for " + input.step()));
-            case StepResult.None ignored
-            when input.many() == Many.OPTIONAL -> copies(present.apply(input.step()), Many.OPTIONAL);
+            case StepResult.None(Problem cause)
+            when input.many() == Many.OPTIONAL && !mustWait(input, cause) -> copies(present.apply(input.step()), Many.OPTIONAL);
             case StepResult.None(Problem cause) -> throw new NotYet(cause);
             case null -> copies(present.apply(input.step()), input.many());
         };
+    }
+
+    /** Returns whether an {@code Optional} parameter waits for a method without a result. */
+    private boolean mustWait(Input.Result input, Problem cause) {
+        Step source = plan.step(input.step());
+        if (source.role() != Role.RELATED) {
+            return input.ready();
+        }
+        return source.related().required() || (input.ready() && !cause.reason().equals("Missing"));
     }
 
     private Object one(Step step, Input.Result input, List<?> objects) throws NotYet {
@@ -172,11 +187,11 @@ final class ArgumentResolver {
         };
     }
 
-    private static void refuseUnready(Step step, Input.Result input, List<?> objects) throws NotYet {
+    private void refuseUnready(Step step, Input.Result input, List<?> objects) throws Exception {
         if (input.ready()) {
             for (Object each : objects) {
                 if (each instanceof HasMetadata object) {
-                    Optional<Problem> unready = Readiness.problem(step.name(), "waits for ", object);
+                    Optional<Problem> unready = readiness.ofArgument(plan.step(input.step()), object, step);
                     if (unready.isPresent()) {
                         throw new NotYet(unready.get());
                     }

@@ -11,6 +11,7 @@ import io.davit.operator.runtime.status.Problem;
 import io.davit.operator.runtime.status.Problem.Severity;
 import io.davit.operator.runtime.watch.Key;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -35,7 +36,7 @@ final class CleanupArguments<P extends HasMetadata> {
         this.now = now;
     }
 
-    Object[] of(Step cleanup) throws ArgumentResolver.NotYet {
+    Object[] of(Step cleanup) throws Exception {
         return new ArgumentResolver(operator, resource, now, Map.of(), this::present).of(cleanup);
     }
 
@@ -44,6 +45,7 @@ final class CleanupArguments<P extends HasMetadata> {
         return switch (step.role()) {
             case DESIRED -> operator.own().of(key, step);
             case RELATED -> related(step);
+            case PARTIAL -> List.of();
             default ->
                 operator.external().last(key, method).or(() -> repeat(step)).map(ExternalResults.Call::value).stream()
                         .toList();
@@ -52,17 +54,16 @@ final class CleanupArguments<P extends HasMetadata> {
 
     private List<?> related(Step step) {
         try {
-            Object named = operator.methods().call(step, new Object[] {resource});
-            return named != null
-                            && operator.related()
-                                            .find(
-                                                    key,
-                                                    step,
-                                                    named,
-                                                    operator.methods().describe(step))
-                                    instanceof RelatedObjects.Found.Objects(var objects)
-                    ? objects
-                    : List.of();
+            Object named = operator.methods().call(step, arguments(step));
+            if (named == null) {
+                return List.of();
+            }
+            return switch (operator.related().find(key, step, named, operator.methods().describe(step))) {
+                case RelatedObjects.Found.Objects(var objects) -> objects;
+                case RelatedObjects.Found.Missing missing -> missing.others();
+            };
+        } catch (NotLeadingException | KubernetesClientException e) {
+            throw e; // the object may exist
         } catch (Exception e) {
             // Arguments of a cleanup are best effort.
             return List.of();
@@ -77,14 +78,8 @@ final class CleanupArguments<P extends HasMetadata> {
         if (external.runsInBackground()) {
             return Optional.empty();
         }
-        Map<String, StepResult> results = new HashMap<>();
-        for (Input input : external.inputs()) {
-            if (input instanceof Input.Result given) {
-                results.put(given.step(), result(given.step()));
-            }
-        }
         try {
-            Object[] arguments = new ArgumentResolver(operator, resource, now, results, _ -> List.of()).of(external);
+            Object[] arguments = arguments(external);
             ExternalResults.Call call = new ExternalResults.Call(
                     ExternalResults.given(arguments), operator.methods().call(external, arguments), now.instant());
             operator.external().add(key, external.name(), call);
@@ -102,6 +97,12 @@ final class CleanupArguments<P extends HasMetadata> {
         }
     }
 
+    private Object[] arguments(Step step) throws Exception {
+        Map<String, StepResult> results = new HashMap<>();
+        step.takes().forEach(source -> results.put(source, result(source)));
+        return new ArgumentResolver(operator, resource, now, results, _ -> List.of()).of(step);
+    }
+
     private StepResult result(String method) {
         List<?> present = present(method);
         if (step(method).role() != Role.EXTERNAL) {
@@ -113,9 +114,6 @@ final class CleanupArguments<P extends HasMetadata> {
     }
 
     private Step step(String method) {
-        return operator.plan().steps().stream()
-                .filter(each -> each.name().equals(method))
-                .findFirst()
-                .orElseThrow();
+        return operator.plan().step(method);
     }
 }

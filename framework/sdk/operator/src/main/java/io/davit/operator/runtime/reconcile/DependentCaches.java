@@ -30,7 +30,7 @@ final class DependentCaches {
         this.metadata = metadata;
         Stream.concat(
                         plan.steps(Role.DESIRED)
-                                .<Class<?>>map(step -> step.gives().type()),
+                                .<Class<?>>flatMap(step -> step.kinds().stream()),
                         plan.retired().stream())
                 .distinct()
                 .forEach(type -> watches.put(
@@ -46,7 +46,7 @@ final class DependentCaches {
         return !plan.namespaced()
                 || plan.steps(Role.DESIRED)
                         .anyMatch(step ->
-                                step.gives().type() == type && step.desired().anyNamespace());
+                                step.kinds().contains(type) && step.desired().anyNamespace());
     }
 
     private <T extends HasMetadata> InformerCache<T> watch(
@@ -66,7 +66,8 @@ final class DependentCaches {
 
     /** Returns the existing objects that the method created for the resource, sorted by name. */
     List<? extends HasMetadata> of(Key resource, Step desired) {
-        return of(resource, desired.gives().type().asSubclass(HasMetadata.class)).stream()
+        return desired.kinds().stream()
+                .<HasMetadata>flatMap(type -> of(resource, type).stream())
                 .filter(object ->
                         metadata.partOf(object).equals(desired.desired().value()))
                 .toList();

@@ -35,6 +35,13 @@ import org.jspecify.annotations.Nullable;
  */
 final class DesiredObjects<P extends HasMetadata> {
 
+    private record Target(Class<?> kind, Key key) {
+
+        static Target of(HasMetadata object) {
+            return new Target(object.getClass(), Key.of(object));
+        }
+    }
+
     private final OperatorContext<P> operator;
     private final Key resource;
     private final List<Action> actions;
@@ -45,6 +52,9 @@ final class DesiredObjects<P extends HasMetadata> {
 
     /** Methods whose result may lack objects only because one of their arguments was unavailable. */
     private final Set<Step> uninformed = new HashSet<>();
+
+    /** Objects that are desired, but whose kind the cluster does not serve. */
+    private final Set<Target> unserved = new HashSet<>();
 
     DesiredObjects(OperatorContext<P> operator, Key resource, List<Action> actions) {
         this.operator = operator;
@@ -94,7 +104,7 @@ final class DesiredObjects<P extends HasMetadata> {
     private List<HasMetadata> applyOnce(Step step, P owner, Object[] given) throws Exception {
         ComponentSettings settings = ComponentSettings.of(operator.plan(), step);
         Object[] arguments = given;
-        Map<Key, HasMetadata> desired = call(step, settings, owner, arguments);
+        Map<Target, HasMetadata> desired = call(step, settings, owner, arguments);
         if (claimAll(step, settings, desired, owner) && step.takesPrevious()) {
             // The method ran without seeing an orphaned object, such as a Secret whose password it would have kept.
             arguments = withPrevious(step, given, operator.own().of(resource, step));
@@ -105,13 +115,18 @@ final class DesiredObjects<P extends HasMetadata> {
         List<HasMetadata> decidedFrom = step.takesPrevious() ? List.copyOf(previous) : null;
         List<HasMetadata> result = new ArrayList<>();
         Waiting blocked = null;
-        for (Map.Entry<Key, HasMetadata> each : desired.entrySet()) {
+        for (Map.Entry<Target, HasMetadata> each : desired.entrySet()) {
             HasMetadata object = each.getValue();
+            if (operator.kinds().isMissing(object)) {
+                unserved.add(each.getKey());
+                blocked = blocked == null && step.desired().awaited() ? missingKind(Kind.of(object)) : blocked;
+                continue;
+            }
             try {
                 result.add(
                         previous.contains(object)
                                 ? object
-                                : applied(step, settings, object, each.getKey(), owner, decidedFrom));
+                                : applied(step, settings, object, each.getKey().key(), owner, decidedFrom));
             } catch (Waiting e) {
                 // A name conflict does not block the other objects in the list.
                 blocked = blocked == null ? e : blocked;
@@ -121,6 +136,12 @@ final class DesiredObjects<P extends HasMetadata> {
             throw blocked;
         }
         return result;
+    }
+
+    private static Waiting missingKind(Kind<?> kind) {
+        return new Waiting(
+                "MissingKind",
+                "the cluster does not serve %s of %s; install its CRD".formatted(kind.plural(), kind.apiVersion()));
     }
 
     private Object[] withPrevious(Step step, Object[] arguments, List<? extends HasMetadata> previous) {
@@ -133,7 +154,7 @@ final class DesiredObjects<P extends HasMetadata> {
     }
 
     /** Calls the method and returns its objects by their keys. */
-    private Map<Key, HasMetadata> call(Step step, ComponentSettings settings, P owner, Object[] arguments)
+    private Map<Target, HasMetadata> call(Step step, ComponentSettings settings, P owner, Object[] arguments)
             throws Exception {
         String method = operator.methods().describe(step);
         IdentityHashMap<HasMetadata, Integer> shared = shared(step, arguments);
@@ -142,19 +163,21 @@ final class DesiredObjects<P extends HasMetadata> {
             throw returnedNull(method);
         }
         shared.forEach((object, hash) -> rejectChanged(object, hash, method));
-        Map<Key, HasMetadata> desired = new LinkedHashMap<>();
+        Map<Target, HasMetadata> desired = new LinkedHashMap<>();
         for (Object each : each(result)) {
-            if (!(each instanceof HasMetadata object)) {
+            if (!(each instanceof HasMetadata given)) {
                 throw returnedNull(method);
             }
-            if (!shared.containsKey(object) && object.getMetadata() instanceof ObservedMeta) {
+            if (!shared.containsKey(given) && given.getMetadata() instanceof ObservedMeta) {
                 throw new InvalidResultException(
                         "%s returned %s, which the operator does not manage; return a new object"
-                                .formatted(method, Kind.describe(object)));
+                                .formatted(method, Kind.describe(given)));
             }
+            HasMetadata object =
+                    shared.containsKey(given) ? given : ReturnedObjects.complete(operator, step, given, arguments);
             Key key = settings.keyOf(
                     object, owner, it -> claimable(object, it, settings, owner).isPresent());
-            if (desired.put(key, object) != null) {
+            if (desired.put(new Target(object.getClass(), key), object) != null) {
                 throw new InvalidResultException(
                         "%s returned two objects named %s; give them names".formatted(method, key));
             }
@@ -177,10 +200,10 @@ final class DesiredObjects<P extends HasMetadata> {
     }
 
     /** Adopts the existing objects with these keys, and returns whether any was changed. */
-    private boolean claimAll(Step step, ComponentSettings settings, Map<Key, HasMetadata> desired, P owner) {
+    private boolean claimAll(Step step, ComponentSettings settings, Map<Target, HasMetadata> desired, P owner) {
         int writes = actions.size();
-        desired.forEach((key, object) ->
-                claimable(object, key, settings, owner).ifPresent(present -> claim(step, settings, present, owner)));
+        desired.forEach((target, object) ->
+                claimable(object, target.key(), settings, owner).ifPresent(present -> claim(step, settings, present, owner)));
         return actions.size() > writes;
     }
 
@@ -205,8 +228,11 @@ final class DesiredObjects<P extends HasMetadata> {
             @Nullable List<HasMetadata> decidedFrom) {
         String method = operator.methods().describe(step);
         InformerCache<T> informerCache = operator.own().of(Kind.of(object).type());
+        List<HasMetadata> ofKind = decidedFrom == null
+                ? null
+                : decidedFrom.stream().filter(object.getClass()::isInstance).toList();
         Applied<T> applied =
-                operator.applier().apply(object, key, owner, settings, (List<T>) decidedFrom, method, informerCache);
+                operator.applier().apply(object, key, owner, settings, (List<T>) ofKind, method, informerCache);
         if (applied.outcome() != Applied.Outcome.UNCHANGED) {
             String verb = applied.outcome() == Applied.Outcome.CREATED ? "created" : "changed";
             actions.add(new Action(step.name(), verb, Kind.describe(applied.object()), applied.fields()));
@@ -224,9 +250,10 @@ final class DesiredObjects<P extends HasMetadata> {
         for (Step step : steps) {
             List<HasMetadata> wanted = returned.get(step);
             if (wanted != null && !uninformed.contains(step)) {
-                Set<Key> names = new HashSet<>(wanted.stream().map(Key::of).toList());
+                Set<Target> names = new HashSet<>(unserved);
+                wanted.forEach(object -> names.add(Target.of(object)));
                 operator.own().of(resource, step).stream()
-                        .filter(object -> !names.contains(Key.of(object)))
+                        .filter(object -> !names.contains(Target.of(object)))
                         .forEach(object -> undesired.add(Map.entry(step.name(), object)));
             }
         }
@@ -254,21 +281,6 @@ final class DesiredObjects<P extends HasMetadata> {
         }
     }
 
-    /** Returns the problems of awaited objects that are not ready. */
-    List<Problem> unready() {
-        List<Problem> unready = new ArrayList<>();
-        returned.forEach((step, objects) -> {
-            for (HasMetadata object : objects) {
-                UnreadableObjects.problem(step.name(), object)
-                        .or(() -> step.desired().awaited()
-                                ? Readiness.problem(step.name(), "", object)
-                                : Optional.empty())
-                        .ifPresent(unready::add);
-            }
-        });
-        return unready;
-    }
-
     /** Returns the cached objects among the arguments, with hashes to detect whether the method modifies them. */
     private static IdentityHashMap<HasMetadata, Integer> shared(Step step, Object[] arguments) {
         IdentityHashMap<HasMetadata, Integer> shared = new IdentityHashMap<>();
@@ -289,11 +301,11 @@ final class DesiredObjects<P extends HasMetadata> {
     private static void rejectChanged(HasMetadata object, int hash, String method) {
         if (object.hashCode() != hash) {
             throw new InvalidResultException("%s changed %s, which is a shared cached object; modify a copy: %s.edit()"
-                    .formatted(method, Kind.describe(object), object.getKind().toLowerCase(Locale.ROOT)));
+                    .formatted(method, Kind.describe(object), Kind.of(object).name().toLowerCase(Locale.ROOT)));
         }
     }
 
-    private static List<?> each(Object returned) {
+    static List<?> each(Object returned) {
         return switch (returned) {
             case List<?> list -> list;
             case Optional<?> optional -> optional.stream().toList();

@@ -43,25 +43,36 @@ final class Finalization<P extends HasMetadata> {
         Problems problems = new Problems(Kind.describe(resource));
         List<Action> actions = new ArrayList<>();
         P written = null;
+        boolean ordered = finalizer.teardown().isOn(resource);
         if (!operator.background().end(key)) {
             problems.thrown(
                     "deletion", new Waiting("Stopping", "its background task has not stopped yet").retryAfter(SOON));
-        } else if (stays || finalizer.isOn(resource)) {
+        } else if (stays || ordered || finalizer.isOn(resource)) {
             // Without the finalizer nothing was done that needs a cleanup.
             operator.plan()
                     .cleanup()
                     .filter(any -> finalizer.isOn(resource))
                     .ifPresent(step -> cleanUp(step, resource, now, problems, actions));
-            if (problems.all().isEmpty()) {
+            if (problems.all().isEmpty() && !ordered) {
                 delete(deletable(key, stays ? resource : null), problems, actions);
             }
             if (problems.all().isEmpty() && finalizer.isOn(resource)) {
                 written = finalizer.remove(resource);
             }
+            if (problems.all().isEmpty() && ordered) {
+                if (written != null && !stays) {
+                    operator.resources().wrote(written);
+                }
+                OrderedTeardown.advance(operator, resource, problems, actions);
+                if (problems.all().isEmpty()) {
+                    written = finalizer.teardown().remove(written == null ? resource : written);
+                }
+            }
         }
         if (problems.all().isEmpty()) {
             operator.external().forget(key);
             operator.related().forget(key);
+            operator.partial().forget(key);
         } else if (!stays) {
             written = operator.status()
                     .write(resource, null, List.of(), problems.all(), now.instant(), problems::addRetried)
@@ -87,6 +98,7 @@ final class Finalization<P extends HasMetadata> {
         operator.background().end(key);
         operator.external().forget(key);
         operator.related().forget(key);
+        operator.partial().forget(key);
         List<? extends HasMetadata> left = deletable(key, null).stream()
                 .filter(object -> object.getMetadata() instanceof ObservedMeta meta && meta.appliedDigest() != 0)
                 .toList();

@@ -17,14 +17,25 @@ final class Finalizer {
 
     private final ApiClient api;
     private final String manager;
+    private final String name;
 
     Finalizer(ApiClient api, String manager) {
+        this(api, manager, manager + "/finalizer");
+    }
+
+    private Finalizer(ApiClient api, String manager, String name) {
+        this.name = name;
         this.api = api;
         this.manager = manager;
     }
 
     String name() {
-        return manager + "/finalizer";
+        return name;
+    }
+
+    /** Returns {@code <operator>/teardown}, which outlasts this finalizer, so that a finished cleanup is not repeated. */
+    Finalizer teardown() {
+        return new Finalizer(api, manager, manager + "/teardown");
     }
 
     boolean isOn(HasMetadata resource) {

@@ -10,6 +10,7 @@ import io.davit.operator.runtime.apply.Applier;
 import io.davit.operator.runtime.apply.ComponentSettings;
 import io.davit.operator.runtime.apply.Ownership;
 import io.davit.operator.runtime.apply.OwnershipMetadata;
+import io.davit.operator.runtime.apply.PartialApplier;
 import io.davit.operator.runtime.event.EventRecorder;
 import io.davit.operator.runtime.informer.InformerCache;
 import io.davit.operator.runtime.informer.InformerFactory;
@@ -20,7 +21,9 @@ import io.davit.operator.runtime.status.StatusWriter;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.micrometer.observation.Observation;
 import io.micrometer.observation.ObservationRegistry;
+import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,9 +42,11 @@ record OperatorContext<P extends HasMetadata>(
         ApiClient api,
         Ownership ownership,
         Applier applier,
+        PartialApplier partial,
         StatusWriter<P> status,
         DependentCaches own,
         RelatedObjects related,
+        OptionalKinds kinds,
         ExternalResults external,
         BackgroundWork background,
         EventRecorder events,
@@ -62,6 +67,8 @@ record OperatorContext<P extends HasMetadata>(
         Kind<P> kind = Kind.of((Class<P>) plan.resource());
         OwnershipMetadata metadata = new OwnershipMetadata(plan.name(), kind);
         Ownership ownership = new Ownership(api, metadata);
+        DependentCaches own = new DependentCaches(plan, metadata, informerFactory, namespaces);
+        RelatedObjects related = new RelatedObjects(plan, informerFactory, namespaces);
         return new OperatorContext<>(
                 plan,
                 kind,
@@ -73,9 +80,11 @@ record OperatorContext<P extends HasMetadata>(
                 api,
                 ownership,
                 new Applier(api, metadata, ownership),
+                new PartialApplier(api, plan.name()),
                 new StatusWriter<>(api, kind, plan.name()),
-                new DependentCaches(plan, metadata, informerFactory, namespaces),
-                new RelatedObjects(plan, informerFactory, namespaces),
+                own,
+                related,
+                new OptionalKinds(plan, api, informerFactory, Stream.concat(own.watches().stream(), related.watches().stream())),
                 new ExternalResults(),
                 new BackgroundWork(),
                 events,
@@ -89,12 +98,15 @@ record OperatorContext<P extends HasMetadata>(
      */
     @Nullable
     ComponentSettings partOf(HasMetadata object) {
+        return stepOf(object).map(step -> ComponentSettings.of(plan, step)).orElse(null);
+    }
+
+    /** Returns the method that returns such objects. */
+    Optional<Step> stepOf(HasMetadata object) {
         return plan.steps(Role.DESIRED)
                 .filter(step ->
                         isSameKind(step, object) && step.desired().value().equals(marks.partOf(object)))
-                .findFirst()
-                .map(step -> ComponentSettings.of(plan, step))
-                .orElse(null);
+                .findFirst();
     }
 
     /**
@@ -103,16 +115,21 @@ record OperatorContext<P extends HasMetadata>(
      * @param owner the resource; null if it is deleted, or if garbage collection will delete its dependents
      */
     boolean isDeletable(HasMetadata object, @Nullable HasMetadata owner) {
-        return !object.isMarkedForDeletion()
-                && !marks.isKept(object, partOf(object))
+        return !object.isMarkedForDeletion() && isDisposable(object, owner);
+    }
+
+    /** Like {@link #isDeletable}, but also true for an object that is already being deleted. */
+    boolean isDisposable(HasMetadata object, @Nullable HasMetadata owner) {
+        return !marks.isKept(object, partOf(object))
                 && (marks.isUnowned(object) || (owner != null && marks.isOwnedBy(object, owner)));
     }
 
     /** Whether a method returns objects of this kind, in any version. */
     static boolean isSameKind(Step desired, HasMetadata object) {
-        Class<?> type = desired.gives().type();
-        return type == object.getClass()
-                || HasMetadata.getFullResourceName(type).equals(HasMetadata.getFullResourceName(object.getClass()));
+        return desired.kinds().stream()
+                .anyMatch(type -> type == object.getClass()
+                        || HasMetadata.getFullResourceName(type)
+                                .equals(HasMetadata.getFullResourceName(object.getClass())));
     }
 
     /** Runs a step of a reconciliation in its own observation. */

@@ -32,6 +32,7 @@ import org.jspecify.annotations.Nullable;
 final class Reconciliation<P extends HasMetadata> {
 
     private static final Duration SOON = Duration.ofMillis(50);
+    private static final String PAUSED = "davit.io/paused";
 
     private final OperatorContext<P> operator;
     private final Key key;
@@ -61,21 +62,14 @@ final class Reconciliation<P extends HasMetadata> {
     }
 
     ReconcileResult<P> run() {
-        UnreadableObjects.problem(null, resource).ifPresent(problems::add);
-        P complete = problems.all().isEmpty() ? Specs.withDefaults(operator, resource, problems) : null;
-        boolean valid = complete != null && isValid(complete);
-        attempt("adoption", () -> desired.claimExisting(resource, problems));
-        if (complete != null && valid) {
-            ArgumentResolver arguments = new ArgumentResolver(operator, complete, now, results, this::present);
-            for (Step step : operator.plan().steps()) {
-                if (step.role() != Role.DEFAULTS && step.role() != Role.CHECK && step.role() != Role.CLEANUP) {
-                    run(step, arguments);
-                }
-            }
-            attempt("deletion", () -> desired.prune(resource, problems));
-            desired.unready().forEach(problems::add);
+        Map<String, String> annotations = resource.getMetadata().getAnnotations();
+        if (annotations != null && "true".equals(annotations.get(PAUSED))) {
+            operator.background().end(key);
+            problems.add(new Problem(
+                    null, Severity.WAITING, "Paused", "reconciliation is paused; remove the annotation " + PAUSED));
+        } else {
+            reconcile();
         }
-
         P written = writeStatus();
         return new ReconcileResult<>(
                 written,
@@ -85,6 +79,41 @@ final class Reconciliation<P extends HasMetadata> {
                 now.next().orElse(null),
                 problems.retry(),
                 problems.retryAfter().orElse(null));
+    }
+
+    private void reconcile() {
+        UnreadableObjects.problem(null, resource).ifPresent(problems::add);
+        P complete = problems.all().isEmpty() ? Specs.withDefaults(operator, resource, problems) : null;
+        boolean valid = complete != null && isValid(complete);
+        attempt("adoption", () -> desired.claimExisting(resource, problems));
+        if (complete != null && valid) {
+            ArgumentResolver arguments = new ArgumentResolver(operator, complete, now, results, this::present);
+            for (Step step : operator.plan().steps()) {
+                if (step.role().hasObjects() || step.role() == Role.EXTERNAL || step.role() == Role.REPORTED) {
+                    run(step, arguments);
+                }
+            }
+            attempt("deletion", () -> desired.prune(resource, problems));
+            addUnready(new ReadinessRules(operator, complete));
+        }
+    }
+
+    /** Adds the problems of returned objects that are unreadable, or awaited and not ready. */
+    private void addUnready(ReadinessRules readiness) {
+        for (Step step : operator.plan().steps()) {
+            if (step.role() != Role.RELATED && results.get(step.name()) instanceof StepResult.Objects(var objects)) {
+                for (Object each : objects) {
+                    HasMetadata object = (HasMetadata) each;
+                    Optional<Problem> unreadable = UnreadableObjects.problem(step.name(), object);
+                    try {
+                        (unreadable.isEmpty() && step.desired().awaited() ? readiness.ofResult(step, object) : unreadable)
+                                .ifPresent(problems::add);
+                    } catch (Exception e) {
+                        failed(step.name(), e);
+                    }
+                }
+            }
+        }
     }
 
     private void attempt(String activity, Runnable action) {
@@ -135,12 +164,13 @@ final class Reconciliation<P extends HasMetadata> {
         return switch (step.role()) {
             case RELATED -> related(step, arguments);
             case DESIRED -> new StepResult.Objects(desired.apply(step, resource, arguments, informed));
+            case PARTIAL -> new StepResult.Objects(PartialObjects.apply(operator, key, step, arguments, results, actions));
             case EXTERNAL -> new StepResult.Value(external(step, arguments));
             case REPORTED -> {
                 report(returned(step, arguments));
                 yield new StepResult.Value(null);
             }
-            case DEFAULTS, CHECK, CLEANUP -> throw new IllegalStateException(step + " is invoked separately");
+            case DEFAULTS, CHECK, READY, CLEANUP -> throw new IllegalStateException(step + " is invoked separately");
         };
     }
 
@@ -148,8 +178,13 @@ final class Reconciliation<P extends HasMetadata> {
         String method = operator.methods().describe(step);
         return switch (operator.related().find(key, step, returned(step, arguments), method)) {
             case RelatedObjects.Found.Objects(var objects) -> new StepResult.Objects(objects);
-            case RelatedObjects.Found.Missing(var object) ->
-                new StepResult.None(new Problem(step.name(), Severity.WAITING, "Missing", object + " does not exist"));
+            case RelatedObjects.Found.Missing(var object, var _) -> {
+                Problem missing = new Problem(step.name(), Severity.WAITING, "Missing", object + " does not exist");
+                if (step.related().required()) {
+                    problems.add(missing);
+                }
+                yield new StepResult.None(missing);
+            }
         };
     }
 
@@ -232,10 +267,7 @@ final class Reconciliation<P extends HasMetadata> {
 
     /** Returns a method's previous result: its live objects, or its cached return value. */
     private List<?> present(String method) {
-        Step step = operator.plan().steps().stream()
-                .filter(each -> each.name().equals(method))
-                .findFirst()
-                .orElseThrow();
+        Step step = operator.plan().step(method);
         return step.role() == Role.DESIRED
                 ? operator.own().of(key, step)
                 : operator

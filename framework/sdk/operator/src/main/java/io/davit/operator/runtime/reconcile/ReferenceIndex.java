@@ -7,7 +7,9 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -21,26 +23,25 @@ final class ReferenceIndex {
     private static final String EVERYTHING = "";
 
     private final Map<String, Set<Key>> resources = new HashMap<>();
-    private final Map<Key, String> topics = new HashMap<>();
+    private final Map<Key, Set<String>> topics = new HashMap<>();
 
-    /** Registers a reference by name. */
-    void inObject(Key resource, Key object) {
-        set(resource, "=" + object);
+    /** Registers references by name, which replace the resource's earlier ones. */
+    void inObject(Key resource, Key... objects) {
+        set(resource, Stream.of(objects).map(object -> "=" + object).collect(Collectors.toSet()));
     }
 
     /** Registers a reference by labels. Matching one of the labels is enough to enqueue the resource. */
     void inLabels(Key resource, Map<String, String> labels) {
         set(
                 resource,
-                labels.entrySet().stream()
+                Set.of(labels.entrySet().stream()
                         .map(label -> label.getKey() + "=" + label.getValue())
                         .max(Comparator.naturalOrder())
-                        .orElse(EVERYTHING));
+                        .orElse(EVERYTHING)));
     }
 
     synchronized void forget(Key resource) {
-        String topic = topics.remove(resource);
-        if (topic != null) {
+        for (String topic : Objects.requireNonNullElse(topics.remove(resource), Set.<String>of())) {
             resources.computeIfPresent(topic, (any, interested) -> {
                 interested.remove(resource);
                 return interested.isEmpty() ? null : interested;
@@ -57,11 +58,11 @@ final class ReferenceIndex {
         return concerned;
     }
 
-    private synchronized void set(Key resource, String topic) {
-        if (!topic.equals(topics.get(resource))) {
+    private synchronized void set(Key resource, Set<String> given) {
+        if (!given.equals(topics.get(resource))) {
             forget(resource);
-            topics.put(resource, topic);
-            resources.computeIfAbsent(topic, any -> new HashSet<>()).add(resource);
+            topics.put(resource, given);
+            given.forEach(topic -> resources.computeIfAbsent(topic, any -> new HashSet<>()).add(resource));
         }
     }
 

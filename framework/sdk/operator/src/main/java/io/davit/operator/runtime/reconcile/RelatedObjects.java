@@ -12,6 +12,7 @@ import io.davit.operator.runtime.informer.InformerFactory;
 import io.davit.operator.runtime.informer.WatchScope;
 import io.davit.operator.runtime.watch.Key;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -54,8 +55,12 @@ final class RelatedObjects {
 
         record Objects(List<? extends HasMetadata> objects) implements Found {}
 
-        /** The referenced object does not exist. */
-        record Missing(String object) implements Found {}
+        /**
+         * A referenced object does not exist.
+         *
+         * @param others the referenced objects that exist
+         */
+        record Missing(String object, List<? extends HasMetadata> others) implements Found {}
     }
 
     /** Resolves a method's references and registers the resource to be enqueued when they change. */
@@ -68,7 +73,8 @@ final class RelatedObjects {
                 yield new Found.Objects(List.of());
             }
             case Optional<?> optional -> find(resource, step, optional.get(), method);
-            case Ref<?> ref -> named(resource, step, ref, source, method);
+            case Ref<?> ref -> named(resource, step, List.of(ref), source, method);
+            case List<?> refs -> named(resource, step, refs, source, method);
             case Selection<?> selection -> {
                 source.interests().inLabels(resource, selection.labels());
                 String namespace = step.related().anyNamespace()
@@ -83,8 +89,28 @@ final class RelatedObjects {
         };
     }
 
-    private static Found named(Key resource, Step step, Ref<?> ref, Source source, String method) {
+    private static Found named(Key resource, Step step, List<?> refs, Source source, String method) {
         Kind<?> kind = source.watched().scope().kind();
+        Key[] keys = refs.stream()
+                .map(each -> {
+                    if (each instanceof Ref<?> ref) {
+                        return key(resource, step, ref, kind, method);
+                    }
+                    throw new InvalidResultException(method + " returned a list with null; omit it");
+                })
+                .toArray(Key[]::new);
+        source.interests().inObject(resource, keys);
+        List<HasMetadata> found = new ArrayList<>();
+        List<Key> missing = new ArrayList<>();
+        for (Key key : keys) {
+            source.watched().get(key).ifPresentOrElse(found::add, () -> missing.add(key));
+        }
+        return missing.isEmpty()
+                ? new Found.Objects(found)
+                : new Found.Missing(kind.describe(missing.getFirst().namespace(), missing.getFirst().name()), found);
+    }
+
+    private static Key key(Key resource, Step step, Ref<?> ref, Kind<?> kind, String method) {
         String namespace = !kind.namespaced() ? null : ref.namespace() == null ? resource.namespace() : ref.namespace();
         refuseOtherNamespace(resource, step, namespace, method);
         if (kind.namespaced() && namespace == null) {
@@ -92,12 +118,7 @@ final class RelatedObjects {
                     "%s references %s without a namespace; set one, because the resource is cluster-scoped"
                             .formatted(method, kind.describe(null, ref.name())));
         }
-        Key object = new Key(namespace, ref.name());
-        source.interests().inObject(resource, object);
-        Optional<? extends HasMetadata> found = source.watched().get(object);
-        return found.isPresent()
-                ? new Found.Objects(List.of(found.get()))
-                : new Found.Missing(kind.describe(namespace, ref.name()));
+        return new Key(namespace, ref.name());
     }
 
     private static void refuseOtherNamespace(Key resource, Step step, @Nullable String namespace, String method) {

@@ -100,7 +100,13 @@ public final class RunningOperator<P extends HasMetadata> implements AutoCloseab
                         List.of(operator.resources()),
                         operator.own().watches(),
                         operator.related().watches())
-                .flatMap(Collection::stream);
+                .<InformerCache<?>>flatMap(Collection::stream)
+                .filter(cache -> !operator.kinds().isMissing(cache.scope().kind()));
+    }
+
+    /** Finds the kinds that the cluster does not serve, so that {@link #watches} omits them. */
+    public void discover() {
+        operator.kinds().discover();
     }
 
     /** Enqueues the existing resources, once all caches have synced. */
@@ -110,6 +116,7 @@ public final class RunningOperator<P extends HasMetadata> implements AutoCloseab
                 operator.plan().name(),
                 operator.resources().scope());
         started = true;
+        operator.kinds().start(reason -> operator.resources().all().forEach(it -> wake(Key.of(it), reason)));
         operator.resources().all().forEach(resource -> loop.addToBacklog(Key.of(resource)));
     }
 
@@ -199,6 +206,7 @@ public final class RunningOperator<P extends HasMetadata> implements AutoCloseab
     public void close() {
         started = false;
         operator.background().endAll();
+        operator.kinds().close();
         requeueTimer.close();
         meters.close();
     }
@@ -323,6 +331,12 @@ public final class RunningOperator<P extends HasMetadata> implements AutoCloseab
                         && !finalizer.isOn(resource)
                         && Unreadable.of(resource).isEmpty()) {
                     resource = finalizer.add(resource);
+                    operator.resources().wrote(resource);
+                }
+                if (operator.plan().hasOrderedTeardown()
+                        && finalizer.isOn(resource)
+                        && !finalizer.teardown().isOn(resource)) {
+                    resource = finalizer.teardown().add(resource);
                     operator.resources().wrote(resource);
                 }
                 if (!isCleared(key, resource.getMetadata().getUid())) {

@@ -37,7 +37,7 @@ final class UnwatchedResources<P extends HasMetadata> {
                 ? Stream.empty()
                 : operator.api()
                         .list(operator.kind(), operator.namespaces())
-                        .filter(finalizer::isOn)
+                        .filter(it -> finalizer.isOn(it) || finalizer.teardown().isOn(it))
                         .map(Key::of);
     }
 }

@@ -23,6 +23,7 @@ import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.apps.StatefulSetStatus;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.fabric8.kubernetes.api.model.batch.v1.JobStatus;
+import io.fabric8.kubernetes.client.CustomResource;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -59,9 +60,17 @@ public final class Readiness {
         return missing(object).map(lack -> {
             String subject = prefix + Kind.describe(object) + ": ";
             return failure(object)
-                    .map(cause -> new Problem(method, Severity.STALLED, object.getKind() + "Failed", subject + cause))
+                    .map(cause -> new Problem(method, Severity.STALLED, Kind.of(object).name() + "Failed", subject + cause))
                     .orElseGet(() -> new Problem(method, Severity.WAITING, "Progressing", subject + lack));
         });
+    }
+
+    /** Returns whether the object is a custom resource for which no controller has written a status yet. */
+    public static boolean lacksStatus(HasMetadata object) {
+        boolean custom = object instanceof CustomResource<?, ?>
+                || (object instanceof GenericKubernetesResource
+                        && Kind.of(object).apiVersion().contains("."));
+        return custom && status(object).isEmpty();
     }
 
     /** Returns the reason if the object has failed permanently. */

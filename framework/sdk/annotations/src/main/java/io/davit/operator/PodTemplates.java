@@ -1,0 +1,88 @@
+package io.davit.operator;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.fabric8.kubernetes.api.model.PodTemplateSpec;
+import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** Lets the users of an operator customize its pods. */
+public final class PodTemplates {
+
+    private static final KubernetesSerialization JSON = new KubernetesSerialization();
+
+    /** The {@code patchMergeKey} of each list in a pod template that has one. */
+    private static final Map<String, String> MERGE_KEYS = Map.ofEntries(
+            Map.entry("containers", "name"),
+            Map.entry("initContainers", "name"),
+            Map.entry("volumes", "name"),
+            Map.entry("env", "name"),
+            Map.entry("imagePullSecrets", "name"),
+            Map.entry("resourceClaims", "name"),
+            Map.entry("schedulingGates", "name"),
+            Map.entry("ports", "containerPort"),
+            Map.entry("volumeMounts", "mountPath"),
+            Map.entry("volumeDevices", "devicePath"),
+            Map.entry("hostAliases", "ip"),
+            Map.entry("topologySpreadConstraints", "topologyKey"));
+
+    /** Lists whose items have mutually exclusive fields, such as {@code value} and {@code valueFrom}. */
+    private static final Set<String> ATOMIC_ITEMS = Set.of("env", "volumes", "resourceClaims");
+
+    /** A probe or a lifecycle hook has exactly one of these. */
+    private static final List<String> HANDLERS = List.of("exec", "httpGet", "tcpSocket", "grpc", "sleep");
+
+    private PodTemplates() {}
+
+    /**
+     * Returns a copy of the operator's template with the user's overrides, merged like a strategic merge patch.
+     * Containers, ports and volume mounts are merged by their keys, environment variables and volumes are replaced by
+     * name, and lists without a key are replaced. The operator's labels win, because selectors depend on them.
+     */
+    public static PodTemplateSpec merge(PodTemplateSpec template, @Nullable PodTemplateSpec overrides) {
+        ObjectNode merged = JSON.convertValue(template, ObjectNode.class);
+        if (overrides != null) {
+            JsonNode labels = merged.at("/metadata/labels").deepCopy();
+            merge(merged, JSON.convertValue(overrides, ObjectNode.class));
+            if (labels instanceof ObjectNode own) {
+                merged.withObjectProperty("metadata").withObjectProperty("labels").setAll(own);
+            }
+        }
+        return JSON.convertValue(merged, PodTemplateSpec.class);
+    }
+
+    private static void merge(ObjectNode target, ObjectNode overrides) {
+        if (HANDLERS.stream().anyMatch(name -> overrides.path(name).isObject())) {
+            HANDLERS.stream().filter(name -> !overrides.has(name)).forEach(target::remove);
+        }
+        for (Map.Entry<String, JsonNode> field : overrides.properties()) {
+            String name = field.getKey();
+            JsonNode present = target.path(name);
+            if (present instanceof ObjectNode object && field.getValue() instanceof ObjectNode other) {
+                merge(object, other);
+            } else if (present instanceof ArrayNode items && MERGE_KEYS.get(name) instanceof String key) {
+                field.getValue().forEach(item -> merge(items, item, key, ATOMIC_ITEMS.contains(name)));
+            } else {
+                target.set(name, field.getValue());
+            }
+        }
+    }
+
+    private static void merge(ArrayNode items, JsonNode item, String key, boolean atomic) {
+        for (int i = 0; i < items.size(); i++) {
+            if (items.get(i).path(key).equals(item.path(key))) {
+                if (!atomic && items.get(i) instanceof ObjectNode present && item instanceof ObjectNode overrides) {
+                    merge(present, overrides);
+                } else {
+                    items.set(i, item);
+                }
+                return;
+            }
+        }
+        items.add(item);
+    }
+}

@@ -1,0 +1,162 @@
+package io.davit.operator.plan;
+
+import io.davit.operator.Desired;
+import io.davit.operator.Ref;
+import io.davit.operator.RestartOnChange;
+import io.davit.operator.Selection;
+import io.fabric8.kubernetes.api.model.ConfigMap;
+import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.Secret;
+import io.fabric8.kubernetes.api.model.apps.DaemonSet;
+import io.fabric8.kubernetes.api.model.apps.Deployment;
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import io.fabric8.kubernetes.api.model.batch.v1.Job;
+import java.lang.reflect.Modifier;
+import java.lang.reflect.Parameter;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.springframework.core.ResolvableType;
+
+/** Validates the methods that return or reference Kubernetes objects. */
+final class ResultValidator {
+
+    private static final Set<Class<?>> ROLLING = Set.of(Deployment.class, StatefulSet.class, DaemonSet.class);
+
+    private final Class<?> type;
+    private final List<Step> steps;
+    private final List<String> mistakes;
+
+    ResultValidator(Class<?> type, List<Step> steps, List<String> mistakes) {
+        this.type = type;
+        this.steps = steps;
+        this.mistakes = mistakes;
+    }
+
+    /** Returns whether the class identifies an API resource. */
+    static boolean isKind(Class<?> kind) {
+        return HasMetadata.class.isAssignableFrom(kind)
+                && !Modifier.isAbstract(kind.getModifiers())
+                && HasMetadata.getVersion(kind) != null
+                && HasMetadata.getGroup(kind) != null;
+    }
+
+    void related(Step step) {
+        ResolvableType returned = ResolvableType.forMethodReturnType(step.method(), type);
+        if (returned.toClass() != Selection.class && element(returned) != Ref.class) {
+            add(step, " does not return a reference; return a Ref, an Optional or a List of Refs, or a Selection");
+        } else if (!isKind(step.gives().type())) {
+            notAKind(step, step.gives().type());
+        }
+        if (step.takesPrevious()) {
+            add(step, " takes its own result; take the resource or the results of other methods");
+        }
+    }
+
+    void desired(Step step) {
+        Desired desired = step.desired();
+        Class<?> element = element(ResolvableType.forMethodReturnType(step.method(), type));
+        boolean anyKind = element == HasMetadata.class || element == GenericKubernetesResource.class;
+        if (!HasMetadata.class.isAssignableFrom(element)) {
+            add(step, " returns %s; return one kind, such as ConfigMap, an Optional or a List of it", step.gives());
+            return;
+        }
+        if (anyKind && desired.kinds().length == 0) {
+            add(
+                    step,
+                    " returns %s, from which watches and RBAC rules cannot be derived; list the kinds with @Desired(kinds = …)",
+                    step.gives());
+            return;
+        }
+        step.kinds().stream().filter(kind -> !isKind(kind)).forEach(kind -> notAKind(step, kind));
+        if (desired.once() && !step.kinds().equals(List.of(Job.class))) {
+            add(step, ": once applies only to Jobs; to keep a generated value, take the method's previous result");
+        } else if (desired.cascade() != Desired.Cascade.AUTO && !desired.recreate()) {
+            add(step, ": cascade applies to recreation only; add recreate = true");
+        }
+        if (desired.partial()) {
+            partial(step);
+        }
+    }
+
+    private void partial(Step step) {
+        List<Class<?>> taken = step.takes()
+                .flatMap(this::step)
+                .filter(source -> source.role() == Role.RELATED)
+                .<Class<?>>map(source -> source.gives().type())
+                .toList();
+        step.kinds().stream()
+                .filter(kind -> !taken.contains(kind))
+                .forEach(kind -> add(
+                        step,
+                        " is partial, so it needs the objects that it changes; take a @Related method that references the %s",
+                        kind.getSimpleName()));
+        if (step.desired().recreate() || step.desired().once()) {
+            add(step, " is partial, so it never creates objects; remove recreate and once");
+        }
+        if (step.takesPrevious()) {
+            add(step, " is partial, so it has no previous result; read the objects from its @Related parameter");
+        }
+    }
+
+    void readiness(Step step) {
+        boolean ofObjects = step.inputs().size() == 2
+                && step.takes().flatMap(this::step).anyMatch(source -> source.role()
+                        .hasObjects());
+        if (!ofObjects || step.method().getReturnType() != boolean.class) {
+            add(
+                    step,
+                    " defines readiness; return a boolean, and take the resource and one object, named after its @Desired or @Related method");
+        }
+    }
+
+    void restarts(Step step) {
+        Parameter[] parameters = step.method().getParameters();
+        for (int i = 0; i < parameters.length; i++) {
+            if (!parameters[i].isAnnotationPresent(RestartOnChange.class)) {
+                continue;
+            }
+            Class<?> taken = Shape.of(ResolvableType.forMethodParameter(step.method(), i, type))
+                    .type();
+            if (taken != Secret.class && taken != ConfigMap.class) {
+                add(step, ": @RestartOnChange applies only to Secrets and ConfigMaps, not to '%s'", parameters[i].getName());
+            } else if (step.role() != Role.DESIRED
+                    || (step.kinds().stream().noneMatch(ROLLING::contains)
+                            && !step.desired().once())) {
+                add(
+                        step,
+                        " has no pods to restart; move @RestartOnChange to the method that returns the Deployment, StatefulSet, DaemonSet, or Job with once = true");
+            }
+        }
+    }
+
+    private void notAKind(Step step, Class<?> kind) {
+        if (kind == GenericKubernetesResource.class) {
+            add(
+                    step,
+                    ": GenericKubernetesResource names no kind; use an empty subclass of it with @Group and @Version");
+        } else if (HasMetadata.class.isAssignableFrom(kind) && !Modifier.isAbstract(kind.getModifiers())) {
+            add(step, ": %s names no API version; annotate it with @Group and @Version", kind.getSimpleName());
+        } else {
+            add(step, " returns %s; return one kind, such as ConfigMap, an Optional or a List of it", step.gives());
+        }
+    }
+
+    /** Returns the type inside one {@code Optional} or {@code List}. */
+    private static Class<?> element(ResolvableType returned) {
+        Class<?> outer = returned.toClass();
+        return outer == Optional.class || outer == List.class
+                ? returned.getGeneric(0).toClass()
+                : outer;
+    }
+
+    private Stream<Step> step(String name) {
+        return steps.stream().filter(step -> step.name().equals(name));
+    }
+
+    private void add(Step step, String format, Object... arguments) {
+        mistakes.add(type.getSimpleName() + "." + step.name() + format.formatted(arguments));
+    }
+}

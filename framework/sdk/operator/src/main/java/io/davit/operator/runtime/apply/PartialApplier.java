@@ -1,0 +1,103 @@
+package io.davit.operator.runtime.apply;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.davit.operator.runtime.api.ApiClient;
+import io.davit.operator.runtime.api.Digest;
+import io.davit.operator.runtime.api.Kind;
+import io.davit.operator.runtime.watch.Key;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+
+/**
+ * Applies some fields of objects that others manage. Each resource and component has its own field manager, so that
+ * several of them can own different fields of one object.
+ */
+public final class PartialApplier {
+
+    private static final int LONGEST_MANAGER = 128;
+    private static final int HASH = 17;
+
+    private record Target(String part, Class<?> kind, String uid) {}
+
+    private record Written(long digest, String resourceVersion) {}
+
+    private final ApiClient api;
+    private final String operator;
+    private final Map<Key, Map<Target, Written>> written = new ConcurrentHashMap<>();
+
+    public PartialApplier(ApiClient api, String operator) {
+        this.api = api;
+        this.operator = operator;
+    }
+
+    /** Applies the fields to this instance of the object, unless they were applied before and still have their values. */
+    public <T extends HasMetadata> Applied<T> apply(HasMetadata fields, T live, Key resource, String part) {
+        Kind<T> kind = Kind.of(live);
+        ObjectNode tree = api.tree(fields);
+        tree.remove(List.of("apiVersion", "kind", "status"));
+        tree.withObjectProperty("metadata")
+                .put("name", live.getMetadata().getName())
+                .remove("namespace");
+        if (kind.namespaced()) {
+            tree.withObjectProperty("metadata").put("namespace", live.getMetadata().getNamespace());
+        }
+        ManifestWriter.encodeTexts(tree);
+        List<String> differing = FieldDiff.between(tree, api.tree(live));
+        Manifest manifest = Manifest.of(tree.put("apiVersion", kind.apiVersion()).put("kind", kind.name()));
+
+        Map<Target, Written> known = written.computeIfAbsent(resource, any -> new ConcurrentHashMap<>());
+        Target target = new Target(part, kind.type(), live.getMetadata().getUid());
+        Written last = known.get(target);
+        boolean settled = last != null
+                && last.digest() == manifest.digest()
+                && (differing.isEmpty() || last.resourceVersion().equals(version(live)));
+        if (settled || live.isMarkedForDeletion()) {
+            return new Applied<>(live, Applied.Outcome.UNCHANGED, List.of());
+        }
+        T answer;
+        try {
+            answer = api.apply(kind, manifest.onlyFor(live), manager(resource, part, live), ApiClient.Mode.WRITE);
+        } catch (KubernetesClientException e) {
+            boolean replaced =
+                    Recreation.causes(e).stream().anyMatch(cause -> cause.getField().equals("metadata.uid"));
+            throw e.getCode() == 404 || e.getCode() == 409 || replaced
+                    ? new StaleObjectException(Kind.describe(live))
+                    : e;
+        }
+        known.put(target, new Written(manifest.digest(), version(answer)));
+        boolean same = version(answer).equals(version(live))
+                || (last != null && version(answer).equals(last.resourceVersion()));
+        return new Applied<>(answer, same ? Applied.Outcome.UNCHANGED : Applied.Outcome.CHANGED, differing);
+    }
+
+    /** Discards the state of a component's objects, except for those with these UIDs. */
+    public void retain(Key resource, String part, List<? extends Class<?>> kinds, Set<String> uids) {
+        Map<Target, Written> known = written.get(resource);
+        if (known != null) {
+            known.keySet()
+                    .removeIf(it -> it.part().equals(part) && kinds.contains(it.kind()) && !uids.contains(it.uid()));
+        }
+    }
+
+    public void forget(Key resource) {
+        written.remove(resource);
+    }
+
+    /** Returns {@code <operator>/[<namespace>/]<resource>[:<part>]}. Objects keep it, so the format must never change. */
+    private String manager(Key resource, String part, HasMetadata live) {
+        boolean local = Objects.equals(resource.namespace(), live.getMetadata().getNamespace());
+        String name = operator + "/" + (local ? resource.name() : resource) + (part.isEmpty() ? "" : ":" + part);
+        return name.length() <= LONGEST_MANAGER
+                ? name
+                : name.substring(0, LONGEST_MANAGER - HASH) + "-" + Long.toHexString(Digest.of(api.valueTree(name)));
+    }
+
+    private static String version(HasMetadata object) {
+        return object.getMetadata().getResourceVersion();
+    }
+}

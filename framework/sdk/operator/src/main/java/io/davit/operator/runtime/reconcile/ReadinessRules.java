@@ -1,0 +1,57 @@
+package io.davit.operator.runtime.reconcile;
+
+import io.davit.operator.plan.Role;
+import io.davit.operator.plan.Step;
+import io.davit.operator.runtime.api.DeepCopy;
+import io.davit.operator.runtime.api.Kind;
+import io.davit.operator.runtime.status.Problem;
+import io.davit.operator.runtime.status.Problem.Severity;
+import io.davit.operator.runtime.status.Readiness;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.batch.v1.Job;
+import java.util.Optional;
+
+/** Decides whether a method's object is ready: by the operator's {@code @Ready} method, or by the kstatus rules. */
+record ReadinessRules(OperatorContext<?> operator, HasMetadata resource) {
+
+    /** Returns why the resource waits for one of the method's objects. */
+    Optional<Problem> ofResult(Step source, HasMetadata object) throws Exception {
+        return problem(source, object, source.name(), "");
+    }
+
+    /** Returns why a method waits for its {@code @Ready} argument. */
+    Optional<Problem> ofArgument(Step source, HasMetadata object, Step waiting) throws Exception {
+        Optional<Problem> problem = problem(source, object, waiting.name(), "waits for ");
+        return problem.isEmpty() && operator.plan().readinessOf(source).isEmpty() && Readiness.lacksStatus(object)
+                ? progressing(waiting.name(), "waits for ", object, "its operator has not reported a status")
+                : problem;
+    }
+
+    private Optional<Problem> problem(Step source, HasMetadata object, String method, String prefix) throws Exception {
+        Optional<Problem> standard = Readiness.problem(method, prefix, object);
+        Step custom = operator.plan().readinessOf(source).orElse(null);
+        if (custom != null && !object.isMarkedForDeletion()) {
+            Object ready =
+                    operator.methods().call(custom, new Object[] {resource, DeepCopy.of(operator.api(), object)});
+            return Boolean.TRUE.equals(ready)
+                    ? Optional.empty()
+                    : standard.filter(problem -> problem.severity() == Severity.STALLED)
+                            .or(() -> progressing(
+                                    method, prefix, object, operator.methods().describe(custom) + " returned false"));
+        }
+        boolean once = source.role() == Role.DESIRED && source.desired().once();
+        return standard.isEmpty() && once && object instanceof Job job && !isComplete(job)
+                ? progressing(method, prefix, object, "it has not completed")
+                : standard;
+    }
+
+    private static boolean isComplete(Job job) {
+        return job.getStatus().getConditions().stream()
+                .anyMatch(each -> "Complete".equals(each.getType()) && "True".equals(each.getStatus()));
+    }
+
+    private static Optional<Problem> progressing(String method, String prefix, HasMetadata object, String cause) {
+        return Optional.of(
+                new Problem(method, Severity.WAITING, "Progressing", prefix + Kind.describe(object) + ": " + cause));
+    }
+}
