@@ -10,7 +10,7 @@
 
   <artifactId>davit-samples</artifactId>
   <name>Davit samples</name>
-  <description>Eight operators in one Spring Boot application, a package each, with their tests.</description>
+  <description>Sample operators, a package each, with their tests.</description>
 
   <properties>
     <maven.deploy.skip>true</maven.deploy.skip>
@@ -43,6 +43,12 @@
     <dependency>
       <groupId>com.mysql</groupId>
       <artifactId>mysql-connector-j</artifactId>
+      <scope>runtime</scope>
+    </dependency>
+    <!-- for PostgresDatabases -->
+    <dependency>
+      <groupId>org.postgresql</groupId>
+      <artifactId>postgresql</artifactId>
       <scope>runtime</scope>
     </dependency>
     <!-- for Certificates -->
