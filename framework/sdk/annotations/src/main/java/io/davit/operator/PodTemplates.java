@@ -49,7 +49,9 @@ public final class PodTemplates {
             JsonNode labels = merged.at("/metadata/labels").deepCopy();
             merge(merged, JSON.convertValue(overrides, ObjectNode.class));
             if (labels instanceof ObjectNode own) {
-                merged.withObjectProperty("metadata").withObjectProperty("labels").setAll(own);
+                merged.withObjectProperty("metadata")
+                        .withObjectProperty("labels")
+                        .setAll(own);
             }
         }
         return JSON.convertValue(merged, PodTemplateSpec.class);

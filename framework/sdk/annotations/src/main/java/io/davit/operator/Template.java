@@ -71,8 +71,8 @@ public final class Template {
                 && fields.containsKey("kind")) {
             return JSON.convertValue(fields, HasMetadata.class);
         }
-        throw new IllegalArgumentException(
-                "document %d of the template needs an apiVersion and a kind".formatted(documents.indexOf(document) + 1));
+        throw new IllegalArgumentException("document %d of the template needs an apiVersion and a kind"
+                .formatted(documents.indexOf(document) + 1));
     }
 
     private @Nullable Object rendered(@Nullable Object node) {

@@ -43,7 +43,13 @@ class TemplateTest {
         assertThat(server.getMetadata().getLabels()).isEqualTo(Map.of("a", "b"));
         assertThat(server.getMetadata().getName()).isNull();
         assertThat(server.getSpec().getReplicas()).isEqualTo(3);
-        assertThat(server.getSpec().getTemplate().getSpec().getVolumes().getFirst().getSecret().getDefaultMode())
+        assertThat(server.getSpec()
+                        .getTemplate()
+                        .getSpec()
+                        .getVolumes()
+                        .getFirst()
+                        .getSecret()
+                        .getDefaultMode())
                 .isEqualTo(0440);
     }
 

@@ -103,8 +103,9 @@ final class ResultValidator {
 
     void readiness(Step step) {
         boolean ofObjects = step.inputs().size() == 2
-                && step.takes().flatMap(this::step).anyMatch(source -> source.role()
-                        .hasObjects());
+                && step.takes()
+                        .flatMap(this::step)
+                        .anyMatch(source -> source.role().hasObjects());
         if (!ofObjects || step.method().getReturnType() != boolean.class) {
             add(
                     step,
@@ -121,7 +122,10 @@ final class ResultValidator {
             Class<?> taken = Shape.of(ResolvableType.forMethodParameter(step.method(), i, type))
                     .type();
             if (taken != Secret.class && taken != ConfigMap.class) {
-                add(step, ": @RestartOnChange applies only to Secrets and ConfigMaps, not to '%s'", parameters[i].getName());
+                add(
+                        step,
+                        ": @RestartOnChange applies only to Secrets and ConfigMaps, not to '%s'",
+                        parameters[i].getName());
             } else if (step.role() != Role.DESIRED
                     || (step.kinds().stream().noneMatch(ROLLING::contains)
                             && !step.desired().once())) {

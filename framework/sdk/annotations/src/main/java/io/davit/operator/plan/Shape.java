@@ -4,7 +4,6 @@ import io.davit.operator.Admission;
 import io.davit.operator.Progress;
 import io.davit.operator.Ref;
 import io.davit.operator.Selection;
-import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
 import java.util.List;
 import java.util.Optional;

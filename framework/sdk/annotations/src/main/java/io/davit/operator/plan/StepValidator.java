@@ -1,13 +1,10 @@
 package io.davit.operator.plan;
 
-import io.davit.operator.Desired;
 import io.davit.operator.Ready;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.CustomResource;
-import java.lang.reflect.Modifier;
 import java.lang.reflect.Parameter;
-import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -15,9 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.ResolvableType;
 
@@ -136,7 +131,8 @@ final class StepValidator {
         Parameter parameter = step.method().getParameters()[index];
         if (parameter.isAnnotationPresent(Ready.class)
                 && !HasMetadata.class.isAssignableFrom(
-                        Shape.of(ResolvableType.forMethodParameter(step.method(), index, type)).type())) {
+                        Shape.of(ResolvableType.forMethodParameter(step.method(), index, type))
+                                .type())) {
             mistakes.add("%s: @Ready applies only to Kubernetes objects, not to '%s'"
                     .formatted(at(step), parameter.getName()));
         }
@@ -147,9 +143,14 @@ final class StepValidator {
         Map<Part, List<String>> parts = new LinkedHashMap<>();
         steps.stream()
                 .filter(step -> step.role() == Role.DESIRED || step.role() == Role.PARTIAL)
-                .forEach(step -> step.kinds().forEach(kind -> parts.computeIfAbsent(
-                                new Part(step.role(), kind, step.desired().value()), any -> new ArrayList<>())
-                        .add(step.name())));
+                .forEach(step -> step.kinds()
+                        .forEach(kind -> parts.computeIfAbsent(
+                                        new Part(
+                                                step.role(),
+                                                kind,
+                                                step.desired().value()),
+                                        any -> new ArrayList<>())
+                                .add(step.name())));
         parts.forEach((part, methods) -> {
             List<String> names = methods.stream().sorted().toList();
             if (names.size() > 1) {

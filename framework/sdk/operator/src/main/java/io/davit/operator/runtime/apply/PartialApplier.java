@@ -44,11 +44,13 @@ public final class PartialApplier {
                 .put("name", live.getMetadata().getName())
                 .remove("namespace");
         if (kind.namespaced()) {
-            tree.withObjectProperty("metadata").put("namespace", live.getMetadata().getNamespace());
+            tree.withObjectProperty("metadata")
+                    .put("namespace", live.getMetadata().getNamespace());
         }
         ManifestWriter.encodeTexts(tree);
         List<String> differing = FieldDiff.between(tree, api.tree(live));
-        Manifest manifest = Manifest.of(tree.put("apiVersion", kind.apiVersion()).put("kind", kind.name()));
+        Manifest manifest =
+                Manifest.of(tree.put("apiVersion", kind.apiVersion()).put("kind", kind.name()));
 
         Map<Target, Written> known = written.computeIfAbsent(resource, any -> new ConcurrentHashMap<>());
         Target target = new Target(part, kind.type(), live.getMetadata().getUid());
@@ -63,8 +65,8 @@ public final class PartialApplier {
         try {
             answer = api.apply(kind, manifest.onlyFor(live), manager(resource, part, live), ApiClient.Mode.WRITE);
         } catch (KubernetesClientException e) {
-            boolean replaced =
-                    Recreation.causes(e).stream().anyMatch(cause -> cause.getField().equals("metadata.uid"));
+            boolean replaced = Recreation.causes(e).stream()
+                    .anyMatch(cause -> cause.getField().equals("metadata.uid"));
             throw e.getCode() == 404 || e.getCode() == 409 || replaced
                     ? new StaleObjectException(Kind.describe(live))
                     : e;

@@ -1,7 +1,6 @@
 package io.davit.operator.runtime.cluster;
 
 import io.davit.operator.plan.OperatorPlan;
-import io.davit.operator.plan.Role;
 import io.davit.operator.runtime.api.Kind;
 import io.fabric8.kubernetes.api.model.APIResource;
 import io.fabric8.kubernetes.api.model.APIResourceList;
@@ -42,9 +41,7 @@ public final class MissingKinds {
     private static Stream<Class<? extends HasMetadata>> needed(OperatorPlan plan) {
         return Stream.concat(
                 Stream.of(plan.resource()),
-                plan.steps().stream()
-                        .flatMap(step -> step.kinds().stream())
-                        .filter(kind -> !plan.mayBeMissing(kind)));
+                plan.steps().stream().flatMap(step -> step.kinds().stream()).filter(kind -> !plan.mayBeMissing(kind)));
     }
 
     private static List<APIResource> served(String apiVersion, KubernetesClient client) {

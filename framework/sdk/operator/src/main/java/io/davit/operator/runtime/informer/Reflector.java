@@ -34,6 +34,7 @@ import org.slf4j.LoggerFactory;
 public final class Reflector<T extends HasMetadata> implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(Reflector.class);
+    private static final int NOT_FOUND = 404;
     private static final int GONE = 410;
     private static final int TOO_MANY_REQUESTS = 429;
 
@@ -112,6 +113,9 @@ public final class Reflector<T extends HasMetadata> implements AutoCloseable {
      * never if this method is called again before.
      */
     synchronized CompletableFuture<Void> relist() {
+        if (thread == null) {
+            return CompletableFuture.completedFuture(null); // it lists when it starts
+        }
         CompletableFuture<Void> synced = new CompletableFuture<>();
         replaceThread(synced);
         return synced;
@@ -236,6 +240,9 @@ public final class Reflector<T extends HasMetadata> implements AutoCloseable {
                 if (code == 0) {
                     lost = System.nanoTime();
                 }
+                if (code == NOT_FOUND && synced != started) {
+                    synced.complete(null); // a kind whose CRD was removed has no objects to wait for
+                }
                 if (needsRelist(e, code)) {
                     revision = "";
                 }
@@ -303,6 +310,7 @@ public final class Reflector<T extends HasMetadata> implements AutoCloseable {
         try (WatchStream<T> events = api.watch(path, type, from, time)) {
             long connected = System.nanoTime();
             problem = null;
+            started.complete(null);
             synced.complete(null);
             try {
                 follow(events);

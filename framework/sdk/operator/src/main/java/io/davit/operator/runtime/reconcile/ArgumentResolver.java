@@ -15,7 +15,6 @@ import io.davit.operator.runtime.api.ObservedMeta;
 import io.davit.operator.runtime.informer.InformerCache;
 import io.davit.operator.runtime.status.Problem;
 import io.davit.operator.runtime.status.Problem.Severity;
-import io.davit.operator.runtime.status.Readiness;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.Arrays;
 import java.util.List;
@@ -145,7 +144,8 @@ final class ArgumentResolver {
             case StepResult.Value(Object value) when value != null -> value;
             case StepResult.Value ignored -> throw new NotYet(waiting(step, "Waiting", "waits for " + input.step()));
             case StepResult.None(Problem cause)
-            when input.many() == Many.OPTIONAL && !mustWait(input, cause) -> copies(present.apply(input.step()), Many.OPTIONAL);
+            when input.many() == Many.OPTIONAL && !mustWait(input, cause) ->
+                copies(present.apply(input.step()), Many.OPTIONAL);
             case StepResult.None(Problem cause) -> throw new NotYet(cause);
             case null -> copies(present.apply(input.step()), input.many());
         };

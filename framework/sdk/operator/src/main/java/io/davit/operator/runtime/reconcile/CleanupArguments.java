@@ -1,7 +1,6 @@
 package io.davit.operator.runtime.reconcile;
 
 import io.davit.operator.Now;
-import io.davit.operator.plan.Input;
 import io.davit.operator.plan.Role;
 import io.davit.operator.plan.Step;
 import io.davit.operator.runtime.api.Causes;
@@ -58,7 +57,8 @@ final class CleanupArguments<P extends HasMetadata> {
             if (named == null) {
                 return List.of();
             }
-            return switch (operator.related().find(key, step, named, operator.methods().describe(step))) {
+            return switch (operator.related()
+                    .find(key, step, named, operator.methods().describe(step))) {
                 case RelatedObjects.Found.Objects(var objects) -> objects;
                 case RelatedObjects.Found.Missing missing -> missing.others();
             };

@@ -29,8 +29,7 @@ final class DependentCaches {
     DependentCaches(OperatorPlan plan, OwnershipMetadata metadata, InformerFactory shared, Set<String> namespaces) {
         this.metadata = metadata;
         Stream.concat(
-                        plan.steps(Role.DESIRED)
-                                .<Class<?>>flatMap(step -> step.kinds().stream()),
+                        plan.steps(Role.DESIRED).<Class<?>>flatMap(step -> step.kinds().stream()),
                         plan.retired().stream())
                 .distinct()
                 .forEach(type -> watches.put(

@@ -12,8 +12,6 @@ import io.davit.operator.runtime.apply.ComponentSettings;
 import io.davit.operator.runtime.apply.InvalidResultException;
 import io.davit.operator.runtime.explain.Explanation.Action;
 import io.davit.operator.runtime.informer.InformerCache;
-import io.davit.operator.runtime.status.Problem;
-import io.davit.operator.runtime.status.Readiness;
 import io.davit.operator.runtime.watch.Key;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.KubernetesClientException;
@@ -202,8 +200,8 @@ final class DesiredObjects<P extends HasMetadata> {
     /** Adopts the existing objects with these keys, and returns whether any was changed. */
     private boolean claimAll(Step step, ComponentSettings settings, Map<Target, HasMetadata> desired, P owner) {
         int writes = actions.size();
-        desired.forEach((target, object) ->
-                claimable(object, target.key(), settings, owner).ifPresent(present -> claim(step, settings, present, owner)));
+        desired.forEach((target, object) -> claimable(object, target.key(), settings, owner)
+                .ifPresent(present -> claim(step, settings, present, owner)));
         return actions.size() > writes;
     }
 
@@ -301,7 +299,10 @@ final class DesiredObjects<P extends HasMetadata> {
     private static void rejectChanged(HasMetadata object, int hash, String method) {
         if (object.hashCode() != hash) {
             throw new InvalidResultException("%s changed %s, which is a shared cached object; modify a copy: %s.edit()"
-                    .formatted(method, Kind.describe(object), Kind.of(object).name().toLowerCase(Locale.ROOT)));
+                    .formatted(
+                            method,
+                            Kind.describe(object),
+                            Kind.of(object).name().toLowerCase(Locale.ROOT)));
         }
     }
 

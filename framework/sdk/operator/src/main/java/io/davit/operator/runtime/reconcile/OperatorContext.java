@@ -84,7 +84,8 @@ record OperatorContext<P extends HasMetadata>(
                 new StatusWriter<>(api, kind, plan.name()),
                 own,
                 related,
-                new OptionalKinds(plan, api, informerFactory, Stream.concat(own.watches().stream(), related.watches().stream())),
+                new OptionalKinds(
+                        plan, api, informerFactory, Stream.concat(own.watches().stream(), related.watches().stream())),
                 new ExternalResults(),
                 new BackgroundWork(),
                 events,

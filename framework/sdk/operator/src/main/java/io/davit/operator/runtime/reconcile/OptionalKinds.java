@@ -61,16 +61,18 @@ final class OptionalKinds implements AutoCloseable {
                 .filter(plan::mayBeMissing)
                 .map(type -> Resource.of(Kind.of(type)))
                 .collect(Collectors.toSet());
-        this.caches = watches.filter(cache -> optional.contains(Resource.of(cache.scope().kind())))
-                .collect(Collectors.groupingBy(cache -> Resource.of(cache.scope().kind())));
+        this.caches = watches.filter(
+                        cache -> optional.contains(Resource.of(cache.scope().kind())))
+                .collect(
+                        Collectors.groupingBy(cache -> Resource.of(cache.scope().kind())));
     }
 
     /** Finds the missing kinds, before the informers start. */
     void discover() {
         Map<String, Set<String>> served = new HashMap<>();
         caches.keySet().stream()
-                .filter(it -> !served.computeIfAbsent(it.apiVersion(), this::served)
-                        .contains(it.plural()))
+                .filter(it ->
+                        !served.computeIfAbsent(it.apiVersion(), this::served).contains(it.plural()))
                 .forEach(this::lost);
     }
 

@@ -24,7 +24,8 @@ final class OrderedTeardown {
         HasMetadata owner = resource.hasFinalizer("orphan") ? null : resource;
         List<? extends HasMetadata> remaining = operator.own()
                 .all(Key.of(resource))
-                .filter(object -> operator.isDisposable(object, owner) && !operator.kinds().isMissing(object))
+                .filter(object -> operator.isDisposable(object, owner)
+                        && !operator.kinds().isMissing(object))
                 .toList();
         Set<String> needed = new HashSet<>();
         remaining.forEach(object -> operator.stepOf(object).ifPresent(step -> addDependencies(operator, step, needed)));

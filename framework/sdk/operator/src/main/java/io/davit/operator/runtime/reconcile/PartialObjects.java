@@ -52,11 +52,12 @@ final class PartialObjects {
             HasMetadata fields = ReturnedObjects.typed(operator.api(), step, returned, method);
             String target = target(step, resource, fields, method);
             if (!related.containsKey(target)) {
-                throw new InvalidResultException(
-                        "%s returned fields for %s, which is not among its @Related arguments".formatted(method, target));
+                throw new InvalidResultException("%s returned fields for %s, which is not among its @Related arguments"
+                        .formatted(method, target));
             }
             if (desired.put(target, fields) != null) {
-                throw new InvalidResultException("%s returned %s twice; return all of its fields in one object".formatted(method, target));
+                throw new InvalidResultException(
+                        "%s returned %s twice; return all of its fields in one object".formatted(method, target));
             }
         }
         List<HasMetadata> live = new ArrayList<>();

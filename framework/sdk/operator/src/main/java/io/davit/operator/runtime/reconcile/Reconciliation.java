@@ -106,7 +106,9 @@ final class Reconciliation<P extends HasMetadata> {
                     HasMetadata object = (HasMetadata) each;
                     Optional<Problem> unreadable = UnreadableObjects.problem(step.name(), object);
                     try {
-                        (unreadable.isEmpty() && step.desired().awaited() ? readiness.ofResult(step, object) : unreadable)
+                        (unreadable.isEmpty() && step.desired().awaited()
+                                        ? readiness.ofResult(step, object)
+                                        : unreadable)
                                 .ifPresent(problems::add);
                     } catch (Exception e) {
                         failed(step.name(), e);
@@ -164,7 +166,8 @@ final class Reconciliation<P extends HasMetadata> {
         return switch (step.role()) {
             case RELATED -> related(step, arguments);
             case DESIRED -> new StepResult.Objects(desired.apply(step, resource, arguments, informed));
-            case PARTIAL -> new StepResult.Objects(PartialObjects.apply(operator, key, step, arguments, results, actions));
+            case PARTIAL ->
+                new StepResult.Objects(PartialObjects.apply(operator, key, step, arguments, results, actions));
             case EXTERNAL -> new StepResult.Value(external(step, arguments));
             case REPORTED -> {
                 report(returned(step, arguments));

@@ -62,7 +62,8 @@ final class ReferenceIndex {
         if (!given.equals(topics.get(resource))) {
             forget(resource);
             topics.put(resource, given);
-            given.forEach(topic -> resources.computeIfAbsent(topic, any -> new HashSet<>()).add(resource));
+            given.forEach(topic ->
+                    resources.computeIfAbsent(topic, any -> new HashSet<>()).add(resource));
         }
     }
 

@@ -107,7 +107,11 @@ final class RelatedObjects {
         }
         return missing.isEmpty()
                 ? new Found.Objects(found)
-                : new Found.Missing(kind.describe(missing.getFirst().namespace(), missing.getFirst().name()), found);
+                : new Found.Missing(
+                        kind.describe(
+                                missing.getFirst().namespace(),
+                                missing.getFirst().name()),
+                        found);
     }
 
     private static Key key(Key resource, Step step, Ref<?> ref, Kind<?> kind, String method) {

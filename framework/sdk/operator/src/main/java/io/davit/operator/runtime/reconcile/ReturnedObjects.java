@@ -29,7 +29,10 @@ final class ReturnedObjects {
         String method = operator.methods().describe(step);
         HasMetadata object = typed(operator.api(), step, returned, method);
         boolean once = step.desired().once();
-        if (once && object instanceof Job job && job.getSpec() != null && job.getSpec().getTtlSecondsAfterFinished() != null) {
+        if (once
+                && object instanceof Job job
+                && job.getSpec() != null
+                && job.getSpec().getTtlSecondsAfterFinished() != null) {
             throw new InvalidResultException(method
                     + " runs its Job once, and the finished Job is the record of that; remove ttlSecondsAfterFinished");
         }

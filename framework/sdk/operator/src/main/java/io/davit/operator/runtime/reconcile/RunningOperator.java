@@ -236,6 +236,7 @@ public final class RunningOperator<P extends HasMetadata> implements AutoCloseab
         triggered.remove(key);
         operator.external().forget(key);
         operator.related().forget(key);
+        operator.partial().forget(key);
         forget(key);
     }
 

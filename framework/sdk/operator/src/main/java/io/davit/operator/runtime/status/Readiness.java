@@ -60,7 +60,8 @@ public final class Readiness {
         return missing(object).map(lack -> {
             String subject = prefix + Kind.describe(object) + ": ";
             return failure(object)
-                    .map(cause -> new Problem(method, Severity.STALLED, Kind.of(object).name() + "Failed", subject + cause))
+                    .map(cause -> new Problem(
+                            method, Severity.STALLED, Kind.of(object).name() + "Failed", subject + cause))
                     .orElseGet(() -> new Problem(method, Severity.WAITING, "Progressing", subject + lack));
         });
     }

@@ -122,7 +122,8 @@ final class ModelOperators {
 
         @Reported
         Thing.Status status(Thing thing, List<Secret> secrets) {
-            return new Thing.Status(secrets.stream().map(Resources::name).toList().toString());
+            return new Thing.Status(
+                    secrets.stream().map(Resources::name).toList().toString());
         }
     }
 
