@@ -39,7 +39,7 @@ public final class Webhooks implements SmartLifecycle {
     private final Settings settings;
     private final Supplier<Certificates> certificates;
     private final Function<WebhookRequest, WebhookResponse> answers;
-    private final IntFunction<Registration> registration;
+    private final IntFunction<@Nullable Registration> registration;
     private volatile CountDownLatch registered = new CountDownLatch(1);
     private volatile @Nullable Thread thread;
     private volatile @Nullable String problem;
@@ -62,13 +62,13 @@ public final class Webhooks implements SmartLifecycle {
      * Performs no I/O until it is started.
      *
      * @param certificates retried until it first succeeds
-     * @param registration creates the registration for the server's port
+     * @param registration creates the registration for the server's port, or returns null if an installer registers the webhooks
      */
     public Webhooks(
             Settings settings,
             Supplier<Certificates> certificates,
             Function<WebhookRequest, WebhookResponse> answers,
-            IntFunction<Registration> registration) {
+            IntFunction<@Nullable Registration> registration) {
         this.settings = settings;
         this.certificates = certificates;
         this.answers = answers;
@@ -174,7 +174,12 @@ public final class Webhooks implements SmartLifecycle {
     }
 
     /** Publishes a new CA bundle immediately, so that the next step of a rotation need not wait for the next check. */
-    private void look(Certificates shown, Registration registry) throws InterruptedException {
+    private void look(Certificates shown, @Nullable Registration registry) throws InterruptedException {
+        if (registry == null) {
+            registered.countDown();
+            shown.refresh();
+            return;
+        }
         List<X509Certificate> trusted;
         do {
             trusted = shown.authorities();
@@ -237,7 +242,7 @@ public final class Webhooks implements SmartLifecycle {
      * Replicas that stop together still see each other at first, so one that left the webhooks registered checks again
      * after the endpoints have been updated.
      */
-    private void end(ReviewServer server, Registration registry) {
+    private void end(ReviewServer server, @Nullable Registration registry) {
         boolean withdrawn = withdraw(registry);
         server.awaitSilence(settings.silence());
         if (!withdrawn && settings.silence().isPositive()) {
@@ -246,9 +251,9 @@ public final class Webhooks implements SmartLifecycle {
         server.close();
     }
 
-    private boolean withdraw(Registration registry) {
+    private boolean withdraw(@Nullable Registration registry) {
         try {
-            return registry.withdraw();
+            return registry == null || registry.withdraw();
         } catch (RuntimeException e) {
             LOG.warn(
                     "Failed to unregister the webhooks on shutdown; the API server may keep calling them: {}",

@@ -2,6 +2,7 @@ package io.davit.webhook.boot;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.davit.operator.runtime.boot.OperatorProperties;
+import io.davit.operator.runtime.boot.StartFailure;
 import io.davit.pki.HostNames;
 import io.davit.pki.ServerIdentity;
 import io.davit.webhook.WebhookDispatcher;
@@ -10,6 +11,7 @@ import io.davit.webhook.certificate.Certificates;
 import io.davit.webhook.certificate.InMemoryCertificates;
 import io.davit.webhook.certificate.MountedCertificates;
 import io.davit.webhook.certificate.SharedCertificates;
+import io.davit.webhook.registration.DeclaredWebhooks;
 import io.davit.webhook.registration.NamespaceScope;
 import io.davit.webhook.registration.Registration;
 import io.davit.webhook.registration.WebhookEntries;
@@ -58,7 +60,15 @@ record WebhookFactory(
             ConversionReviews conversions,
             ConstraintCheck constraints,
             MeterRegistry meters) {
-        boolean inCluster = properties.service() != null;
+        if (!properties.register() && properties.certificates() == null) {
+            throw new StartFailure(
+                    "davit.webhook.register is false, so the API server would not trust a generated certificate.",
+                    "Set davit.webhook.certificates to the directory with tls.crt and tls.key.");
+        }
+        boolean inCluster = properties.service() != null || !properties.register();
+        AdmissionReviews reviews = properties.register()
+                ? new AdmissionReviews(mapper, constraints)
+                : new AdmissionReviews(mapper, constraints, DeclaredWebhooks.exempt(properties.excludedNamespaces()));
         return new Webhooks(
                 new Webhooks.Settings(
                         isNeeded(!webhooks.isEmpty()
@@ -70,16 +80,17 @@ record WebhookFactory(
                         properties.interval(),
                         inCluster ? SILENCE : Duration.ZERO),
                 this::certificates,
-                new WebhookDispatcher(
-                        webhooks, endpoints, new AdmissionReviews(mapper, constraints), conversions, meters),
-                port -> new Registration(
-                        client.get(),
-                        mapper,
-                        name(),
-                        namespace(),
-                        address(port),
-                        entries(webhooks, endpoints),
-                        properties.conversions() ? conversions.definitions() : Set.of()));
+                new WebhookDispatcher(webhooks, endpoints, reviews, conversions, meters),
+                port -> !properties.register()
+                        ? null
+                        : new Registration(
+                                client.get(),
+                                mapper,
+                                name(),
+                                namespace(),
+                                address(port),
+                                entries(webhooks, endpoints),
+                                properties.conversions() ? conversions.definitions() : Set.of()));
     }
 
     private List<WebhookEntry> entries(List<AdmissionWebhook> webhooks, List<ReviewEndpoint> endpoints) {
@@ -123,7 +134,9 @@ record WebhookFactory(
     /** Certificates use the system clock, even if a test has advanced the operators' clock. */
     private Certificates certificates() {
         if (properties.certificates() != null) {
-            return new MountedCertificates(properties.certificates(), OVERLAP, Clock.systemUTC());
+            return properties.register()
+                    ? new MountedCertificates(properties.certificates(), OVERLAP, Clock.systemUTC())
+                    : MountedCertificates.withoutAuthorities(properties.certificates(), Clock.systemUTC());
         }
         HostNames hosts = HostNames.of(address(0).hosts());
         if (properties.service() == null) {

@@ -28,6 +28,8 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param excludedNamespaces Namespaces exempt from the webhooks, in addition to the system namespaces and the
  *     application's own.
  * @param watchdog Whether to register the probe webhook that a watchdog needs.
+ * @param register Whether the application registers its webhooks. Disable it if an installer such as Operator Lifecycle
+ *     Manager does, and set the certificates directory, which then needs no ca.crt.
  */
 @ConfigurationProperties("davit.webhook")
 public record WebhookProperties(
@@ -42,4 +44,5 @@ public record WebhookProperties(
         @DefaultValue("0s") Duration startTimeout,
         @DefaultValue("30s") Duration interval,
         @DefaultValue Set<String> excludedNamespaces,
-        @DefaultValue("false") boolean watchdog) {}
+        @DefaultValue("false") boolean watchdog,
+        @DefaultValue("true") boolean register) {}

@@ -25,6 +25,7 @@ public final class MountedCertificates implements Certificates {
     private final Path directory;
     private final Duration overlap;
     private final Clock clock;
+    private final boolean hasAuthorities;
     private volatile Held held;
 
     /**
@@ -39,6 +40,16 @@ public final class MountedCertificates implements Certificates {
      * @throws IllegalStateException if files are missing or corrupt
      */
     public MountedCertificates(Path directory, Duration overlap, Clock clock) {
+        this(directory, overlap, clock, true);
+    }
+
+    /** Reads only the serving certificate, for when someone else publishes the CA bundle. */
+    public static MountedCertificates withoutAuthorities(Path directory, Clock clock) {
+        return new MountedCertificates(directory, Duration.ZERO, clock, false);
+    }
+
+    private MountedCertificates(Path directory, Duration overlap, Clock clock, boolean hasAuthorities) {
+        this.hasAuthorities = hasAuthorities;
         this.directory = directory;
         this.overlap = overlap;
         this.clock = clock;
@@ -85,7 +96,7 @@ public final class MountedCertificates implements Certificates {
             Path generation = generation();
             return new Held(
                     Credential.fromPem(bytes(generation, "tls.crt"), bytes(generation, "tls.key")),
-                    Pem.certificates(bytes(generation, "ca.crt")),
+                    hasAuthorities ? Pem.certificates(bytes(generation, "ca.crt")) : List.of(),
                     clock.instant());
         } catch (IOException e) {
             throw new IllegalStateException("the webhooks' certificate cannot be read: " + e, e);

@@ -13,6 +13,7 @@ import io.fabric8.kubernetes.api.model.authentication.UserInfo;
 import io.fabric8.kubernetes.client.CustomResource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -36,8 +37,15 @@ public final class AdmissionReviews {
 
     private final ObjectMapper mapper;
     private final ConstraintCheck constraints;
+    private final Predicate<JsonNode> exempt;
 
     public AdmissionReviews(ObjectMapper mapper, ConstraintCheck constraints) {
+        this(mapper, constraints, request -> false);
+    }
+
+    /** @param exempt selects the requests that are admitted unchanged */
+    public AdmissionReviews(ObjectMapper mapper, ConstraintCheck constraints, Predicate<JsonNode> exempt) {
+        this.exempt = exempt;
         this.mapper = mapper;
         this.constraints = constraints;
     }
@@ -57,6 +65,9 @@ public final class AdmissionReviews {
      */
     public Answer defaults(AdmissionWebhook webhook, byte[] body) throws Exception {
         ObjectNode request = request(body);
+        if (exempt.test(request)) {
+            return answer(request, response(true));
+        }
         HasMetadata object;
         try {
             object = read(webhook, request.path("object"));
@@ -88,6 +99,9 @@ public final class AdmissionReviews {
      */
     public Answer check(AdmissionWebhook webhook, byte[] body) throws Exception {
         ObjectNode request = request(body);
+        if (exempt.test(request)) {
+            return answer(request, response(true));
+        }
         HasMetadata object;
         HasMetadata old;
         try {

@@ -27,6 +27,7 @@ class WebhookPropertiesTest {
                         Duration.ZERO,
                         Duration.ofSeconds(30),
                         Set.of(),
-                        false));
+                        false,
+                        true));
     }
 }

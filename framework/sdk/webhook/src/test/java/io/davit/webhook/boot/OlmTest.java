@@ -1,0 +1,168 @@
+package io.davit.webhook.boot;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
+import io.davit.generator.build.Generation;
+import io.davit.operator.Check;
+import io.davit.operator.Webhook;
+import io.davit.pki.HostNames;
+import io.davit.pki.ServerIdentity;
+import io.davit.webhook.ApiServer;
+import io.davit.webhook.Boat;
+import io.davit.webhook.BoatV2;
+import io.davit.webhook.BoatVersions;
+import io.davit.webhook.Boats;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.client.Config;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.springframework.boot.WebApplicationType;
+import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.support.GenericApplicationContext;
+
+/** The webhooks of an OLM bundle. The test does OLM's part: it issues the certificate and registers the webhooks. */
+@Timeout(120)
+class OlmTest {
+
+    private static final YAMLMapper YAML = new YAMLMapper();
+
+    @TempDir
+    private Path directory;
+
+    private final List<String> warnings = new ArrayList<>();
+
+    @Webhook(name = "pods", failurePolicy = Webhook.FailurePolicy.Fail)
+    static class Pods {
+        @Check
+        void all(Pod pod) {}
+    }
+
+    private Path bundle(Class<?>... classes) throws IOException {
+        for (Class<?> type : classes) {
+            String file = type.getName().replace('.', '/') + ".class";
+            Path copy = directory.resolve("classes").resolve(file);
+            Files.createDirectories(copy.getParent());
+            Files.copy(Path.of("target/test-classes", file), copy);
+        }
+        Generation.run(
+                Map.of("classes", directory + "/classes", "bundle", directory + "/bundle", "name", "harbour"),
+                warnings::add);
+        return directory.resolve("bundle/manifests/harbour.clusterserviceversion.yaml");
+    }
+
+    @Test
+    void declaresConversionForAllNamespacesOnly() throws IOException {
+        JsonNode spec =
+                YAML.readTree(bundle(Boats.class, BoatVersions.class).toFile()).get("spec");
+
+        assertThat(spec.get("webhookdefinitions").findValuesAsText("type"))
+                .containsExactly("MutatingAdmissionWebhook", "ValidatingAdmissionWebhook", "ConversionWebhook");
+        assertThat(spec.get("webhookdefinitions").findValuesAsText("targetPort"))
+                .containsExactly("9443", "9443", "9443");
+        assertThat(spec.at("/webhookdefinitions/2/conversionCRDs/0").asText()).isEqualTo("boats.harbour.example.com");
+        assertThat(spec.at("/customresourcedefinitions/owned").findValuesAsText("version"))
+                .containsExactlyInAnyOrder("v1", "v2");
+        assertThat(spec.get("installModes").findValuesAsText("supported"))
+                .containsExactly("false", "false", "false", "true");
+        assertThat(spec.get("install").toString())
+                .contains("DAVIT_WEBHOOK_REGISTER")
+                .doesNotContain("webhookconfigurations");
+    }
+
+    @Test
+    void bundlesNoWebhookThatWouldBlockItsOwnPod() throws IOException {
+        assertThat(bundle(Pods.class)).doesNotExist();
+        assertThat(warnings).anyMatch(warning -> warning.contains("pods.pods.core rejects all pods while it is down"));
+    }
+
+    @Test
+    void servesTheDeclaredWebhooksWithoutRegisteringThem() throws IOException {
+        JsonNode declared = YAML.readTree(bundle(Boats.class).toFile()).at("/spec/webhookdefinitions/1");
+        Map<String, String> pem = ServerIdentity.create("olm", HostNames.of(List.of("127.0.0.1")), Clock.systemUTC())
+                .toPem();
+        for (String file : List.of("tls.crt", "tls.key")) {
+            Files.writeString(directory.resolve(file), pem.get(file));
+        }
+        byte[] authority = Objects.requireNonNull(pem.get("ca.crt")).getBytes(StandardCharsets.US_ASCII);
+        int port = freePort();
+        try (ApiServer server = new ApiServer();
+                ConfigurableApplicationContext _ = run(server, port)) {
+            KubernetesClient client = server.client();
+            assertThat(client.admissionRegistration()
+                            .v1()
+                            .validatingWebhookConfigurations()
+                            .list()
+                            .getItems())
+                    .isEmpty();
+            ObjectNode webhook =
+                    declared.<ObjectNode>deepCopy().retain("rules", "sideEffects", "admissionReviewVersions");
+            webhook.set("name", declared.get("generateName"));
+            webhook.putObject("clientConfig")
+                    .put(
+                            "url",
+                            "https://127.0.0.1:" + port
+                                    + declared.get("webhookPath").asText())
+                    .put("caBundle", authority);
+            client.resource("""
+                    {"apiVersion": "admissionregistration.k8s.io/v1", "kind": "ValidatingWebhookConfiguration",
+                     "metadata": {"name": "olm"}, "webhooks": [%s]}""".formatted(webhook)).create();
+            server.addNamespace("kube-system");
+
+            await().atMost(Duration.ofSeconds(30))
+                    .untilAsserted(() -> assertThatThrownBy(() ->
+                                    client.resource(tooLong("default")).dryRun().create())
+                            .hasMessageContaining("no berth is longer than 100"));
+            assertThat(client.resource(tooLong("kube-system")).create()).isNotNull();
+        }
+    }
+
+    private ConfigurableApplicationContext run(ApiServer server, int port) {
+        server.install(Boat.class, BoatV2.class);
+        return new SpringApplicationBuilder(ApplicationTest.Application.class)
+                .web(WebApplicationType.NONE)
+                .properties(
+                        "davit.webhook.register=false",
+                        "davit.webhook.start-timeout=60s",
+                        "davit.webhook.port=" + port,
+                        "davit.webhook.certificates=file:" + directory)
+                .initializers(context -> {
+                    ((GenericApplicationContext) context).registerBean(Config.class, server::config);
+                    ((GenericApplicationContext) context).registerBean(Boats.class);
+                })
+                .run();
+    }
+
+    private static Boat tooLong(String namespace) {
+        Boat boat = new Boat();
+        boat.getMetadata().setName("eve");
+        boat.getMetadata().setNamespace(namespace);
+        boat.setSpec(new Boat.Spec("Eve", 101, null, null));
+        return boat;
+    }
+
+    private static int freePort() throws IOException {
+        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            return socket.getLocalPort();
+        }
+    }
+}
