@@ -80,6 +80,7 @@
     <module>src-docs</module>
     <module>src-docs/samples</module>
     <module>src-docs/samples/embed</module>
+    <module>src-docs/samples/kotlin</module>
   </modules>
 
   <properties>
@@ -91,6 +92,8 @@
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
 
     <spring-boot.version>4.1.2</spring-boot.version>
+    <!-- Spring Boot's, for the compiler plugins. -->
+    <kotlin.version>2.3.21</kotlin.version>
     <kubernetes-models.version>27.0.0</kubernetes-models.version>
     <kubernetes-models-with-enums.version>15.0.0</kubernetes-models-with-enums.version>
     <!-- Tests finish before the optimizing compiler pays off, except those that generate many keys. -->

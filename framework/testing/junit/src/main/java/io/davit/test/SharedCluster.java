@@ -1,6 +1,7 @@
 package io.davit.test;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.davit.operator.kotlin.KotlinClasses;
 import io.davit.operator.runtime.api.KubernetesJson;
 import io.davit.operator.runtime.connection.Connections;
 import io.davit.operator.runtime.schedule.OperatorClock;
@@ -60,7 +61,8 @@ abstract sealed class SharedCluster implements AutoCloseable permits EmbeddedClu
             Config config =
                     new ConfigBuilder(config()).withOnlyHttpWatches(true).build();
             present = Connections.to(config, new KubernetesJson())
-                    .withKubernetesSerialization(new KubernetesSerialization(new ObjectMapper(), true))
+                    .withKubernetesSerialization(
+                            new KubernetesSerialization(KotlinClasses.register(new ObjectMapper()), true))
                     .build();
             client = present;
         }

@@ -1,5 +1,6 @@
 package io.davit.generator.crd;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import com.fasterxml.jackson.databind.BeanDescription;
 import com.fasterxml.jackson.databind.BeanProperty;
@@ -17,6 +18,7 @@ import com.fasterxml.jackson.databind.introspect.AnnotatedMember;
 import com.fasterxml.jackson.databind.introspect.AnnotatedMethod;
 import com.fasterxml.jackson.databind.introspect.BeanPropertyDefinition;
 import com.fasterxml.jackson.databind.util.Converter;
+import io.davit.operator.kotlin.KotlinClasses;
 import io.fabric8.kubernetes.api.model.apiextensions.v1.JSONSchemaProps;
 import io.fabric8.kubernetes.internal.KubernetesDeserializer;
 import java.util.Optional;
@@ -40,6 +42,12 @@ final class DeserializationCheck {
 
     /** Rejects a class that Jackson cannot instantiate. */
     void checkCreation(JavaType type, SchemaPath schemaPath) {
+        if (KotlinClasses.contain(type.getRawClass()) && !KotlinClasses.areSupported() && !canCreate(type)) {
+            diagnostics.mistake(
+                    "%s: %s is a Kotlin class; add the dependency com.fasterxml.jackson.module:jackson-module-kotlin",
+                    schemaPath, type.getRawClass().getSimpleName());
+            return;
+        }
         if (!schemaPath.isInput() || type.isEnumType() || type.isPrimitive() || isJdkValue(type.getRawClass())) {
             return;
         }
@@ -61,8 +69,42 @@ final class DeserializationCheck {
         }
     }
 
+    private boolean canCreate(JavaType type) {
+        try {
+            BeanDescription bean = config.introspect(type);
+            return type.isEnumType()
+                    || type.isAbstract()
+                    || isCustom(bean.getClassAnnotations().get(JsonDeserialize.class))
+                    || instantiator(bean).canInstantiate();
+        } catch (JsonMappingException | IllegalArgumentException e) {
+            return false;
+        }
+    }
+
+    /** Returns whether Jackson needs a value for a field. In Kotlin it does if the parameter is neither nullable nor has a default value. */
+    boolean needsValue(BeanProperty field, JavaType owner) {
+        if (!KotlinClasses.contain(owner.getRawClass())) {
+            return field.isRequired();
+        }
+        JsonProperty declared = field.getAnnotation(JsonProperty.class);
+        return (declared != null && declared.required())
+                || config.introspect(owner).findProperties().stream()
+                        .filter(property ->
+                                property.getName().equals(field.getName()) && property.hasConstructorParameter())
+                        .map(property -> config.getAnnotationIntrospector()
+                                .hasRequiredMarker(property.getConstructorParameter()))
+                        .anyMatch(Boolean.TRUE::equals);
+    }
+
     /** Rejects a field whose value would be dropped, and warns of one that the schema cannot describe. */
     void checkField(BeanProperty field, JavaType owner, JSONSchemaProps schema, SchemaPath schemaPath) {
+        if (schemaPath.path().equals(".status." + field.getName())
+                && KotlinClasses.contain(owner.getRawClass())
+                && needsValue(field, owner)) {
+            diagnostics.mistake(
+                    "%s: a status may have only conditions, so make this property nullable or give it a default value",
+                    schemaPath);
+        }
         if (!schemaPath.isInput()) {
             return;
         }

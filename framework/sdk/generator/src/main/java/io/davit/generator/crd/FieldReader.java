@@ -62,7 +62,7 @@ final class FieldReader {
                 read(field, owner.getRawClass(), schemaPath).ifPresent(schema -> {
                     deserialization.checkField(field, owner, schema, schemaPath.field(field.getName()));
                     properties.put(field.getName(), schema);
-                    if (isRequired(field, schema)) {
+                    if (isRequired(field, owner, schema)) {
                         required.add(field.getName());
                         object.setRequired(List.copyOf(required));
                     }
@@ -143,12 +143,12 @@ final class FieldReader {
                         "%s: the API server cannot enforce a constraint, because %s", schemaPath, why));
     }
 
-    private static boolean isRequired(BeanProperty field, JSONSchemaProps schema) {
+    private boolean isRequired(BeanProperty field, JavaType owner, JSONSchemaProps schema) {
         if (schema.getDefault() != null) {
             return false;
         }
         Constraints constraints = Constraints.of(annotations(field));
-        return field.isRequired()
+        return deserialization.needsValue(field, owner)
                 || constraints.needValue()
                 || (field.getType().isPrimitive() && constraints.refuseZero());
     }

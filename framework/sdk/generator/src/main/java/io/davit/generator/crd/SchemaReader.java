@@ -1,6 +1,7 @@
 package io.davit.generator.crd;
 
 import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.JsonMappingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -15,6 +16,7 @@ import com.fasterxml.jackson.databind.jsonFormatVisitors.JsonNullFormatVisitor;
 import com.fasterxml.jackson.databind.jsonFormatVisitors.JsonNumberFormatVisitor;
 import com.fasterxml.jackson.databind.jsonFormatVisitors.JsonObjectFormatVisitor;
 import com.fasterxml.jackson.databind.jsonFormatVisitors.JsonStringFormatVisitor;
+import io.davit.operator.kotlin.KotlinClasses;
 import io.fabric8.kubernetes.api.model.apiextensions.v1.JSONSchemaProps;
 import io.fabric8.kubernetes.api.model.apiextensions.v1.ValidationRuleBuilder;
 import java.util.List;
@@ -27,7 +29,10 @@ import org.jspecify.annotations.Nullable;
 /** Builds schemas that match how Jackson serializes each type. */
 final class SchemaReader {
 
-    private final ObjectMapper json = new ObjectMapper();
+    /** With this feature, Jackson's Kotlin module reports a primitive without a default value as required. */
+    private final ObjectMapper json =
+            KotlinClasses.register(new ObjectMapper().enable(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES));
+
     private final SerializerProvider serializers = json.getSerializerProviderInstance();
     private final DeserializationCheck deserialization;
     private final Subtypes subtypes;

@@ -19,6 +19,7 @@ import com.fasterxml.jackson.databind.deser.DeserializationProblemHandler;
 import com.fasterxml.jackson.databind.deser.std.DelegatingDeserializer;
 import com.fasterxml.jackson.databind.module.SimpleModule;
 import com.fasterxml.jackson.datatype.jdk8.Jdk8Module;
+import io.davit.operator.kotlin.KotlinClasses;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.FieldsV1;
 import io.fabric8.kubernetes.client.CustomResource;
@@ -69,6 +70,7 @@ public final class KubernetesJson {
         }
         mapper.registerModules(
                 module, new SimpleModule("formats").setDeserializerModifier(new SchemaFormats()), new Jdk8Module());
+        KotlinClasses.register(mapper);
         // The API server rejects a null that a schema does not allow.
         for (Class<?> optional : List.of(Optional.class, OptionalInt.class, OptionalLong.class, OptionalDouble.class)) {
             mapper.configOverride(optional)

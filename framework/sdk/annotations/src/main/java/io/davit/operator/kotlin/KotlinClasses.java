@@ -1,0 +1,35 @@
+package io.davit.operator.kotlin;
+
+import com.fasterxml.jackson.databind.Module;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.util.ServiceLoader;
+import java.util.stream.Stream;
+
+/** Binds Kotlin classes to JSON without depending on Kotlin. */
+public final class KotlinClasses {
+
+    private static final String MODULE = "com.fasterxml.jackson.module.kotlin.KotlinModule";
+
+    private KotlinClasses() {}
+
+    /** Returns whether the Kotlin compiler produced the class. */
+    public static boolean contain(Class<?> type) {
+        return Stream.of(type.getDeclaredAnnotations())
+                .anyMatch(annotation -> annotation.annotationType().getName().equals("kotlin.Metadata"));
+    }
+
+    /** Returns whether the Kotlin module of Jackson 2 is on the class path. */
+    public static boolean areSupported() {
+        return KotlinClasses.class.getResource("/" + MODULE.replace('.', '/') + ".class") != null;
+    }
+
+    /** Registers Jackson's Kotlin module if it is on the class path, and returns the mapper. */
+    public static ObjectMapper register(ObjectMapper mapper) {
+        if (areSupported()) {
+            ServiceLoader.load(Module.class, KotlinClasses.class.getClassLoader()).stream()
+                    .filter(provider -> provider.type().getName().equals(MODULE))
+                    .forEach(provider -> mapper.registerModule(provider.get()));
+        }
+        return mapper;
+    }
+}
