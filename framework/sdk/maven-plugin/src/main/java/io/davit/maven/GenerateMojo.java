@@ -5,6 +5,8 @@ import java.io.UncheckedIOException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.maven.artifact.Artifact;
 import org.apache.maven.plugin.AbstractMojo;
 import org.apache.maven.plugin.MojoFailureException;
@@ -14,7 +16,7 @@ import org.apache.maven.plugins.annotations.Parameter;
 import org.apache.maven.plugins.annotations.ResolutionScope;
 import org.apache.maven.project.MavenProject;
 
-/** Generates CRDs and a Helm chart from the project's operators, and reports CRD changes that break stored objects. */
+/** Generates CRDs, a Helm chart, plain manifests and an OLM bundle from the project's operators, and reports CRD changes that break stored objects. */
 @Mojo(
         name = "generate",
         defaultPhase = LifecyclePhase.PROCESS_CLASSES,
@@ -33,6 +35,13 @@ public final class GenerateMojo extends AbstractMojo {
     @Parameter(property = "davit.skip")
     boolean skip;
 
+    /**
+     * Files and directories with existing CRDs, which are shipped instead of generated ones. The sources of fabric8's
+     * java-generator-maven-plugin are always included.
+     */
+    @Parameter
+    List<File> crdSources = List.of();
+
     /** The output directory for CRDs, one file each. */
     @Parameter(defaultValue = "${project.build.outputDirectory}/META-INF/fabric8", required = true)
     File definitions;
@@ -44,6 +53,34 @@ public final class GenerateMojo extends AbstractMojo {
     /** A directory of additional chart files. They may replace generated ones. */
     @Parameter(defaultValue = "${project.basedir}/src/main/chart")
     File chartFiles;
+
+    /** The output directory for plain manifests and their kustomization. */
+    @Parameter(defaultValue = "${project.build.directory}/davit/manifests", required = true)
+    File manifests;
+
+    /** Skips the plain manifests. */
+    @Parameter(property = "davit.skipManifests")
+    boolean skipManifests;
+
+    /** An existing namespace for the plain manifests. By default they create one. */
+    @Parameter(property = "davit.namespace")
+    String namespace;
+
+    /** The optional file of chart values for the plain manifests and the OLM bundle. */
+    @Parameter(defaultValue = "${project.basedir}/src/main/manifest-values.yaml")
+    File manifestValues;
+
+    /** The output directory for the OLM bundle. */
+    @Parameter(defaultValue = "${project.build.directory}/davit/bundle", required = true)
+    File bundle;
+
+    /** Skips the OLM bundle. */
+    @Parameter(property = "davit.skipBundle")
+    boolean skipBundle;
+
+    /** A directory of additional metadata and manifests for the OLM bundle. */
+    @Parameter(defaultValue = "${project.basedir}/src/main/bundle")
+    File bundleFiles;
 
     /** The optional file of RBAC permissions recorded by tests. */
     @Parameter(defaultValue = "${project.basedir}/src/main/rights.yaml")
@@ -96,6 +133,22 @@ public final class GenerateMojo extends AbstractMojo {
         settings.put("definitions", definitions.getPath());
         settings.put("chart", chart.getPath());
         settings.put("additions", chartFiles.getPath());
+        settings.put(
+                "crdSources",
+                Stream.concat(crdSources.stream(), JavaGeneratorSources.of(project))
+                        .map(File::getPath)
+                        .collect(Collectors.joining(File.pathSeparator)));
+        settings.put("manifestValues", manifestValues.getPath());
+        settings.put("bundleFiles", bundleFiles.getPath());
+        if (!skipManifests) {
+            settings.put("manifests", manifests.getPath());
+        }
+        if (!skipBundle) {
+            settings.put("bundle", bundle.getPath());
+        }
+        if (namespace != null) {
+            settings.put("namespace", namespace);
+        }
         settings.put("rights", rights.getPath());
         settings.put("baseline", baseline.getPath());
         settings.put("update", String.valueOf(updateBaseline));

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.File;
 import java.io.IOException;
+import java.io.StringReader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -18,9 +19,12 @@ import org.apache.maven.artifact.Artifact;
 import org.apache.maven.artifact.DefaultArtifact;
 import org.apache.maven.artifact.handler.DefaultArtifactHandler;
 import org.apache.maven.model.Build;
+import org.apache.maven.model.Plugin;
+import org.apache.maven.model.PluginExecution;
 import org.apache.maven.plugin.MojoFailureException;
 import org.apache.maven.plugin.logging.SystemStreamLog;
 import org.apache.maven.project.MavenProject;
+import org.codehaus.plexus.util.xml.Xpp3DomBuilder;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -52,6 +56,10 @@ class GenerateMojoTest {
         goal.chartFiles = folder.resolve("src/main/chart").toFile();
         goal.rights = folder.resolve("src/main/rights.yaml").toFile();
         goal.baseline = folder.resolve("src/main/crds").toFile();
+        goal.manifests = folder.resolve("manifests").toFile();
+        goal.manifestValues = folder.resolve("src/main/manifest-values.yaml").toFile();
+        goal.bundle = folder.resolve("bundle").toFile();
+        goal.bundleFiles = folder.resolve("src/main/bundle").toFile();
         goal.image = "ships";
         goal.setLog(new Recorder());
         write("int crew");
@@ -120,6 +128,39 @@ class GenerateMojoTest {
                 .content()
                 .contains("crew:");
         assertThat(folder.resolve("chart/files/rbac/watched.yaml")).content().contains("# Ships.log");
+        assertThat(folder.resolve("manifests/kustomization.yaml")).exists();
+        assertThat(folder.resolve("bundle/manifests/ships.clusterserviceversion.yaml"))
+                .exists();
+    }
+
+    @Test
+    void shipsTheCrdsThatJavaGeneratorReads() throws Exception {
+        Files.writeString(folder.resolve("ships.yaml"), """
+                apiVersion: apiextensions.k8s.io/v1
+                kind: CustomResourceDefinition
+                metadata: {name: ships.example.com}
+                spec:
+                  group: example.com
+                  scope: Namespaced
+                  names: {kind: Ship, plural: ships, shortNames: [vessel]}
+                  versions: [{name: v1, served: true, storage: true}]
+                """);
+        PluginExecution execution = new PluginExecution();
+        execution.setConfiguration(
+                Xpp3DomBuilder.build(new StringReader("<configuration><source>ships.yaml</source></configuration>")));
+        Plugin plugin = new Plugin();
+        plugin.setGroupId("io.fabric8");
+        plugin.setArtifactId("java-generator-maven-plugin");
+        plugin.addExecution(execution);
+        goal.project.getBuild().addPlugin(plugin);
+        goal.project.setFile(folder.resolve("pom.xml").toFile());
+
+        goal.execute();
+
+        assertThat(folder.resolve("chart/files/crds/ships.example.com.yaml"))
+                .content()
+                .contains("vessel")
+                .doesNotContain("crew");
     }
 
     @Test

@@ -18,15 +18,20 @@ final class ChartFolder {
     private ChartFolder() {}
 
     /**
+     * Adds the project's own files to a generated chart.
+     *
      * @param additions a directory whose files are added to the chart or replace generated ones
      */
-    static void write(Path folder, Map<String, String> chart, @Nullable Path additions) {
-        refuseOthers(folder);
+    static void customize(Map<String, String> chart, @Nullable Path additions) {
         if (additions != null) {
             chart.putAll(new TextFileDirectory(additions).read());
             ChartValues.mergeExtra(chart);
         }
         chart.merge(MAIN, MADE, (text, made) -> made + text);
+    }
+
+    static void write(Path folder, Map<String, String> chart) {
+        refuseOthers(folder);
         new TextFileDirectory(folder).write(chart, (file, text) -> true);
     }
 

@@ -1,6 +1,7 @@
 package io.davit.generator.build;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.davit.generator.crd.SourceCrd;
 import io.davit.generator.yaml.Yaml;
 import io.davit.model.text.YamlTabs;
 import io.fabric8.kubernetes.api.model.apiextensions.v1.CustomResourceDefinition;
@@ -18,16 +19,18 @@ final class CrdFiles {
 
     private CrdFiles() {}
 
-    static Map<String, String> of(Collection<CustomResourceDefinition> definitions) {
+    static Map<String, String> of(Collection<CustomResourceDefinition> definitions, CrdSources sources) {
         Map<String, String> files = new TreeMap<>();
-        definitions.forEach(
-                definition -> files.put(definition.getMetadata().getName() + END, MADE + Yaml.of(definition)));
+        for (CustomResourceDefinition definition : definitions) {
+            String name = definition.getMetadata().getName();
+            files.put(name + END, sources.named(name).map(SourceCrd::text).orElseGet(() -> MADE + Yaml.of(definition)));
+        }
         return files;
     }
 
     /** Returns whether a file was written by an earlier run of the generator. */
     static boolean isMade(String name, String text) {
-        return name.endsWith(END) && text.startsWith(MADE);
+        return name.endsWith(END) && (text.startsWith(MADE) || text.startsWith(SourceCrd.HEADER));
     }
 
     /**

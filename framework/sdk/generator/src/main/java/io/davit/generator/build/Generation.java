@@ -5,6 +5,7 @@ import io.davit.generator.change.BreakingChanges;
 import io.davit.generator.chart.Chart;
 import io.davit.generator.chart.ChartWebhooks;
 import io.davit.generator.crd.CrdGenerator;
+import io.davit.generator.crd.SourceCrd;
 import io.davit.generator.rbac.Permission;
 import io.davit.generator.rbac.PermissionsFile;
 import io.davit.generator.rbac.RbacGenerator;
@@ -20,9 +21,10 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 
-/** Generates CRDs and a Helm chart from an application's classes. */
+/** Generates CRDs, a Helm chart, plain manifests and an OLM bundle from an application's classes. */
 public final class Generation {
 
     private Generation() {}
@@ -34,8 +36,13 @@ public final class Generation {
      * <table> <caption>Settings, all optional</caption>
      * <tr><td>{@code classes}</td><td>directories and JARs to scan, as a class path</td></tr>
      * <tr><td>{@code libraries}</td><td>additional ones, scanned for operators but not for kinds</td></tr>
+     * <tr><td>{@code crdSources}</td><td>files and directories with existing CRDs, as a class path</td></tr>
      * <tr><td>{@code definitions}, {@code chart}</td><td>output directories for the CRDs and the chart</td></tr>
      * <tr><td>{@code additions}</td><td>a directory of additional files for the chart</td></tr>
+     * <tr><td>{@code manifests}, {@code bundle}</td><td>output directories for plain manifests and the OLM bundle</td></tr>
+     * <tr><td>{@code namespace}</td><td>the namespace of the plain manifests</td></tr>
+     * <tr><td>{@code manifestValues}</td><td>a file of chart values for the plain manifests and the bundle</td></tr>
+     * <tr><td>{@code bundleFiles}</td><td>a directory of additional metadata for the bundle</td></tr>
      * <tr><td>{@code rights}</td><td>the file of permissions recorded by tests</td></tr>
      * <tr><td>{@code baseline}</td><td>a directory with the CRDs of the last release</td></tr>
      * <tr><td>{@code update}</td><td>{@code true} rewrites the baseline</td></tr>
@@ -50,14 +57,28 @@ public final class Generation {
     public static List<String> run(Map<String, String> settings, Consumer<String> warnings) {
         ClassLoader loader = Generation.class.getClassLoader();
         GeneratorSettings given = GeneratorSettings.of(settings, loader);
-        List<Class<?>> classes = classes(given, loader);
+        List<Class<?>> own = ClassFinder.in(given.classes(), loader);
+        List<Class<?>> classes = withLibraries(own, given, loader);
         refuseMistakes(classes, loader);
-        List<CustomResourceDefinition> definitions = CrdGenerator.of(OwnKinds.of(classes), warnings);
+        CrdSources sources = new CrdSources(given.crdSources(), own, warnings);
+        List<CustomResourceDefinition> definitions = CrdGenerator.of(OwnKinds.of(classes), sources::of, warnings);
+        Map<String, String> files = CrdFiles.of(definitions, sources);
         if (given.definitions() != null) {
-            new TextFileDirectory(given.definitions()).write(CrdFiles.of(definitions), CrdFiles::isMade);
+            new TextFileDirectory(given.definitions()).write(files, CrdFiles::isMade);
         }
-        chart(given, definitions, rights(given, classes, warnings), WebhookClasses.in(classes, loader));
-        return changes(given, definitions);
+        List<CustomResourceDefinition> shipped = definitions.stream()
+                .map(each -> sources.named(each.getMetadata().getName())
+                        .map(SourceCrd::verbatim)
+                        .orElse(each))
+                .toList();
+        chart(given, shipped, rights(given, classes, warnings), WebhookClasses.in(classes, loader))
+                .ifPresent(chart -> {
+                    if (given.chart() != null) {
+                        ChartFolder.write(given.chart(), chart);
+                    }
+                    new RenderedFormats(given, chart, warnings).write(() -> WebhookClasses.entries(classes, loader));
+                });
+        return changes(given, definitions, files);
     }
 
     private static List<Permission> rights(GeneratorSettings given, List<Class<?>> classes, Consumer<String> warnings) {
@@ -74,8 +95,8 @@ public final class Generation {
         return RbacGenerator.merged(found.applyTo(RbacGenerator.each(classes, warnings)));
     }
 
-    private static List<Class<?>> classes(GeneratorSettings given, ClassLoader loader) {
-        List<Class<?>> classes = new ArrayList<>(ClassFinder.in(given.classes(), loader));
+    private static List<Class<?>> withLibraries(List<Class<?>> own, GeneratorSettings given, ClassLoader loader) {
+        List<Class<?>> classes = new ArrayList<>(own);
         ClassFinder.inLibraries(given.libraries(), loader).stream()
                 .filter(type -> !CustomResource.class.isAssignableFrom(type))
                 .forEach(classes::add);
@@ -104,32 +125,31 @@ public final class Generation {
         }
     }
 
-    /**
-     * Writes the chart. A project that needs no permissions and has no webhooks is a library of types and gets none.
-     */
-    private static void chart(
+    /** A project that needs no permissions and has no webhooks is a library of types and gets no chart. */
+    private static Optional<Map<String, String>> chart(
             GeneratorSettings given,
             List<CustomResourceDefinition> definitions,
             List<Permission> rights,
             WebhookClasses webhooks) {
-        if (given.chart() != null && (!rights.isEmpty() || webhooks.any())) {
-            ChartFolder.write(
-                    given.chart(),
-                    webhooks.any()
-                            ? ChartWebhooks.of(given.application(), definitions, rights, webhooks.converted())
-                            : Chart.of(given.application(), definitions, rights),
-                    given.additions());
+        if (rights.isEmpty() && !webhooks.any()) {
+            return Optional.empty();
         }
+        Map<String, String> chart = webhooks.any()
+                ? ChartWebhooks.of(given.application(), definitions, rights, webhooks.converted())
+                : Chart.of(given.application(), definitions, rights);
+        ChartFolder.customize(chart, given.additions());
+        return Optional.of(chart);
     }
 
-    private static List<String> changes(GeneratorSettings given, List<CustomResourceDefinition> definitions) {
+    private static List<String> changes(
+            GeneratorSettings given, List<CustomResourceDefinition> definitions, Map<String, String> files) {
         if (given.baseline() == null) {
             return List.of();
         }
         TextFileDirectory baseline = new TextFileDirectory(given.baseline());
         List<CustomResourceDefinition> before = CrdFiles.read(baseline.read());
         if (given.update()) {
-            baseline.write(CrdFiles.of(definitions), CrdFiles::isMade);
+            baseline.write(files, CrdFiles::isMade);
         }
         return BreakingChanges.between(before, definitions).stream()
                 .map(BreakingChange::toString)

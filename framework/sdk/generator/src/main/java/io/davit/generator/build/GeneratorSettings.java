@@ -17,9 +17,15 @@ import org.jspecify.annotations.Nullable;
  * @param classes class directories and JARs to scan
  * @param libraries additional ones, scanned only for operators; kinds that none of those reconciles do not belong to
  *     the application
+ * @param crdSources files and directories with existing CRDs, which replace generated ones
  * @param definitions the output directory for CRDs, one file each
  * @param chart the output directory for the Helm chart
  * @param additions the project's own chart files, which may replace generated ones
+ * @param manifests the output directory for plain manifests and their kustomization
+ * @param namespace the namespace of the plain manifests
+ * @param manifestValues the file of chart values for the plain manifests and the OLM bundle
+ * @param bundle the output directory for the OLM bundle
+ * @param bundleFiles the project's own files for the OLM bundle
  * @param rights the file of permissions recorded by tests
  * @param baseline the CRDs of the previous release
  * @param update whether to rewrite the baseline
@@ -27,9 +33,15 @@ import org.jspecify.annotations.Nullable;
 record GeneratorSettings(
         List<Path> classes,
         List<Path> libraries,
+        List<Path> crdSources,
         @Nullable Path definitions,
         @Nullable Path chart,
         @Nullable Path additions,
+        @Nullable Path manifests,
+        @Nullable String namespace,
+        @Nullable Path manifestValues,
+        @Nullable Path bundle,
+        @Nullable Path bundleFiles,
         @Nullable Path rights,
         @Nullable Path baseline,
         boolean update,
@@ -38,9 +50,15 @@ record GeneratorSettings(
     private static final Set<String> KNOWN = Set.of(
             "classes",
             "libraries",
+            "crdSources",
             "definitions",
             "chart",
             "additions",
+            "manifests",
+            "namespace",
+            "manifestValues",
+            "bundle",
+            "bundleFiles",
             "rights",
             "baseline",
             "update",
@@ -56,9 +74,15 @@ record GeneratorSettings(
         return new GeneratorSettings(
                 paths(given, "classes"),
                 paths(given, "libraries"),
+                paths(given, "crdSources"),
                 path(given, "definitions"),
                 path(given, "chart"),
                 path(given, "additions"),
+                path(given, "manifests"),
+                given.get("namespace"),
+                path(given, "manifestValues"),
+                path(given, "bundle"),
+                path(given, "bundleFiles"),
                 path(given, "rights"),
                 path(given, "baseline"),
                 Boolean.parseBoolean(given.get("update")),

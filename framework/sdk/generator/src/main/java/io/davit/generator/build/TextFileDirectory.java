@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.BiPredicate;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** A directory of text files. */
@@ -15,13 +16,21 @@ record TextFileDirectory(Path path) {
 
     /** Returns all files by slash-separated path, or none if the directory does not exist. */
     Map<String, String> read() {
+        return read(name -> true);
+    }
+
+    /** Returns the files whose path is selected. */
+    Map<String, String> read(Predicate<String> selected) {
         Map<String, String> texts = new TreeMap<>();
         if (!Files.isDirectory(path)) {
             return texts;
         }
         try (Stream<Path> files = Files.walk(path)) {
             for (Path file : files.filter(Files::isRegularFile).toList()) {
-                texts.put(path.relativize(file).toString().replace('\\', '/'), text(file));
+                String name = path.relativize(file).toString().replace('\\', '/');
+                if (selected.test(name)) {
+                    texts.put(name, text(file));
+                }
             }
         } catch (IOException e) {
             throw new UncheckedIOException("cannot read " + path, e);
@@ -29,11 +38,13 @@ record TextFileDirectory(Path path) {
         return texts;
     }
 
-    private static String text(Path file) throws IOException {
+    static String text(Path file) {
         try {
             return Files.readString(file);
         } catch (CharacterCodingException e) {
             throw new IllegalArgumentException(file + " is not valid UTF-8 text", e);
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot read " + file, e);
         }
     }
 

@@ -9,6 +9,7 @@ import io.davit.operator.plan.OperatorPlan;
 import io.davit.operator.plan.Role;
 import io.davit.operator.plan.Step;
 import io.fabric8.kubernetes.client.CustomResource;
+import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Modifier;
 import java.util.Collection;
 import java.util.List;
@@ -46,6 +47,23 @@ record WebhookClasses(boolean any, Set<String> converted) {
         return loader.getResource(LIBRARY) == null
                 ? classes.stream().flatMap(WebhookClasses::unasked).toList()
                 : List.of();
+    }
+
+    /** Returns the admission webhooks as {@code davit-webhook} would register them. That library is optional. */
+    static List<?> entries(Collection<Class<?>> classes, ClassLoader loader) {
+        if (loader.getResource(LIBRARY) == null) {
+            return List.of();
+        }
+        try {
+            return (List<?>) Class.forName("io.davit.webhook.registration.DeclaredWebhooks", true, loader)
+                    .getMethod("of", Collection.class)
+                    .invoke(null, classes);
+        } catch (InvocationTargetException e) {
+            throw new IllegalArgumentException(e.getTargetException().getMessage(), e);
+        } catch (ReflectiveOperationException e) {
+            throw new IllegalArgumentException(
+                    "davit-webhook is older than the generator; use one version for both", e);
+        }
     }
 
     private static Stream<String> unasked(Class<?> type) {

@@ -3,7 +3,9 @@ package io.davit.generator.crd;
 import io.fabric8.kubernetes.api.model.apiextensions.v1.CustomResourceDefinition;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /** Generates CustomResourceDefinitions from an application's classes. */
 public final class CrdGenerator {
@@ -11,7 +13,8 @@ public final class CrdGenerator {
     private CrdGenerator() {}
 
     /**
-     * Returns one CRD per kind, sorted by name. Classes with the same group and kind are its versions.
+     * Returns one CRD per kind, sorted by name. Classes with the same group and kind are its versions. A kind that has
+     * a {@link SourceCrd} on the class path gets that CRD.
      *
      * @param classes custom resources, and beans that refer to them: operators, java-operator-sdk reconcilers and
      *     conversions. Other classes are ignored, so an application may pass all of its beans
@@ -27,6 +30,18 @@ public final class CrdGenerator {
      * @param warnings receives declared constraints that the API server cannot enforce
      */
     public static List<CustomResourceDefinition> of(Collection<? extends Class<?>> classes, Consumer<String> warnings) {
-        return new CrdReader(warnings).read(KindClasses.in(classes));
+        return of(classes, SourceCrd::onClassPath, warnings);
+    }
+
+    /**
+     * Like {@link #of(Collection, Consumer)}, with other sources than the class path.
+     *
+     * @param sources returns the existing CRD of a custom resource class
+     */
+    public static List<CustomResourceDefinition> of(
+            Collection<? extends Class<?>> classes,
+            Function<Class<?>, Optional<SourceCrd>> sources,
+            Consumer<String> warnings) {
+        return new CrdReader(sources, warnings).read(KindClasses.in(classes));
     }
 }

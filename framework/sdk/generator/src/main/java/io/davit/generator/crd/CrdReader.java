@@ -6,6 +6,7 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Namespaced;
 import io.fabric8.kubernetes.api.model.apiextensions.v1.CustomResourceDefinition;
 import io.fabric8.kubernetes.api.model.apiextensions.v1.CustomResourceDefinitionBuilder;
+import io.fabric8.kubernetes.api.model.apiextensions.v1.CustomResourceDefinitionSpec;
 import io.fabric8.kubernetes.api.model.apiextensions.v1.CustomResourceDefinitionVersion;
 import io.fabric8.kubernetes.client.CustomResource;
 import io.fabric8.kubernetes.client.utils.KubernetesVersionPriority;
@@ -14,6 +15,7 @@ import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -24,8 +26,10 @@ final class CrdReader {
 
     private final List<String> mistakes = new ArrayList<>();
     private final VersionReader versions;
+    private final Function<Class<?>, Optional<SourceCrd>> sources;
 
-    CrdReader(Consumer<String> warnings) {
+    CrdReader(Function<Class<?>, Optional<SourceCrd>> sources, Consumer<String> warnings) {
+        this.sources = sources;
         versions = new VersionReader(new Diagnostics(mistakes, warnings));
     }
 
@@ -37,13 +41,53 @@ final class CrdReader {
         Map<String, List<Class<?>>> byName = new TreeMap<>();
         kinds.forEach(kind -> byName.computeIfAbsent(CustomResource.getCRDName(kind), name -> new ArrayList<>())
                 .add(kind));
-        byName.forEach(this::check);
-        List<CustomResourceDefinition> made =
-                byName.values().stream().map(this::definition).toList();
+        List<CustomResourceDefinition> made = new ArrayList<>();
+        byName.forEach((name, classes) -> {
+            Optional<SourceCrd> source = sources.apply(classes.getFirst());
+            if (source.isPresent()) {
+                made.add(existing(source.get(), classes));
+            } else {
+                check(name, classes);
+                made.add(definition(classes));
+            }
+        });
         if (!mistakes.isEmpty()) {
             throw new CrdGenerationException(mistakes);
         }
-        return made;
+        return List.copyOf(made);
+    }
+
+    /** Returns the existing CRD, and checks that the classes address the resources that it defines. */
+    private CustomResourceDefinition existing(SourceCrd source, List<Class<?>> kinds) {
+        CustomResourceDefinition definition = source.definition();
+        CustomResourceDefinitionSpec spec = definition.getSpec();
+        List<String> defined = spec.getVersions().stream()
+                .map(CustomResourceDefinitionVersion::getName)
+                .toList();
+        for (Class<?> kind : kinds) {
+            agree(
+                    source,
+                    kind,
+                    "kind",
+                    HasMetadata.getKind(kind),
+                    List.of(spec.getNames().getKind()));
+            agree(
+                    source,
+                    kind,
+                    "plural",
+                    HasMetadata.getPlural(kind),
+                    List.of(String.valueOf(spec.getNames().getPlural())));
+            agree(source, kind, "scope", scope(kind), List.of(String.valueOf(spec.getScope())));
+            agree(source, kind, "version", HasMetadata.getVersion(kind), defined);
+        }
+        return definition;
+    }
+
+    private void agree(SourceCrd source, Class<?> kind, String what, String declared, List<String> defined) {
+        if (!defined.contains(declared)) {
+            mistakes.add("%s has the %s %s, but its CRD in %s has %s; correct or regenerate the class"
+                    .formatted(kind.getSimpleName(), what, declared, source.file(), String.join(" and ", defined)));
+        }
     }
 
     private void checkName(Class<?> kind) {

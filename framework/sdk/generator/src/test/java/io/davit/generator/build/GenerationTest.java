@@ -3,15 +3,21 @@ package io.davit.generator.build;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.fasterxml.jackson.annotation.JsonPropertyOrder;
+import com.fasterxml.jackson.databind.JsonDeserializer;
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.annotation.JsonDeserialize;
 import io.davit.generator.samples.schema.Schema;
 import io.davit.generator.samples.webpage.WebPage;
+import io.davit.generator.yaml.YamlDocuments;
 import io.davit.operator.Admission;
 import io.davit.operator.Check;
 import io.davit.operator.Desired;
 import io.davit.operator.Operator;
 import io.davit.operator.Webhook;
 import io.fabric8.kubernetes.api.model.ConfigMap;
+import io.fabric8.kubernetes.api.model.KubernetesResource;
 import io.fabric8.kubernetes.client.CustomResource;
 import io.fabric8.kubernetes.model.annotation.Group;
 import io.fabric8.kubernetes.model.annotation.Version;
@@ -41,7 +47,16 @@ class GenerationTest {
     @BeforeEach
     void compile() throws IOException {
         add("io.davit.generator.samples.webpage.WebPages", WebPage.class.getName());
-        for (String folder : List.of("classes", "definitions", "chart", "additions", "baseline")) {
+        for (String folder : List.of(
+                "classes",
+                "definitions",
+                "chart",
+                "additions",
+                "baseline",
+                "manifests",
+                "bundle",
+                "bundleFiles",
+                "manifestValues")) {
             settings.put(folder, project.resolve(folder).toString());
         }
         settings.put("name", "web-pages");
@@ -259,6 +274,195 @@ class GenerationTest {
         generate();
 
         assertThat(files("definitions")).containsExactly("schemas.example.com-v1.yml", "webpages.example.com-v1.yml");
+    }
+
+    private static final String SOURCE = """
+            apiVersion: apiextensions.k8s.io/v1
+            kind: CustomResourceDefinition
+            metadata: {name: webpages.example.com, resourceVersion: "7"}
+            spec:
+              group: example.com
+              scope: Namespaced
+              names: {kind: WebPage, plural: webpages}
+              versions:
+              - name: v1
+                served: true
+                storage: true
+                subresources:
+                  status: {}
+                  scale: {specReplicasPath: .spec.copies, statusReplicasPath: .status.copies}
+                schema:
+                  openAPIV3Schema:
+                    type: object
+                    properties:
+                      spec:
+                        type: object
+                        required: []
+                        x-kubernetes-validations: [{rule: self.copies > 0}]
+                        properties:
+                          copies: &number {type: integer, default: 2, maximum: 9223372036854775807}
+                          spares: *number
+            status: {storedVersions: [v1]}
+            """;
+
+    private void addSource(String text) throws IOException {
+        write("api/all.yaml", "kind: Namespace\n---\n" + text);
+        settings.put("crdSources", project.resolve("api").toString());
+    }
+
+    @Test
+    void shipsASourceCrdUnchanged() throws IOException {
+        addSource(SOURCE);
+
+        generate();
+
+        assertThat(warnings).isEmpty();
+        for (String file : List.of(
+                WEB_PAGES,
+                "chart/files/crds/webpages.example.com.yaml",
+                "manifests/crds.yaml",
+                "bundle/manifests/webpages.example.com.customresourcedefinition.yaml")) {
+            assertThat(tree(read(file)).get("spec"))
+                    .as(file)
+                    .isEqualTo(tree(SOURCE).get("spec"));
+            assertThat(read(file)).doesNotContain("resourceVersion", "storedVersions");
+        }
+    }
+
+    @Test
+    void rejectsSourcesThatAreMissingAmbiguousOrForOtherClasses() throws IOException {
+        settings.put("crdSources", project.resolve("api").toString());
+        assertThatThrownBy(this::generate).hasMessageEndingWith("api does not exist");
+
+        addSource(SOURCE.replace("name: v1", "name: v2").replace("Namespaced", "Cluster"));
+        assertThatThrownBy(this::generate)
+                .hasMessageContaining("WebPage has the version v1, but its CRD in")
+                .hasMessageContaining("WebPage has the scope Namespaced");
+
+        write("api/old.yml", SOURCE);
+        assertThatThrownBy(this::generate).hasMessageContaining("define WebPage differently");
+    }
+
+    @JsonPropertyOrder("size")
+    @JsonDeserialize(using = JsonDeserializer.None.class)
+    static class CacheSpec implements KubernetesResource {
+        private static final long serialVersionUID = 1;
+        public int size;
+    }
+
+    @Group("example.com")
+    @Version("v1")
+    static class Cache extends CustomResource<CacheSpec, Void> {
+        private static final long serialVersionUID = 1;
+    }
+
+    @Test
+    void warnsWhenItRegeneratesTheCrdOfGeneratedClasses() throws IOException {
+        add(Cache.class.getName());
+
+        generate();
+
+        assertThat(warnings).singleElement().asString().startsWith("Cache appears to be generated from a CRD");
+    }
+
+    @Test
+    void rendersManifestsWithTheProjectsTemplatesAndValues() throws IOException {
+        write("additions/templates/extra.yaml", """
+                kind: ConfigMap
+                metadata: {name: {{ include "davit.name" . }}-extra}
+                data:
+                  {{- range $index, $name := .Values.watchNamespaces }}
+                  {{ $name }}: {{ if eq $index 0 }}first{{ else if $name }}{{ upper $name | quote }}{{ end }}
+                  {{- end }}
+                """);
+        write("manifestValues", "watchNamespaces: [red, blue]\nimage: {tag: stable}");
+
+        generate();
+
+        assertThat(tree(read("manifests/kustomization.yaml")).get("resources"))
+                .map(JsonNode::asText)
+                .containsExactly("crds.yaml", "namespace.yaml", "operator.yaml");
+        assertThat(read("manifests/operator.yaml"))
+                .contains("namespace: web-pages-system", "namespace: blue", "web-pages:stable", "name: web-pages-extra")
+                .contains("red: first\n  blue: BLUE\n")
+                .doesNotContain("helm.sh", "kind: ClusterRoleBinding");
+
+        settings.put("namespace", "shared");
+        generate();
+        assertThat(files("manifests")).doesNotContain("namespace.yaml");
+        assertThat(read("manifests/operator.yaml")).contains("namespace: shared");
+    }
+
+    @Test
+    void aChartThatCannotBeRenderedFailsOnlyAConfiguredFormat() throws IOException {
+        generate();
+        write("additions/templates/extra.yaml", "{{ randAlpha 8 }}");
+
+        generate();
+
+        assertThat(warnings)
+                .hasSize(2)
+                .allMatch(text -> text.contains("templates/extra.yaml: the function randAlpha is not supported"));
+        assertThat(files("manifests")).isEmpty();
+        write("manifestValues", "image: {tga: a}");
+        assertThatThrownBy(this::generate)
+                .hasMessage("cannot generate the plain manifests: the chart has no value image.tga");
+    }
+
+    @Test
+    void writesNoManifestsOverOthersFiles() throws IOException {
+        write("manifests/kustomization.yaml", "mine");
+
+        assertThatThrownBy(this::generate).hasMessageContaining("contains files that Davit did not generate");
+        assertThat(read("manifests/kustomization.yaml")).isEqualTo("mine");
+    }
+
+    @Test
+    void bundlesANamespacedOperatorForEveryInstallMode() throws IOException {
+        write("bundleFiles/clusterserviceversion.yaml", "spec: {provider: {name: Acme}}");
+        write(
+                "bundleFiles/metadata/annotations.yaml",
+                "annotations: {operators.operatorframework.io.bundle.channels.v1: fast}");
+
+        generate();
+
+        assertThat(files("bundle"))
+                .containsExactly(
+                        "bundle.Dockerfile",
+                        "manifests/web-pages-system-web-pages-aggregate-to-view.clusterrole.yaml",
+                        "manifests/web-pages.clusterserviceversion.yaml",
+                        "manifests/webpages.example.com.customresourcedefinition.yaml",
+                        "metadata/annotations.yaml");
+        assertThat(read("bundle/bundle.Dockerfile")).contains("channels.v1=\"fast\"");
+        String text = read("bundle/manifests/web-pages.clusterserviceversion.yaml");
+        JsonNode spec = tree(text).get("spec");
+        assertThat(text)
+                .contains("name: web-pages.v1.2.0", "olm.targetNamespaces")
+                .doesNotContain("olm-target-namespace", "runAsUser");
+        assertThat(spec.at("/provider/name").asText()).isEqualTo("Acme");
+        assertThat(spec.get("installModes").findValuesAsText("supported")).containsOnly("true");
+        assertThat(spec.at("/install/spec/permissions/0/rules").toString()).contains("webpages/status", "leases");
+        assertThat(spec.at("/install/spec").has("clusterPermissions")).isFalse();
+    }
+
+    @Test
+    void bundlesAClusterScopedKindForAllNamespacesOnly() throws IOException {
+        add("io.davit.generator.samples.tenant.Tenants");
+
+        generate();
+
+        JsonNode spec = tree(read("bundle/manifests/web-pages.clusterserviceversion.yaml"))
+                .get("spec");
+        assertThat(spec.get("installModes").findValuesAsText("supported"))
+                .containsExactly("false", "false", "false", "true");
+        assertThat(spec.at("/install/spec/clusterPermissions/0/rules").toString())
+                .contains("tenants")
+                .doesNotContain("webpages");
+    }
+
+    private static JsonNode tree(String yaml) {
+        return new ObjectMapper()
+                .valueToTree(YamlDocuments.parse("a file", yaml).getFirst());
     }
 
     private List<String> files(String folder) throws IOException {

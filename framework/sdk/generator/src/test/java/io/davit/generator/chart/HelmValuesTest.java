@@ -4,16 +4,23 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.davit.generator.Samples;
+import io.davit.generator.crd.CrdGenerator;
+import io.davit.generator.rbac.RbacGenerator;
+import io.davit.generator.samples.webpage.WebPage;
+import io.davit.generator.template.ChartRenderer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What the values of a generated chart do to its manifests. */
 @Tag("e2e")
@@ -54,6 +61,34 @@ class HelmValuesTest {
                 .containsExactly(
                         "{\"app.kubernetes.io/instance\":\"shop\",\"app.kubernetes.io/name\":\"webpage\"}",
                         "{\"a\":\"b\"}");
+    }
+
+    /** Plain manifests and OLM bundles are rendered without Helm. */
+    @ParameterizedTest
+    @ValueSource(strings = {"{}", "{webhooks: {certManager: {enabled: true}}, leaderElection: false}", """
+            global: {imageRegistry: mirror, imagePullSecrets: [a, {name: b}], commonLabels: {cost: "007"}}
+            watchNamespaces: [red, blue]
+            configuration: {z: 1, a: {b: [true, text]}}
+            env: [{name: A, value: "1"}]
+            podSecurityContext: {runAsUser: null}
+            podDisruptionBudget: {enabled: true}
+            serviceMonitor: {enabled: true}
+            strategy: {rollingUpdate: {maxSurge: 0}}
+            topologySpreadConstraints: [{maxSkew: 1, topologyKey: zone, whenUnsatisfiable: DoNotSchedule}]
+            extraObjects: [{apiVersion: v1, kind: ConfigMap, metadata: {name: extra}}]
+            """})
+    void theGeneratorRendersWhatHelmRenders(String values) throws Exception {
+        Map<String, String> files = ChartWebhooks.of(
+                new Application("shop", "1.0", "", "shop", true),
+                CrdGenerator.of(List.of(WebPage.class)),
+                RbacGenerator.of(Samples.WEBPAGE.classes(), warning -> {}),
+                Set.of("webpages.example.com"));
+
+        List<JsonNode> expected = helm.template(helm.write(files), values, "--namespace", "web");
+
+        assertThat(new ChartRenderer(files)
+                        .render("web", List.of(values)).values().stream().<JsonNode>flatMap(List::stream))
+                .containsExactlyInAnyOrderElementsOf(expected);
     }
 
     @Test

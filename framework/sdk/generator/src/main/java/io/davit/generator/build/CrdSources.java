@@ -1,0 +1,100 @@
+package io.davit.generator.build;
+
+import com.fasterxml.jackson.annotation.JsonPropertyOrder;
+import com.fasterxml.jackson.databind.JavaType;
+import com.fasterxml.jackson.databind.JsonDeserializer;
+import com.fasterxml.jackson.databind.annotation.JsonDeserialize;
+import com.fasterxml.jackson.databind.type.TypeFactory;
+import io.davit.generator.crd.SourceCrd;
+import io.fabric8.kubernetes.api.model.KubernetesResource;
+import io.fabric8.kubernetes.client.CustomResource;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/** The existing CRDs of a contract-first project. */
+final class CrdSources {
+
+    private final List<SourceCrd> all = new ArrayList<>();
+    private final Map<String, SourceCrd> used = new HashMap<>();
+    private final Collection<Class<?>> own;
+    private final Consumer<String> warnings;
+
+    /**
+     * @param sources files, and directories of files
+     * @param own the classes of this module
+     */
+    CrdSources(List<Path> sources, Collection<Class<?>> own, Consumer<String> warnings) {
+        this.own = own;
+        this.warnings = warnings;
+        sources.stream()
+                .map(source -> source.toAbsolutePath().normalize())
+                .distinct()
+                .forEach(this::read);
+    }
+
+    private void read(Path source) {
+        List<SourceCrd> found = new ArrayList<>();
+        if (Files.isRegularFile(source)) {
+            found.addAll(SourceCrd.parse(source.toString(), TextFileDirectory.text(source)));
+        }
+        new TextFileDirectory(source)
+                .read(name -> name.endsWith(".yaml") || name.endsWith(".yml") || name.endsWith(".json"))
+                .forEach((name, text) -> found.addAll(SourceCrd.parse(source + "/" + name, text)));
+        if (found.isEmpty()) {
+            throw new IllegalArgumentException("crdSources: %s %s"
+                    .formatted(source, Files.exists(source) ? "has no CustomResourceDefinition" : "does not exist"));
+        }
+        all.addAll(found);
+    }
+
+    /** Returns the source of a kind's CRD, or nothing if the CRD is to be generated. */
+    Optional<SourceCrd> of(Class<?> kind) {
+        List<SourceCrd> matching =
+                all.stream().filter(each -> each.defines(kind)).toList();
+        if (matching.stream().map(SourceCrd::text).distinct().count() > 1) {
+            throw new IllegalArgumentException("crdSources: %s define %s differently; keep one"
+                    .formatted(
+                            String.join(
+                                    " and ",
+                                    matching.stream().map(SourceCrd::file).toList()),
+                            kind.getSimpleName()));
+        }
+        // For this module's kinds, a copy on the class path is the output of an earlier build.
+        Optional<SourceCrd> source = matching.stream()
+                .findFirst()
+                .or(() -> own.contains(kind) ? Optional.empty() : SourceCrd.onClassPath(kind));
+        source.ifPresent(found -> used.put(found.name(), found));
+        if (source.isEmpty() && isGenerated(kind)) {
+            warnings.accept(
+                    ("%s appears to be generated from a CRD, but that CRD is not in crdSources. The CRD that is generated from the"
+                                    + " class instead lacks validation rules, defaults and subresources; add the original to crdSources")
+                            .formatted(kind.getSimpleName()));
+        }
+        return source;
+    }
+
+    /** Returns the source that {@link #of} has found for a CRD name. */
+    Optional<SourceCrd> named(String name) {
+        return Optional.ofNullable(used.get(name));
+    }
+
+    /** Recognizes the output of fabric8's java-generator by its annotations; class files lack {@code @Generated}. */
+    private static boolean isGenerated(Class<?> kind) {
+        TypeFactory types = TypeFactory.defaultInstance();
+        JavaType[] parts = types.findTypeParameters(types.constructType(kind), CustomResource.class);
+        Class<?> spec = parts.length == 0 ? Void.class : parts[0].getRawClass();
+        JsonDeserialize deserialize = spec.getDeclaredAnnotation(JsonDeserialize.class);
+        return deserialize != null
+                && deserialize.using() == JsonDeserializer.None.class
+                && KubernetesResource.class.isAssignableFrom(spec)
+                && spec.isAnnotationPresent(JsonPropertyOrder.class)
+                && spec.getName().equals(kind.getName() + "Spec");
+    }
+}

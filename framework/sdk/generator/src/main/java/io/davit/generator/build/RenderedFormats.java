@@ -1,0 +1,83 @@
+package io.davit.generator.build;
+
+import io.davit.generator.manifest.OlmBundle;
+import io.davit.generator.manifest.PlainManifests;
+import io.davit.generator.template.ChartRenderer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Writes the formats that are rendered from the chart: plain manifests and the OLM bundle.
+ *
+ * <p>A chart may be valid without being renderable in these formats. That fails the build only if the project has configured the format.
+ */
+final class RenderedFormats {
+
+    private static final String HEADER = "# Rendered from the Helm chart by Davit. Do not edit.\n";
+
+    private final GeneratorSettings given;
+    private final Map<String, String> chart;
+    private final Consumer<String> warnings;
+
+    RenderedFormats(GeneratorSettings given, Map<String, String> chart, Consumer<String> warnings) {
+        this.given = given;
+        this.chart = chart;
+        this.warnings = warnings;
+    }
+
+    /** @param webhooks returns the admission webhooks, as {@link OlmBundle} takes them */
+    void write(Supplier<List<?>> webhooks) {
+        Path file = given.manifestValues();
+        String values = file != null && Files.exists(file) ? TextFileDirectory.text(file) : "";
+        Map<String, String> own =
+                given.bundleFiles() == null ? Map.of() : new TextFileDirectory(given.bundleFiles()).read();
+        write(
+                given.manifests(),
+                "the plain manifests",
+                "skipManifests",
+                !values.isEmpty() || given.namespace() != null,
+                () -> PlainManifests.of(new ChartRenderer(chart), given.namespace(), values));
+        write(
+                given.bundle(),
+                "the OLM bundle",
+                "skipBundle",
+                !own.isEmpty(),
+                () -> OlmBundle.of(new ChartRenderer(chart), values, webhooks.get(), own));
+    }
+
+    private void write(
+            @Nullable Path path,
+            String format,
+            String skip,
+            boolean configured,
+            Supplier<Map<String, String>> rendered) {
+        if (path == null) {
+            return;
+        }
+        TextFileDirectory directory = new TextFileDirectory(path);
+        if (!directory.read().values().stream().allMatch(text -> text.startsWith(HEADER))) {
+            throw new IllegalArgumentException(
+                    "%s contains files that Davit did not generate; use a dedicated directory for %s"
+                            .formatted(path, format));
+        }
+        Map<String, String> files = new TreeMap<>();
+        try {
+            rendered.get().forEach((name, text) -> files.put(name, HEADER + text));
+        } catch (IllegalArgumentException e) {
+            String problem = "cannot generate %s: %s".formatted(format, e.getMessage());
+            if (configured) {
+                throw new IllegalArgumentException(problem, e);
+            }
+            warnings.accept("%s. Set %s if you do not need this format".formatted(problem, skip));
+        } finally {
+            // After a failure, this removes the outdated files.
+            directory.write(files, (name, text) -> true);
+        }
+    }
+}

@@ -1,0 +1,114 @@
+package io.davit.generator.crd;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.davit.generator.yaml.Yaml;
+import io.davit.generator.yaml.YamlDocuments;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.apiextensions.v1.CustomResourceDefinition;
+import io.fabric8.kubernetes.api.model.apiextensions.v1.CustomResourceDefinitionVersion;
+import io.fabric8.kubernetes.client.CustomResource;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** An existing CRD from which a kind's classes were generated or written. It is used instead of a generated one. */
+public final class SourceCrd {
+
+    /** The first line of the build's copy, which tests, development mode and dependent modules find on the class path. */
+    public static final String HEADER = "# Copied by Davit from the project's CRD sources: change those.\n";
+
+    private static final ObjectMapper JSON = new ObjectMapper();
+
+    private final String file;
+    private final ObjectNode tree;
+
+    private SourceCrd(String file, ObjectNode tree) {
+        this.file = file;
+        this.tree = tree;
+        if (!tree.path("apiVersion").asText().equals("apiextensions.k8s.io/v1")) {
+            throw new IllegalArgumentException("%s: the CRD's apiVersion is '%s'; convert it to apiextensions.k8s.io/v1"
+                    .formatted(file, tree.path("apiVersion").asText()));
+        }
+        for (String field : List.of("/metadata/name", "/spec/group", "/spec/names/kind", "/spec/versions/0/name")) {
+            if (!tree.at(field).isTextual()) {
+                throw new IllegalArgumentException("%s: the CRD has no %s"
+                        .formatted(file, field.substring(1).replace('/', '.')));
+            }
+        }
+        // An exported CRD has fields that the API server sets.
+        tree.remove("status");
+        tree.withObjectProperty("metadata").retain("name", "labels", "annotations");
+        if (tree.at("/metadata/annotations") instanceof ObjectNode annotations) {
+            annotations.remove("kubectl.kubernetes.io/last-applied-configuration");
+        }
+    }
+
+    /** Returns the CRDs among the documents of a YAML or JSON file, and among the items of a List. */
+    public static List<SourceCrd> parse(String file, String text) {
+        return YamlDocuments.parse(file, text).stream()
+                .<JsonNode>map(JSON::valueToTree)
+                .flatMap(each -> each.has("items") ? each.get("items").valueStream() : Stream.of(each))
+                .filter(each -> each.path("kind").asText().equals("CustomResourceDefinition"))
+                .map(each -> new SourceCrd(file, (ObjectNode) each))
+                .toList();
+    }
+
+    /** Returns the copy that the build of a kind's module has put on the class path, if the kind has a source CRD. */
+    public static Optional<SourceCrd> onClassPath(Class<?> kind) {
+        String path = "META-INF/fabric8/" + CustomResource.getCRDName(kind) + "-v1.yml";
+        try (InputStream in = kind.getClassLoader().getResourceAsStream(path)) {
+            String text = in == null ? "" : new String(in.readAllBytes(), StandardCharsets.UTF_8);
+            return text.startsWith(HEADER) ? parse(path, text).stream().findFirst() : Optional.empty();
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot read " + path, e);
+        }
+    }
+
+    public String file() {
+        return file;
+    }
+
+    public String name() {
+        return tree.at("/metadata/name").asText();
+    }
+
+    /** Returns whether the class has this CRD's name, or its group and kind. */
+    public boolean defines(Class<?> kind) {
+        return name().equals(CustomResource.getCRDName(kind))
+                || (tree.at("/spec/group").asText().equals(HasMetadata.getGroup(kind))
+                        && tree.at("/spec/names/kind").asText().equals(HasMetadata.getKind(kind)));
+    }
+
+    /** Returns the text of the build's copy. */
+    public String text() {
+        return HEADER + Yaml.of(tree);
+    }
+
+    CustomResourceDefinition definition() {
+        try {
+            return JSON.convertValue(tree, CustomResourceDefinition.class);
+        } catch (IllegalArgumentException e) {
+            throw new IllegalArgumentException("%s: invalid CRD %s: %s".formatted(file, name(), e.getMessage()), e);
+        }
+    }
+
+    /** Returns the CRD with untyped schemas, for writing: fabric8's model rounds large limits and drops empty fields. */
+    public CustomResourceDefinition verbatim() {
+        CustomResourceDefinition definition = definition();
+        int index = 0;
+        for (CustomResourceDefinitionVersion version : definition.getSpec().getVersions()) {
+            JsonNode schema = tree.at("/spec/versions/" + index++ + "/schema");
+            if (schema.isObject()) {
+                version.setSchema(null);
+                version.setAdditionalProperty("schema", schema);
+            }
+        }
+        return definition;
+    }
+}

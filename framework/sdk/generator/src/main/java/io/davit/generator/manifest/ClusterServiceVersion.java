@@ -1,0 +1,229 @@
+package io.davit.generator.manifest;
+
+import static io.davit.generator.manifest.RenderedObjects.kind;
+import static io.davit.generator.manifest.RenderedObjects.name;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.davit.generator.template.ChartRenderer;
+import java.util.Collections;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+
+/**
+ * Builds a ClusterServiceVersion from a chart's Deployments, RBAC objects and CRDs.
+ *
+ * @see <a href="https://olm.operatorframework.io/docs/concepts/crds/clusterserviceversion/">ClusterServiceVersion</a>
+ */
+final class ClusterServiceVersion {
+
+    /** Where OLM mounts the serving certificate. */
+    private static final String CERTIFICATES = "/tmp/k8s-webhook-server/serving-certs";
+
+    /** OLM and the operator write these to start a pod, so they must stay writable while no pod runs. */
+    private static final Set<String> NEEDED_TO_START = Set.of(
+            "/pods",
+            "/secrets",
+            "/services",
+            "/serviceaccounts",
+            "apps/deployments",
+            "apps/replicasets",
+            "discovery.k8s.io/endpointslices");
+
+    private final ObjectNode tree = JsonNodeFactory.instance.objectNode();
+    private final ObjectNode spec;
+    private final ObjectNode install;
+    private final List<ObjectNode> objects;
+    private final Set<JsonNode> contained = Collections.newSetFromMap(new IdentityHashMap<>());
+
+    ClusterServiceVersion(ChartRenderer chart, List<ObjectNode> objects) {
+        this.objects = objects;
+        String name = chart.metadata("name");
+        // The version is part of an object name.
+        String version = chart.metadata("version").toLowerCase(Locale.ROOT);
+        tree.put("apiVersion", "operators.coreos.com/v1alpha1").put("kind", "ClusterServiceVersion");
+        tree.putObject("metadata")
+                .put("name", name + ".v" + version)
+                .putObject("annotations")
+                .put("capabilities", "Basic Install")
+                .put("olm.skipRange", "<" + version);
+        spec = tree.putObject("spec")
+                .put("displayName", name)
+                .put("description", chart.metadata("description").isEmpty() ? name : chart.metadata("description"))
+                .put("version", version)
+                .put("minKubeVersion", chart.kubeVersion());
+        spec.putObject("provider").put("name", name);
+        for (String mode : List.of("OwnNamespace", "SingleNamespace", "MultiNamespace", "AllNamespaces")) {
+            spec.withArrayProperty("installModes").addObject().put("type", mode).put("supported", true);
+        }
+        ofKind(RenderedObjects.CRD).forEach(this::addCrd);
+        install = spec.putObject("install").put("strategy", "deployment").putObject("spec");
+        ofKind("Deployment").forEach(this::addDeployment);
+        ofKind("RoleBinding").forEach(binding -> addPermissions("permissions", binding));
+        ofKind("ClusterRoleBinding").forEach(binding -> addPermissions("clusterPermissions", binding));
+    }
+
+    ObjectNode tree() {
+        return tree;
+    }
+
+    /** Returns whether OLM creates this object from the ClusterServiceVersion. */
+    boolean contains(JsonNode object) {
+        return contained.contains(object);
+    }
+
+    private List<ObjectNode> ofKind(String kind) {
+        return objects.stream().filter(object -> kind(object).equals(kind)).toList();
+    }
+
+    private void addCrd(ObjectNode crd) {
+        String kind = crd.at("/spec/names/kind").asText();
+        for (JsonNode version : crd.at("/spec/versions")) {
+            if (version.path("served").asBoolean()) {
+                spec.withObjectProperty("customresourcedefinitions")
+                        .withArrayProperty("owned")
+                        .addObject()
+                        .put("name", name(crd))
+                        .put("version", version.path("name").asText())
+                        .put("kind", kind)
+                        .put("displayName", kind)
+                        .put(
+                                "description",
+                                version.at("/schema/openAPIV3Schema/description")
+                                        .asText(kind));
+            }
+        }
+        if (crd.at("/spec/scope").asText().equals("Cluster")) {
+            requireAllNamespaces();
+        }
+    }
+
+    /** Several installations would compete for cluster-scoped resources, or for a CRD's conversion webhook. */
+    private void requireAllNamespaces() {
+        spec.get("installModes")
+                .forEach(mode -> ((ObjectNode) mode)
+                        .put("supported", mode.get("type").asText().equals("AllNamespaces")));
+    }
+
+    private void addDeployment(ObjectNode deployment) {
+        contained.add(deployment);
+        ObjectNode entry = install.withArrayProperty("deployments").addObject().put("name", name(deployment));
+        entry.set("label", deployment.withObject("/metadata/labels"));
+        entry.set("spec", deployment.get("spec"));
+        for (JsonNode container : deployment.at("/spec/template/spec/containers")) {
+            for (JsonNode variable : container.path("env")) {
+                if (variable.path("name").asText().equals("DAVIT_OPERATOR_NAMESPACES")) {
+                    ((ObjectNode) variable)
+                            .retain("name")
+                            .putObject("valueFrom")
+                            .putObject("fieldRef")
+                            .put("fieldPath", "metadata.annotations['olm.targetNamespaces']");
+                }
+            }
+        }
+    }
+
+    /** OLM grants {@code permissions} in the operator's namespace and in each target namespace. */
+    private void addPermissions(String field, ObjectNode binding) {
+        JsonNode subjects = binding.path("subjects");
+        String account = subjects.at("/0/name").asText();
+        List<ObjectNode> accounts = ofKind("ServiceAccount").stream()
+                .filter(each -> name(each).equals(account))
+                .toList();
+        if (subjects.size() != 1 || !kind(subjects.get(0)).equals("ServiceAccount") || accounts.isEmpty()) {
+            return;
+        }
+        for (ObjectNode role : ofKind(kind(binding.path("roleRef")))) {
+            if (name(role).equals(binding.at("/roleRef/name").asText())
+                    && role.at("/metadata/namespace").equals(binding.at("/metadata/namespace"))) {
+                rules(field, account).addAll(role.path("rules").valueStream().toList());
+                contained.addAll(List.of(binding, role));
+                // OLM creates the account, and rejects a bundle that also has it.
+                contained.addAll(accounts);
+            }
+        }
+    }
+
+    private ArrayNode rules(String field, String account) {
+        ArrayNode all = install.withArrayProperty(field);
+        return all.valueStream()
+                .filter(each -> each.get("serviceAccountName").asText().equals(account))
+                .findFirst()
+                .orElseGet(() -> all.addObject().put("serviceAccountName", account))
+                .withArrayProperty("rules");
+    }
+
+    /**
+     * Has OLM register the webhooks instead of the operator.
+     *
+     * @param converted the names of the CRDs that have a conversion webhook
+     */
+    void addWebhooks(JsonNode admission, JsonNode converted) {
+        JsonNode deployment = install.path("deployments")
+                .valueStream()
+                .filter(each -> each.findValuesAsText("name").contains("DAVIT_WEBHOOK_PORT"))
+                .findFirst()
+                .orElseThrow(() -> new IllegalArgumentException("no Deployment sets DAVIT_WEBHOOK_PORT"));
+        ArrayNode variables = deployment.at("/spec/template/spec/containers/0").withArrayProperty("env");
+        if (variables.findValuesAsText("name").contains("DAVIT_WEBHOOK_CERTIFICATES")) {
+            throw new IllegalArgumentException("OLM issues the webhook certificate; disable webhooks.certManager");
+        }
+        variables.removeIf(each -> Set.of("DAVIT_WEBHOOK_NAME", "DAVIT_WEBHOOK_SERVICE", "DAVIT_WEBHOOK_CONVERSIONS")
+                .contains(each.path("name").asText()));
+        variables.addObject().put("name", "DAVIT_WEBHOOK_REGISTER").put("value", "false");
+        variables.addObject().put("name", "DAVIT_WEBHOOK_CERTIFICATES").put("value", CERTIFICATES);
+        for (JsonNode entry : admission) {
+            JsonNode webhook = entry.get("webhook");
+            rejectDeadlock(webhook);
+            ObjectNode definition = addWebhook(
+                    deployment,
+                    entry.get("mutates").asBoolean() ? "MutatingAdmissionWebhook" : "ValidatingAdmissionWebhook",
+                    webhook.get("name").asText(),
+                    entry.get("path").asText());
+            definition.setAll(webhook.<ObjectNode>deepCopy()
+                    .retain("rules", "failurePolicy", "matchPolicy", "objectSelector", "timeoutSeconds"));
+        }
+        if (!converted.isEmpty()) {
+            addWebhook(
+                            deployment,
+                            "ConversionWebhook",
+                            "convert." + converted.get(0).asText(),
+                            "/convert")
+                    .set("conversionCRDs", converted);
+            requireAllNamespaces();
+        }
+    }
+
+    private ObjectNode addWebhook(JsonNode deployment, String type, String name, String path) {
+        ObjectNode definition = spec.withArrayProperty("webhookdefinitions")
+                .addObject()
+                .put("type", type)
+                // OLM requires unique names, and a webhook can both mutate and validate.
+                .put("generateName", type.startsWith("Mutating") ? "defaults." + name : name)
+                .put("deploymentName", deployment.get("name").asText())
+                .put("containerPort", 443)
+                .put("webhookPath", path)
+                .put("sideEffects", "None");
+        deployment.findParents("containerPort").stream()
+                .filter(port -> port.path("name").asText().equals("webhook"))
+                .forEach(port -> definition.set("targetPort", port.get("containerPort")));
+        definition.putArray("admissionReviewVersions").add("v1");
+        return definition;
+    }
+
+    private static void rejectDeadlock(JsonNode webhook) {
+        JsonNode rule = webhook.at("/rules/0");
+        String resource = rule.at("/resources/0").asText();
+        if (webhook.path("failurePolicy").asText().equals("Fail")
+                && NEEDED_TO_START.contains(rule.at("/apiGroups/0").asText() + "/" + resource)) {
+            throw new IllegalArgumentException(
+                    ("the webhook %s rejects all %s while it is down, and OLM cannot exempt the operator's own namespace, so the operator"
+                                    + " could not start; use the failure policy Ignore")
+                            .formatted(webhook.get("name").asText(), resource));
+        }
+    }
+}

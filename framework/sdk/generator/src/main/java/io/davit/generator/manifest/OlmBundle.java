@@ -1,0 +1,160 @@
+package io.davit.generator.manifest;
+
+import static io.davit.generator.manifest.RenderedObjects.kind;
+import static io.davit.generator.manifest.RenderedObjects.name;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.davit.generator.template.ChartRenderer;
+import io.davit.generator.yaml.Yaml;
+import io.davit.generator.yaml.YamlDocuments;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+
+/**
+ * An operator's bundle for Operator Lifecycle Manager, in the {@code registry+v1} format.
+ *
+ * @see <a href="https://olm.operatorframework.io/docs/tasks/creating-operator-bundle/">Creating an operator bundle</a>
+ */
+public final class OlmBundle {
+
+    private static final ObjectMapper JSON = new ObjectMapper();
+    private static final String CSV = "clusterserviceversion.yaml";
+    private static final String ANNOTATIONS = "metadata/annotations.yaml";
+    private static final String PREFIX = "operators.operatorframework.io.bundle.";
+
+    /** Stands for the target namespaces, so that the chart separates namespaced rules from cluster-wide ones. */
+    private static final String TARGET = "olm-target-namespace";
+
+    /** OpenShift assigns the UID. */
+    private static final String DEFAULTS = "podSecurityContext: {runAsUser: null}";
+
+    /** The kinds that OLM installs beside the ClusterServiceVersion. */
+    private static final Set<String> SUPPORTED = Set.of(
+            RenderedObjects.CRD,
+            "ClusterRole",
+            "ClusterRoleBinding",
+            "ConfigMap",
+            "ConsoleCLIDownload",
+            "ConsoleLink",
+            "ConsolePlugin",
+            "ConsoleQuickStart",
+            "ConsoleYAMLSample",
+            "NetworkPolicy",
+            "PodDisruptionBudget",
+            "PodMonitor",
+            "PriorityClass",
+            "PrometheusRule",
+            "Role",
+            "RoleBinding",
+            "Secret",
+            "Service",
+            "ServiceAccount",
+            "ServiceMonitor",
+            "VerticalPodAutoscaler");
+
+    private OlmBundle() {}
+
+    /**
+     * Returns the file contents by path within the bundle.
+     *
+     * @param values a YAML document of chart values
+     * @param webhooks the admission webhooks, each with its {@code path}, whether it {@code mutates}, and the {@code webhook} entry
+     * @param own the project's files: {@code clusterserviceversion.yaml} and {@code metadata/annotations.yaml} are JSON merge
+     *     patches, and others are added
+     * @throws IllegalArgumentException if OLM cannot install what the chart does
+     */
+    public static Map<String, String> of(
+            ChartRenderer chart, String values, List<?> webhooks, Map<String, String> own) {
+        String namespace = PlainManifests.defaultNamespace(chart);
+        Map<String, List<ObjectNode>> templates =
+                chart.render(namespace, List.of(DEFAULTS, values, "watchNamespaces: [" + TARGET + "]"));
+        // OLM creates the Service, the certificate and the webhook configurations.
+        boolean servesWebhooks =
+                !templates.getOrDefault("templates/webhooks.yaml", List.of()).isEmpty();
+        templates.remove("templates/webhooks.yaml");
+        List<ObjectNode> objects = new ArrayList<>(RenderedObjects.of(templates.values()));
+
+        ClusterServiceVersion version = new ClusterServiceVersion(chart, objects);
+        if (servesWebhooks) {
+            List<Object> converted = YamlDocuments.parse("converted.yaml", chart.file("files/webhooks/converted.yaml"));
+            version.addWebhooks(
+                    JSON.valueToTree(webhooks),
+                    JSON.<JsonNode>valueToTree(converted).path(0));
+        }
+        Map<String, String> files = new TreeMap<>(own);
+        files.remove(CSV);
+        files.put("manifests/" + chart.metadata("name") + "." + CSV, Yaml.of(patched(version.tree(), CSV, own)));
+        objects.stream()
+                .filter(object -> !version.contains(object))
+                .forEach(object -> files.put(path(object), Yaml.of(portable(object, namespace))));
+        JsonNode annotations = patched(annotations(chart), ANNOTATIONS, own);
+        files.put(ANNOTATIONS, Yaml.of(annotations));
+        files.put("bundle.Dockerfile", dockerfile(annotations));
+        return files;
+    }
+
+    private static String path(ObjectNode object) {
+        return "manifests/%s.%s.yaml".formatted(name(object), kind(object).toLowerCase(Locale.ROOT));
+    }
+
+    /** Removes the namespace, which is chosen at installation. */
+    private static ObjectNode portable(ObjectNode object, String namespace) {
+        if (!SUPPORTED.contains(kind(object))) {
+            throw new IllegalArgumentException("OLM cannot install %s %s".formatted(kind(object), name(object)));
+        }
+        JsonNode placed = object.withObjectProperty("metadata").remove("namespace");
+        if ((placed != null && !placed.asText().equals(namespace))
+                || object.path("subjects").findValuesAsText("namespace").contains(namespace)) {
+            throw new IllegalArgumentException("%s %s depends on a namespace, which OLM chooses at installation"
+                    .formatted(kind(object), name(object)));
+        }
+        return object;
+    }
+
+    private static ObjectNode annotations(ChartRenderer chart) {
+        ObjectNode file = JSON.createObjectNode();
+        file.putObject("annotations")
+                .put(PREFIX + "mediatype.v1", "registry+v1")
+                .put(PREFIX + "manifests.v1", "manifests/")
+                .put(PREFIX + "metadata.v1", "metadata/")
+                .put(PREFIX + "package.v1", chart.metadata("name"))
+                .put(PREFIX + "channels.v1", "stable");
+        return file;
+    }
+
+    private static String dockerfile(JsonNode annotations) {
+        StringBuilder text = new StringBuilder("FROM scratch\n");
+        annotations
+                .path("annotations")
+                .forEachEntry((name, value) -> text.append("LABEL %s=%s\n".formatted(name, value)));
+        return text + "COPY manifests /manifests/\nCOPY metadata /metadata/\n";
+    }
+
+    private static ObjectNode patched(ObjectNode generated, String file, Map<String, String> own) {
+        for (Object document : YamlDocuments.parse(file, own.getOrDefault(file, ""))) {
+            if (!(JSON.valueToTree(document) instanceof ObjectNode patch)) {
+                throw new IllegalArgumentException(file + " must be a YAML mapping");
+            }
+            merge(generated, patch);
+        }
+        return generated;
+    }
+
+    private static void merge(ObjectNode target, ObjectNode patch) {
+        patch.forEachEntry((name, value) -> {
+            if (value.isNull()) {
+                target.remove(name);
+            } else if (value instanceof ObjectNode nested && target.get(name) instanceof ObjectNode present) {
+                merge(present, nested);
+            } else {
+                target.set(name, value);
+            }
+        });
+    }
+}

@@ -1,0 +1,47 @@
+package io.davit.generator.manifest;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.davit.generator.template.ChartRenderer;
+import io.davit.generator.yaml.Yaml;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** The manifests that install an operator with kubectl, and the kustomization that lists them. */
+public final class PlainManifests {
+
+    private PlainManifests() {}
+
+    /**
+     * Returns the file contents by name.
+     *
+     * @param namespace an existing namespace, or null for one that the manifests create
+     * @param values a YAML document of chart values
+     */
+    public static Map<String, String> of(ChartRenderer chart, @Nullable String namespace, String values) {
+        String target = namespace == null ? defaultNamespace(chart) : namespace;
+        Map<String, String> files = new LinkedHashMap<>();
+        if (namespace == null) {
+            files.put(
+                    "namespace.yaml",
+                    "apiVersion: v1\nkind: Namespace\nmetadata:\n  name: " + Yaml.text(target) + "\n");
+        }
+        for (ObjectNode object :
+                RenderedObjects.of(chart.render(target, List.of(values)).values())) {
+            String file = RenderedObjects.kind(object).equals(RenderedObjects.CRD) ? "crds.yaml" : "operator.yaml";
+            files.merge(file, Yaml.of(object), (before, next) -> before + "---\n" + next);
+        }
+        files.put(
+                "kustomization.yaml",
+                "apiVersion: kustomize.config.k8s.io/v1beta1\nkind: Kustomization\nresources:\n"
+                        + Yaml.of(files.keySet().stream().sorted().toList()));
+        return files;
+    }
+
+    /** Follows Kubebuilder's convention. */
+    static String defaultNamespace(ChartRenderer chart) {
+        String name = chart.metadata("name");
+        return name.substring(0, Math.min(name.length(), 56)) + "-system";
+    }
+}

@@ -1,0 +1,69 @@
+package io.davit.generator.manifest;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+
+/** Prepares a chart's objects for installation without Helm. */
+final class RenderedObjects {
+
+    static final String CRD = "CustomResourceDefinition";
+
+    /** What a pod needs comes before its workload, as with Helm. */
+    private static final List<String> FIRST = List.of(
+            "Namespace",
+            "ServiceAccount",
+            "Secret",
+            "ConfigMap",
+            "ClusterRole",
+            "ClusterRoleBinding",
+            "Role",
+            "RoleBinding",
+            "Service");
+
+    private RenderedObjects() {}
+
+    /** Returns the objects in installation order, without Helm's tests, labels and annotations. */
+    static List<ObjectNode> of(Collection<List<ObjectNode>> templates) {
+        List<ObjectNode> objects = templates.stream()
+                .flatMap(List::stream)
+                .filter(object -> !hook(object).startsWith("test"))
+                .sorted(Comparator.comparing(
+                        object -> FIRST.contains(kind(object)) ? FIRST.indexOf(kind(object)) : FIRST.size()))
+                .toList();
+        for (ObjectNode object : objects) {
+            if (!hook(object).isEmpty()) {
+                throw new IllegalArgumentException("%s %s is a %s hook, which only Helm can run"
+                        .formatted(kind(object), name(object), hook(object)));
+            }
+            removeHelmMetadata(object.path("metadata"));
+            removeHelmMetadata(object.at("/spec/template/metadata"));
+        }
+        return objects;
+    }
+
+    private static void removeHelmMetadata(JsonNode metadata) {
+        for (String field : List.of("labels", "annotations")) {
+            if (metadata.get(field) instanceof ObjectNode entries) {
+                entries.remove(List.of("helm.sh/chart", "helm.sh/resource-policy", "app.kubernetes.io/managed-by"));
+                if (entries.isEmpty()) {
+                    ((ObjectNode) metadata).remove(field);
+                }
+            }
+        }
+    }
+
+    private static String hook(JsonNode object) {
+        return object.at("/metadata/annotations").path("helm.sh/hook").asText();
+    }
+
+    static String kind(JsonNode object) {
+        return object.path("kind").asText();
+    }
+
+    static String name(JsonNode object) {
+        return object.at("/metadata/name").asText();
+    }
+}

@@ -1,0 +1,265 @@
+package io.davit.generator.template;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.SerializationFeature;
+import com.fasterxml.jackson.databind.node.TextNode;
+import io.davit.generator.yaml.Yaml;
+import io.davit.generator.yaml.YamlDocuments;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.HexFormat;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The template functions that Davit's charts use, and other common ones. Random values are left out, because the
+ * output must be reproducible.
+ *
+ * @see <a href="https://helm.sh/docs/chart_template_guide/function_list/">Template function list</a>
+ */
+final class HelmFunctions {
+
+    private static final ObjectMapper JSON = new ObjectMapper().enable(SerializationFeature.ORDER_MAP_ENTRIES_BY_KEYS);
+    private static final Pattern VERB = Pattern.compile("%.");
+
+    private HelmFunctions() {}
+
+    static @Nullable Object call(String name, Arguments in) {
+        return switch (name) {
+            case "not", "empty" -> !in.isTrue(0);
+            case "eq" -> in.from(1).anyMatch(other -> equal(in.get(0), other));
+            case "ne" -> !equal(in.get(0), in.get(1));
+            case "gt" -> in.number(0) > in.number(1);
+            case "ge" -> in.number(0) >= in.number(1);
+            case "lt" -> in.number(0) < in.number(1);
+            case "le" -> in.number(0) <= in.number(1);
+            case "int", "int64" -> in.number(0);
+            case "add" ->
+                IntStream.range(0, in.all().size()).mapToLong(in::number).sum();
+            case "sub" -> (long) in.number(0) - in.number(1);
+            case "default" -> in.get(in.isTrue(1) ? 1 : 0);
+            case "coalesce" -> in.from(0).filter(Arguments::isTrue).findFirst().orElse(null);
+            case "ternary" -> in.get(in.isTrue(2) ? 0 : 1);
+            case "fail" -> throw new TemplateException(in.text(0));
+            case "required" -> in.get(1) == null || "".equals(in.get(1)) ? call("fail", in) : in.get(1);
+            case "kindIs" -> in.text(0).equals(kind(in.get(1)));
+            case "lookup" -> new LinkedHashMap<>(); // as in helm template, there is no cluster
+            case "semverCompare" -> isAtLeast(in.text(0), in.text(1));
+            case "toYaml" -> toYaml(JSON.valueToTree(in.get(0)));
+            case "toJson" -> JSON.valueToTree(in.get(0)).toString();
+            case "fromYaml", "fromJson" -> parse(in.text(0), new LinkedHashMap<>());
+            case "fromYamlArray", "fromJsonArray" -> parse(in.text(0), List.of());
+            default -> ofStrings(name, in);
+        };
+    }
+
+    private static @Nullable Object ofStrings(String name, Arguments in) {
+        return switch (name) {
+            case "toString" -> in.get(0) == null ? "<nil>" : in.text(0);
+            case "printf" -> printf(in);
+            case "quote" -> in.get(0) == null ? "" : quote(in.text(0));
+            case "squote" -> in.get(0) == null ? "" : "'" + in.text(0) + "'";
+            case "indent" -> indent(in);
+            case "nindent" -> "\n" + indent(in);
+            case "trim" -> in.text(0).strip();
+            case "trimPrefix" -> in.text(1).replaceFirst("^" + Pattern.quote(in.text(0)), "");
+            case "trimSuffix" -> in.text(1).replaceFirst(Pattern.quote(in.text(0)) + "\\z", "");
+            case "trunc" -> truncate(in.number(0), in.text(1));
+            case "upper" -> in.text(0).toUpperCase(Locale.ROOT);
+            case "lower" -> in.text(0).toLowerCase(Locale.ROOT);
+            case "replace" -> in.text(2).replace(in.text(0), in.text(1));
+            case "contains" -> in.text(1).contains(in.text(0));
+            case "hasPrefix" -> in.text(1).startsWith(in.text(0));
+            case "hasSuffix" -> in.text(1).endsWith(in.text(0));
+            case "regexMatch" ->
+                com.google.re2j.Pattern.compile(in.text(0)).matcher(in.text(1)).find();
+            case "base" -> in.text(0).substring(in.text(0).lastIndexOf('/') + 1);
+            case "b64enc" -> Base64.getEncoder().encodeToString(in.text(0).getBytes(UTF_8));
+            case "sha256sum" -> sha256(in.text(0));
+            case "splitList" -> split(in.text(0), -1, in.text(1));
+            case "splitn" -> {
+                Map<String, Object> parts = new LinkedHashMap<>();
+                split(in.text(0), in.number(1), in.text(2)).forEach(part -> parts.put("_" + parts.size(), part));
+                yield parts;
+            }
+            default -> ofLists(name, in);
+        };
+    }
+
+    private static @Nullable Object ofLists(String name, Arguments in) {
+        return switch (name) {
+            case "list" -> in.all();
+            case "first" -> in.isTrue(0) ? in.list(0).getFirst() : null;
+            case "last" -> in.isTrue(0) ? in.list(0).getLast() : null;
+            case "has" -> in.list(1).stream().anyMatch(each -> equal(in.get(0), each));
+            case "append" -> Stream.concat(in.list(0).stream(), in.from(1)).toList();
+            case "prepend" -> Stream.concat(in.from(1), in.list(0).stream()).toList();
+            case "concat" ->
+                IntStream.range(0, in.all().size())
+                        .mapToObj(in::list)
+                        .flatMap(List::stream)
+                        .toList();
+            case "uniq" -> in.list(0).stream().distinct().toList();
+            case "sortAlpha" ->
+                in.list(0).stream().map(Arguments::text).sorted().toList();
+            case "join" -> in.list(1).stream().map(Arguments::text).collect(Collectors.joining(in.text(0)));
+            case "len" ->
+                in.get(0) instanceof Map<?, ?> map ? map.size() : in.list(0).size();
+            case "index" -> {
+                Object value = in.get(0);
+                for (int index = 1; index < in.all().size(); index++) {
+                    value = value instanceof List<?> list
+                            ? list.get(in.number(index))
+                            : Arguments.map(value).get(in.text(index));
+                }
+                yield value;
+            }
+            default -> ofMaps(name, in);
+        };
+    }
+
+    private static @Nullable Object ofMaps(String name, Arguments in) {
+        return switch (name) {
+            case "dict" -> {
+                Map<String, Object> map = new LinkedHashMap<>();
+                for (int index = 0; index < in.all().size(); index += 2) {
+                    map.put(in.text(index), in.get(index + 1));
+                }
+                yield map;
+            }
+            case "get" -> in.map(0).getOrDefault(in.text(1), "");
+            case "set" -> {
+                in.map(0).put(in.text(1), in.get(2));
+                yield in.get(0);
+            }
+            case "hasKey" -> in.map(0).containsKey(in.text(1));
+            case "keys" -> in.map(0).keySet().stream().sorted().toList();
+            case "values" -> new ArrayList<>(in.map(0).values());
+            case "pick", "omit" -> {
+                Map<String, Object> map = new LinkedHashMap<>(in.map(0));
+                map.keySet().removeIf(key -> in.from(1).anyMatch(key::equals) == name.equals("omit"));
+                yield map;
+            }
+            case "dig" -> dig(in);
+            case "deepCopy" -> JSON.convertValue(JSON.valueToTree(in.get(0)), Object.class);
+            case "mergeOverwrite" -> {
+                Map<String, Object> target = in.map(0);
+                in.from(1).forEach(source -> merge(target, Arguments.map(source)));
+                yield target;
+            }
+            default -> throw new TemplateException("the function " + name + " is not supported");
+        };
+    }
+
+    /** Merges nested maps, and replaces everything else. */
+    static void merge(Map<String, Object> target, Map<String, Object> source) {
+        source.forEach((key, value) -> {
+            if (value instanceof Map && target.get(key) instanceof Map<?, ?> present) {
+                merge(Arguments.map(present), Arguments.map(value));
+            } else {
+                target.put(key, value);
+            }
+        });
+    }
+
+    private static @Nullable Object dig(Arguments in) {
+        int keys = in.all().size() - 2;
+        Object value = in.get(keys + 1);
+        for (int index = 0; index < keys; index++) {
+            if (!Arguments.map(value).containsKey(in.text(index))) {
+                return in.get(keys);
+            }
+            value = Arguments.map(value).get(in.text(index));
+        }
+        return value;
+    }
+
+    private static boolean equal(@Nullable Object one, @Nullable Object other) {
+        return one instanceof Number first && other instanceof Number second
+                ? first.doubleValue() == second.doubleValue()
+                : Objects.equals(one, other);
+    }
+
+    private static String kind(@Nullable Object value) {
+        return switch (value) {
+            case null -> "invalid";
+            case String _ -> "string";
+            case Boolean _ -> "bool";
+            case Number _ -> "float64";
+            case List<?> _ -> "slice";
+            default -> "map";
+        };
+    }
+
+    private static boolean isAtLeast(String constraint, String version) {
+        if (!constraint.matches(">= ?1\\.\\d+(\\.0)?(-0)?") || !version.startsWith("v1.")) {
+            throw new TemplateException("semverCompare supports only a minimum Kubernetes version, not " + constraint);
+        }
+        return Integer.parseInt(version.split("[.-]", 3)[1])
+                >= Integer.parseInt(constraint.split("[.-]", 3)[1]);
+    }
+
+    private static String toYaml(JsonNode value) {
+        if (value.isContainerNode() && !value.isEmpty()) {
+            return Yaml.of(value).stripTrailing();
+        }
+        return value.isTextual() ? Yaml.text(value.textValue()) : value.toString();
+    }
+
+    private static Object parse(String text, Object empty) {
+        return YamlDocuments.parse("a string", text).stream().findFirst().orElse(empty);
+    }
+
+    private static String printf(Arguments in) {
+        int[] used = {0};
+        return VERB.matcher(in.text(0))
+                .replaceAll(verb -> Matcher.quoteReplacement(
+                        switch (verb.group()) {
+                            case "%%" -> "%";
+                            case "%s", "%d", "%v" -> in.text(++used[0]);
+                            case "%q" -> quote(in.text(++used[0]));
+                            default -> throw new TemplateException("printf does not support " + verb.group());
+                        }));
+    }
+
+    private static String quote(String text) {
+        return TextNode.valueOf(text).toString();
+    }
+
+    private static String indent(Arguments in) {
+        String spaces = " ".repeat(in.number(0));
+        return spaces + in.text(1).replace("\n", "\n" + spaces);
+    }
+
+    private static String truncate(int length, String text) {
+        return length < 0
+                ? text.substring(Math.max(0, text.length() + length))
+                : text.substring(0, Math.min(length, text.length()));
+    }
+
+    private static List<String> split(String separator, int limit, String text) {
+        return List.of(text.split(Pattern.quote(separator), limit));
+    }
+
+    private static String sha256(String text) {
+        try {
+            return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(text.getBytes(UTF_8)));
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+}

@@ -1,0 +1,41 @@
+package io.davit.generator.template;
+
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The syntax tree of a Go template.
+ *
+ * @see <a href="https://pkg.go.dev/text/template">text/template</a>
+ */
+final class Syntax {
+
+    private Syntax() {}
+
+    sealed interface Node {}
+
+    record Text(String text) implements Node {}
+
+    record Action(Pipeline pipeline) implements Node {}
+
+    /** @param keyword {@code if}, {@code with} or {@code range} */
+    record Block(String keyword, Pipeline pipeline, List<Node> body, List<Node> otherwise) implements Node {}
+
+    sealed interface Term {}
+
+    record Literal(@Nullable Object value) implements Term {}
+
+    /** @param name such as {@code $labels}, or {@code .} for the cursor */
+    record Variable(String name) implements Term {}
+
+    record Function(String name) implements Term {}
+
+    record Field(Term owner, String name) implements Term {}
+
+    /**
+     * @param variables those that receive the result
+     * @param declares whether they are new
+     * @param commands each a value, or a function with its arguments
+     */
+    record Pipeline(List<String> variables, boolean declares, List<List<Term>> commands) implements Term {}
+}

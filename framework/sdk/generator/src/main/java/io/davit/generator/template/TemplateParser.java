@@ -1,0 +1,201 @@
+package io.davit.generator.template;
+
+import io.davit.generator.template.Syntax.Action;
+import io.davit.generator.template.Syntax.Block;
+import io.davit.generator.template.Syntax.Field;
+import io.davit.generator.template.Syntax.Function;
+import io.davit.generator.template.Syntax.Literal;
+import io.davit.generator.template.Syntax.Node;
+import io.davit.generator.template.Syntax.Pipeline;
+import io.davit.generator.template.Syntax.Term;
+import io.davit.generator.template.Syntax.Text;
+import io.davit.generator.template.Syntax.Variable;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Parses the text of a Go template. */
+final class TemplateParser {
+
+    private static final Pattern OPEN = Pattern.compile("\\{\\{(-\\s+)?(/\\*.*?\\*/)?", Pattern.DOTALL);
+    private static final Pattern CLOSE = Pattern.compile("\\s+-}}\\s*|\\s*}}");
+    private static final Pattern TOKEN =
+            Pattern.compile("\\s*(\"(?:[^\"\\\\]|\\\\.)*+\"|`[^`]*`|:=|[=|(,]|\\)[.\\w]*|-?[$.\\w]+)");
+
+    private final String source;
+    private final Map<String, List<Node>> defined;
+    private final Deque<String> tokens = new ArrayDeque<>();
+    private int position;
+
+    private TemplateParser(String source, Map<String, List<Node>> defined) {
+        this.source = source;
+        this.defined = defined;
+    }
+
+    /** @param defined receives the named templates */
+    static List<Node> parse(String source, Map<String, List<Node>> defined) {
+        TemplateParser parser = new TemplateParser(source, defined);
+        List<Node> nodes = parser.nodes();
+        if (!parser.tokens.isEmpty()) {
+            throw parser.error("unexpected " + parser.tokens.getFirst());
+        }
+        return nodes;
+    }
+
+    /** Parses up to the end of the text, or an {@code end} or {@code else}, which stays in the tokens. */
+    private List<Node> nodes() {
+        List<Node> nodes = new ArrayList<>();
+        while (advance(nodes)) {
+            switch (tokens.isEmpty() ? "" : tokens.getFirst()) {
+                case "" -> {} // a comment
+                case "end", "else" -> {
+                    return nodes;
+                }
+                case "if", "with", "range" -> nodes.add(block());
+                case "define" -> define();
+                default -> nodes.add(new Action(action()));
+            }
+        }
+        return nodes;
+    }
+
+    /** Adds the text before the next action, and reads that action's tokens. Returns false if there is none. */
+    private boolean advance(List<Node> nodes) {
+        Matcher open = OPEN.matcher(source);
+        if (!open.find(position)) {
+            nodes.add(new Text(source.substring(position)));
+            position = source.length();
+            return false;
+        }
+        String text = source.substring(position, open.start());
+        nodes.add(new Text(open.group(1) == null ? text : text.stripTrailing()));
+        position = open.end();
+        Matcher close = CLOSE.matcher(source);
+        Matcher token = TOKEN.matcher(source);
+        while (!close.region(position, source.length()).lookingAt()) {
+            if (!token.region(position, source.length()).lookingAt()) {
+                throw error("invalid or unclosed action");
+            }
+            tokens.add(token.group(1));
+            position = token.end();
+        }
+        position = close.end();
+        return true;
+    }
+
+    private void define() {
+        tokens.removeFirst();
+        if (tokens.size() != 1 || !(term() instanceof Literal(String name))) {
+            throw error("define needs a name");
+        }
+        defined.put(name, nodes());
+        expect("end");
+    }
+
+    private Block block() {
+        String keyword = tokens.removeFirst();
+        Pipeline pipeline = action();
+        List<Node> body = nodes();
+        List<Node> otherwise = List.of();
+        if (accept("else")) {
+            if (!tokens.isEmpty()) {
+                return new Block(keyword, pipeline, body, List.of(block()));
+            }
+            otherwise = nodes();
+        }
+        expect("end");
+        return new Block(keyword, pipeline, body, otherwise);
+    }
+
+    private Pipeline action() {
+        List<String> variables = new ArrayList<>();
+        boolean declares = tokens.contains(":=");
+        if (declares || tokens.contains("=")) {
+            do {
+                variables.add(tokens.removeFirst());
+            } while (accept(","));
+            expect(declares ? ":=" : "=");
+        }
+        Pipeline pipeline = new Pipeline(variables, declares, commands());
+        if (!tokens.isEmpty()) {
+            throw error("unexpected " + tokens.getFirst());
+        }
+        return pipeline;
+    }
+
+    private List<List<Term>> commands() {
+        List<List<Term>> commands = new ArrayList<>();
+        do {
+            List<Term> command = new ArrayList<>();
+            while (!tokens.isEmpty()
+                    && !tokens.getFirst().equals("|")
+                    && !tokens.getFirst().startsWith(")")) {
+                command.add(term());
+            }
+            if (command.isEmpty()) {
+                throw error("missing value");
+            }
+            commands.add(command);
+        } while (accept("|"));
+        return commands;
+    }
+
+    private Term term() {
+        String token = tokens.removeFirst();
+        return switch (token.charAt(0)) {
+            case '"' -> new Literal(token.substring(1, token.length() - 1).translateEscapes());
+            case '`' -> new Literal(token.substring(1, token.length() - 1));
+            case '.' -> fields(new Variable("."), token);
+            case '$' -> fields(new Variable(token.split("\\.", 2)[0]), token);
+            case '(' -> {
+                Pipeline inner = new Pipeline(List.of(), false, commands());
+                if (tokens.isEmpty()) {
+                    throw error("unclosed parenthesis");
+                }
+                yield fields(inner, tokens.removeFirst());
+            }
+            default -> word(token);
+        };
+    }
+
+    private static Term word(String token) {
+        if (token.matches("-?(0|[1-9]\\d{0,17})")) {
+            return new Literal(Long.parseLong(token));
+        }
+        return switch (token) {
+            case "true", "false" -> new Literal(Boolean.parseBoolean(token));
+            case "nil" -> new Literal(null);
+            case "template" -> new Function("include");
+            default -> new Function(token);
+        };
+    }
+
+    /** Applies the fields that follow the token's first dot. */
+    private static Term fields(Term owner, String token) {
+        Term term = owner;
+        String[] names = token.split("\\.");
+        for (int index = 1; index < names.length; index++) {
+            term = new Field(term, names[index]);
+        }
+        return term;
+    }
+
+    private boolean accept(String token) {
+        return token.equals(tokens.peekFirst()) && tokens.remove(token);
+    }
+
+    private void expect(String token) {
+        if (!accept(token)) {
+            throw error("missing " + token);
+        }
+    }
+
+    private TemplateException error(String message) {
+        return new TemplateException(
+                "line %d: %s".formatted(source.substring(0, position).lines().count(), message));
+    }
+}

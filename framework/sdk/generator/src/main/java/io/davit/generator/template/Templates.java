@@ -1,0 +1,199 @@
+package io.davit.generator.template;
+
+import io.davit.generator.template.Syntax.Action;
+import io.davit.generator.template.Syntax.Block;
+import io.davit.generator.template.Syntax.Field;
+import io.davit.generator.template.Syntax.Function;
+import io.davit.generator.template.Syntax.Literal;
+import io.davit.generator.template.Syntax.Node;
+import io.davit.generator.template.Syntax.Pipeline;
+import io.davit.generator.template.Syntax.Term;
+import io.davit.generator.template.Syntax.Text;
+import io.davit.generator.template.Syntax.Variable;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/** Evaluates a set of Go templates that can include each other. */
+final class Templates {
+
+    private static final int MAX_DEPTH = 100;
+
+    private final Map<String, List<Node>> named = new HashMap<>();
+    private int depth;
+
+    /** The variables of a block. The cursor is the variable {@code .}. */
+    private record Scope(@Nullable Scope outer, Map<String, @Nullable Object> variables) {
+
+        Scope(@Nullable Scope outer) {
+            this(outer, new HashMap<>());
+        }
+
+        Map<String, @Nullable Object> declaring(String name) {
+            if (variables.containsKey(name)) {
+                return variables;
+            }
+            if (outer == null) {
+                throw new TemplateException("undefined variable " + name);
+            }
+            return outer.declaring(name);
+        }
+    }
+
+    void add(String name, String source) {
+        named.put(name, TemplateParser.parse(source, named));
+    }
+
+    String render(String name, @Nullable Object data) {
+        List<Node> nodes = named.get(name);
+        if (nodes == null) {
+            throw new TemplateException("no template is named " + name);
+        }
+        return render(nodes, data);
+    }
+
+    private String render(List<Node> nodes, @Nullable Object data) {
+        if (++depth > MAX_DEPTH) {
+            throw new TemplateException("the templates include each other endlessly");
+        }
+        Scope scope = new Scope(null);
+        scope.variables().put(".", data);
+        scope.variables().put("$", data);
+        StringBuilder out = new StringBuilder();
+        write(nodes, scope, out);
+        depth--;
+        return out.toString();
+    }
+
+    private void write(List<Node> nodes, Scope scope, StringBuilder out) {
+        for (Node node : nodes) {
+            switch (node) {
+                case Text(String text) -> out.append(text);
+                case Action(Pipeline pipeline) -> {
+                    Object value = value(pipeline, scope);
+                    if (pipeline.variables().isEmpty()) {
+                        out.append(Arguments.text(value));
+                    }
+                    assign(pipeline, value, scope);
+                }
+                case Block block -> write(block, new Scope(scope), out);
+            }
+        }
+    }
+
+    private void write(Block block, Scope scope, StringBuilder out) {
+        Pipeline pipeline = block.pipeline();
+        Object value = value(pipeline, scope);
+        assign(pipeline, value, scope);
+        if (!Arguments.isTrue(value)) {
+            write(block.otherwise(), scope, out);
+        } else if (block.keyword().equals("range")) {
+            entries(value).forEach((key, element) -> {
+                assign(pipeline, element, scope);
+                if (pipeline.variables().size() > 1) {
+                    scope.variables().put(pipeline.variables().getFirst(), key);
+                }
+                scope.variables().put(".", element);
+                write(block.body(), new Scope(scope), out);
+            });
+        } else {
+            if (block.keyword().equals("with")) {
+                scope.variables().put(".", value);
+            }
+            write(block.body(), scope, out);
+        }
+    }
+
+    private static Map<?, ?> entries(@Nullable Object value) {
+        if (value instanceof List<?> list) {
+            Map<Integer, Object> indexed = new LinkedHashMap<>();
+            list.forEach(element -> indexed.put(indexed.size(), element));
+            return indexed;
+        }
+        return new TreeMap<>(Arguments.map(value));
+    }
+
+    private static void assign(Pipeline pipeline, @Nullable Object value, Scope scope) {
+        if (!pipeline.variables().isEmpty()) {
+            String name = pipeline.variables().getLast();
+            (pipeline.declares() ? scope.variables() : scope.declaring(name)).put(name, value);
+        }
+    }
+
+    private @Nullable Object value(Term term, Scope scope) {
+        return switch (term) {
+            case Literal(Object value) -> value;
+            case Variable(String name) -> scope.declaring(name).get(name);
+            case Function(String name) -> call(name, List.of(), scope);
+            case Field(Term owner, String name) -> field(value(owner, scope), name);
+            case Pipeline pipeline -> {
+                List<Term> piped = List.of();
+                Object result = null;
+                for (List<Term> command : pipeline.commands()) {
+                    List<Term> arguments = new ArrayList<>(command.subList(1, command.size()));
+                    arguments.addAll(piped);
+                    result = command(command.getFirst(), arguments, scope);
+                    piped = List.of(new Literal(result));
+                }
+                yield result;
+            }
+        };
+    }
+
+    private static @Nullable Object field(@Nullable Object owner, String name) {
+        if (owner == null) {
+            return null;
+        }
+        Map<String, Object> fields = Arguments.map(owner);
+        if (name.equals("AsMap")) {
+            return fields;
+        }
+        if (fields instanceof BuiltInObject && !fields.containsKey(name)) {
+            throw new TemplateException("the field ." + name + " is not supported");
+        }
+        return fields.get(name);
+    }
+
+    private @Nullable Object command(Term head, List<Term> arguments, Scope scope) {
+        if (head instanceof Function(String name)) {
+            return call(name, arguments, scope);
+        }
+        Object value = value(head, scope);
+        if (value instanceof TemplateFunction method) {
+            return method.apply(values(arguments, scope));
+        }
+        if (!arguments.isEmpty()) {
+            throw new TemplateException("a value that is not a function has arguments");
+        }
+        return value;
+    }
+
+    private @Nullable Object call(String name, List<Term> terms, Scope scope) {
+        if (name.equals("and") || name.equals("or")) {
+            Object value = null;
+            for (Term term : terms) {
+                value = value(term, scope);
+                if (Arguments.isTrue(value) == name.equals("or")) {
+                    break;
+                }
+            }
+            return value;
+        }
+        Arguments arguments = values(terms, scope);
+        return switch (name) {
+            case "include" -> render(arguments.text(0), terms.size() > 1 ? arguments.get(1) : null);
+            case "tpl" -> render(TemplateParser.parse(arguments.text(0), named), arguments.get(1));
+            default -> HelmFunctions.call(name, arguments);
+        };
+    }
+
+    private Arguments values(List<Term> terms, Scope scope) {
+        List<@Nullable Object> values = new ArrayList<>();
+        terms.forEach(term -> values.add(value(term, scope)));
+        return new Arguments(values);
+    }
+}
