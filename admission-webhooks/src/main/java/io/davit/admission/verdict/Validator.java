@@ -80,7 +80,7 @@ sealed interface Validator {
 
         @Override
         public @Nullable Said evaluate(PolicyRequest request, ParamResolver known) {
-            ValidationResults found = ValidationResults.of(List.of(bound), request, known);
+            ValidationResults found = ValidationResults.withLazyMessages(List.of(bound), request, known);
             if (found.refusals().isEmpty()
                     && found.warnings().isEmpty()
                     && found.annotations().isEmpty()) {

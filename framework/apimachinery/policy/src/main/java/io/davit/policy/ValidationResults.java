@@ -61,15 +61,33 @@ public record ValidationResults(
     /** Evaluates the policies for a request, and applies their bindings' actions to the failures. */
     public static ValidationResults of(
             List<BoundPolicy<ValidatingPolicy>> policies, PolicyRequest request, ParamSource params) {
+        return of(policies, request, params, true);
+    }
+
+    /**
+     * Like {@link #of}, but evaluates only the message expressions of failed validations. The result differs only where
+     * the others would exceed the cost budget.
+     */
+    public static ValidationResults withLazyMessages(
+            List<BoundPolicy<ValidatingPolicy>> policies, PolicyRequest request, ParamSource params) {
+        return of(policies, request, params, false);
+    }
+
+    private static ValidationResults of(
+            List<BoundPolicy<ValidatingPolicy>> policies,
+            PolicyRequest request,
+            ParamSource params,
+            boolean allMessages) {
         ValidationResults results = new ValidationResults(
                 new ArrayList<>(), new ArrayList<>(), new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
         for (BoundPolicy<ValidatingPolicy> each : policies) {
-            results.judge(each, request, params);
+            results.judge(each, request, params, allMessages);
         }
         return results;
     }
 
-    private void judge(BoundPolicy<ValidatingPolicy> bound, PolicyRequest request, ParamSource params) {
+    private void judge(
+            BoundPolicy<ValidatingPolicy> bound, PolicyRequest request, ParamSource params, boolean allMessages) {
         Map<String, Set<String>> values = new LinkedHashMap<>();
         for (Invocation<ValidatingPolicy> invocation : Invocation.all(List.of(bound), request, params)) {
             switch (invocation) {
@@ -82,7 +100,7 @@ public record ValidationResults(
                     }
                 }
                 case Invocation.Ready<ValidatingPolicy> ready -> {
-                    Verdict verdict = verdict(ready, request);
+                    Verdict verdict = verdict(ready, request, allMessages);
                     follow(ready.policy(), ready.binding(), verdict);
                     verdict.annotations()
                             .forEach(each -> values.computeIfAbsent(each.key(), key -> new LinkedHashSet<>())
@@ -94,12 +112,12 @@ public record ValidationResults(
                 annotations.add(new Annotation(bound.policy().name() + "/" + key, String.join(", ", all))));
     }
 
-    private Verdict verdict(Invocation.Ready<ValidatingPolicy> invocation, PolicyRequest request) {
+    private Verdict verdict(Invocation.Ready<ValidatingPolicy> invocation, PolicyRequest request, boolean allMessages) {
         ValidatingPolicy policy = invocation.policy();
         return switch (invocation.conditions(request)) {
             case MatchConditionResult.Hold hold -> {
                 evaluated.add(policy.name());
-                yield new ValidationRun(policy, invocation.names(request)).judge();
+                yield new ValidationRun(policy, invocation.names(request), allMessages).judge();
             }
             case MatchConditionResult.DoNotHold doNotHold -> Verdict.NOTHING;
             case MatchConditionResult.Fail fail ->

@@ -18,13 +18,16 @@ final class ValidationRun {
 
     private final ValidatingPolicy policy;
     private final Function<String, @Nullable Object> names;
+    private final boolean allMessages;
 
     /**
      * @param names resolves the CEL variables, other than the policy's own
+     * @param allMessages whether to evaluate the message expressions of validations that pass
      */
-    ValidationRun(ValidatingPolicy policy, Function<String, @Nullable Object> names) {
+    ValidationRun(ValidatingPolicy policy, Function<String, @Nullable Object> names, boolean allMessages) {
         this.policy = policy;
         this.names = names;
+        this.allMessages = allMessages;
     }
 
     Verdict judge() {
@@ -67,7 +70,7 @@ final class ValidationRun {
             outcomes.add(evaluator.evaluate(validation.expression()));
         }
         List<String> messages = new ArrayList<>();
-        String messagesFailed = messages(messages, budget);
+        String messagesFailed = messages(outcomes, messages, budget);
         List<Denial> denials = new ArrayList<>();
         for (int i = 0; i < outcomes.size(); i++) {
             Validation validation = policy.validations().get(i);
@@ -92,16 +95,20 @@ final class ValidationRun {
     }
 
     /**
-     * Evaluates all message expressions, as Kubernetes does, so their cost counts even if every validation passes.
+     * Evaluates the message expressions. Kubernetes evaluates all, so their cost counts even if every validation passes.
      *
      * @param messages receives one string per validation, which is empty if it has no message
      * @return the reason for aborting, or an empty string
      */
-    private String messages(List<String> messages, Budget budget) {
+    private String messages(List<ExpressionResult> outcomes, List<String> messages, Budget budget) {
         ExpressionEvaluator evaluator = new ExpressionEvaluator(names, policy.variables(), budget);
         try {
-            for (Validation validation : policy.validations()) {
-                PolicyExpression expression = validation.messageExpression();
+            for (int i = 0; i < outcomes.size(); i++) {
+                boolean passed = outcomes.get(i) instanceof ExpressionResult.Is outcome
+                        && outcome.value().isTrue();
+                PolicyExpression expression = passed && !allMessages
+                        ? null
+                        : policy.validations().get(i).messageExpression();
                 String text = expression != null && evaluator.evaluate(expression) instanceof ExpressionResult.Is is
                         ? is.value().text()
                         : null;
