@@ -1,24 +1,50 @@
 package io.davit.admission.check;
 
 import io.davit.admission.manifest.Manifest;
-import io.davit.admission.manifest.UnreadableManifestException;
+import io.davit.admission.manifest.SkippedDocument;
 import io.davit.model.json.Json;
 import java.util.List;
 
-/** A manifest and its findings. */
-public record CheckedManifest(Manifest manifest, List<Finding> findings) {
+/**
+ * A manifest and its findings.
+ *
+ * @param input false for an entry that only holds warnings about a policy, and does not count as a checked object
+ */
+public record CheckedManifest(Manifest manifest, List<Finding> findings, boolean input) {
 
     public CheckedManifest {
         findings = List.copyOf(findings);
     }
 
-    /** Returns the result for an unreadable file. */
-    public static CheckedManifest unreadable(UnreadableManifestException problem) {
+    public CheckedManifest(Manifest manifest, List<Finding> findings) {
+        this(manifest, findings, true);
+    }
+
+    /** Returns the result for a document that yields no object. */
+    public static CheckedManifest of(SkippedDocument document) {
         return new CheckedManifest(
-                new Manifest(problem.file(), 1, Json.object()), List.of(new Finding("", true, problem.why())));
+                new Manifest(document.file(), document.line(), Json.object()),
+                List.of(
+                        document.invalid()
+                                ? Finding.invalid(document.why())
+                                : Finding.notChecked("it " + document.why())));
     }
 
     public boolean isRefused() {
         return findings.stream().anyMatch(Finding::refused);
+    }
+
+    public boolean isUnchecked() {
+        return findings.stream().anyMatch(Finding::unchecked);
+    }
+
+    /** Returns a copy in which a gap in the check is a failure. */
+    public CheckedManifest strict() {
+        return new CheckedManifest(
+                manifest,
+                findings.stream()
+                        .map(each -> each.unchecked() ? new Finding(each.policy(), true, each.message(), true) : each)
+                        .toList(),
+                input);
     }
 }

@@ -1,5 +1,7 @@
 package io.davit.admission.check;
 
+import io.davit.admission.cluster.ClusterReader;
+import io.davit.admission.cluster.ServedResource;
 import io.davit.apiserver.DavitServer;
 import io.davit.apiserver.DavitServerOptions;
 import io.davit.apiserver.security.StaticToken;
@@ -15,6 +17,7 @@ import io.davit.storage.Store;
 import io.davit.storage.memory.MemoryStore;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.HttpURLConnection;
 import java.net.URLEncoder;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -35,6 +38,9 @@ import tools.jackson.databind.node.ObjectNode;
 /** An empty in-process API server for dry runs of manifests. */
 final class DryRunApiServer implements AutoCloseable {
 
+    private static final String CONTENT_TYPE = "Content-Type";
+    private static final String JSON = "application/json";
+    private static final String DEFINITIONS = "/apis/apiextensions.k8s.io/v1/customresourcedefinitions";
     private static final int CONFLICT = 409;
     private static final int NOT_FOUND = 404;
     private static final int POLLS = 1_000;
@@ -75,6 +81,14 @@ final class DryRunApiServer implements AutoCloseable {
 
         static final Answer UNKNOWN_KIND = new Answer(NOT_FOUND, Json.object());
 
+        static Answer accepted(ObjectNode object) {
+            return new Answer(HttpURLConnection.HTTP_OK, object);
+        }
+
+        static Answer rejected(String message) {
+            return new Answer(HttpURLConnection.HTTP_BAD_REQUEST, Json.object().put("message", message));
+        }
+
         boolean isOk() {
             return code < 300;
         }
@@ -104,6 +118,15 @@ final class DryRunApiServer implements AutoCloseable {
         return found;
     }
 
+    /** Returns the resources that can be listed, including those of CRDs. */
+    List<ServedResource> served() {
+        return ServedResource.discover(reader());
+    }
+
+    ClusterReader reader() {
+        return (path, accept) -> send("GET", path, "Accept", accept, null).body();
+    }
+
     private @Nullable Resource discover(GroupVersionKind kind) {
         String group = kind.group().isEmpty() ? "/api/" : "/apis/" + kind.group() + "/";
         for (JsonNode each : get(group + kind.version()).body().path("resources")) {
@@ -120,7 +143,7 @@ final class DryRunApiServer implements AutoCloseable {
     /** Creates the object as a dry run, or updates it if it exists, and returns it with defaults. */
     Answer rehearse(String path, ObjectNode object) {
         String rehearsal = "dryRun=All&fieldValidation=Strict";
-        Answer created = send("POST", path + "?" + rehearsal, "application/json", object);
+        Answer created = send("POST", path + "?" + rehearsal, CONTENT_TYPE, JSON, object);
         return created.code() == CONFLICT ? apply(path, object, rehearsal) : created;
     }
 
@@ -131,7 +154,7 @@ final class DryRunApiServer implements AutoCloseable {
 
     private Answer apply(String path, ObjectNode object, String how) {
         String one = path + "/" + segment(Meta.of(object).name()) + "?fieldManager=check&force=true&" + how;
-        return send("PATCH", one, "application/apply-patch+yaml", object);
+        return send("PATCH", one, CONTENT_TYPE, "application/apply-patch+yaml", object);
     }
 
     /** Returns a namespace, creating it if necessary, because it may exist in the real cluster. */
@@ -145,9 +168,23 @@ final class DryRunApiServer implements AutoCloseable {
         return apply("/api/v1/namespaces", wanted);
     }
 
+    /** Creates a CRD without its conversion webhook, so that a manifest cannot trigger outbound requests. */
+    Answer define(ObjectNode definition) {
+        Answer answer = rehearse(DEFINITIONS, definition);
+        if (!answer.isOk()) {
+            return answer;
+        }
+        ObjectNode alone = definition.deepCopy();
+        if (alone.get("spec") instanceof ObjectNode spec) {
+            spec.remove("conversion");
+        }
+        Answer applied = apply(DEFINITIONS, alone);
+        return applied.isOk() ? awaitDefinition(Meta.of(definition).name()) : applied;
+    }
+
     /** Waits for a new CRD to be established. If it never is, the response has the reason. */
-    Answer awaitDefinition(String name) {
-        String path = "/apis/apiextensions.k8s.io/v1/customresourcedefinitions/" + segment(name);
+    private Answer awaitDefinition(String name) {
+        String path = DEFINITIONS + "/" + segment(name);
         Answer definition = get(path);
         for (int poll = 0; poll < POLLS && !definition.has("Established", "True"); poll++) {
             if (definition.has("NamesAccepted", "False")) {
@@ -164,13 +201,13 @@ final class DryRunApiServer implements AutoCloseable {
     }
 
     Answer get(String path) {
-        return send("GET", path, "", null);
+        return send("GET", path, "Accept", JSON, null);
     }
 
-    private Answer send(String method, String path, String type, @Nullable ObjectNode body) {
+    private Answer send(String method, String path, String header, String type, @Nullable ObjectNode body) {
         HttpRequest request = HttpRequest.newBuilder(server.url().resolve(path))
                 .header("Authorization", "Bearer " + token)
-                .header("Content-Type", type)
+                .header(header, type)
                 .method(method, body == null ? BodyPublishers.noBody() : BodyPublishers.ofByteArray(Json.bytes(body)))
                 .build();
         try {
@@ -186,7 +223,7 @@ final class DryRunApiServer implements AutoCloseable {
 
     /** Parses the body. Some errors, such as that for an unknown group, are plain text. */
     private static ObjectNode body(HttpResponse<byte[]> response) {
-        return response.headers().firstValue("Content-Type").orElse("").startsWith("application/json")
+        return response.headers().firstValue(CONTENT_TYPE).orElse("").startsWith(JSON)
                 ? Json.parseObject(response.body())
                 : Json.object();
     }

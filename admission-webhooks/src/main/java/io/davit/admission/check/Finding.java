@@ -1,9 +1,27 @@
 package io.davit.admission.check;
 
 /**
- * A policy violation or validation error.
+ * A policy violation, a validation error, or a gap in the check.
  *
- * @param policy empty if the API server itself would reject the object
- * @param refused whether the object would be rejected; otherwise this is a warning
+ * @param policy empty unless a policy is the cause
+ * @param refused whether it fails the check; otherwise this is a warning
+ * @param unchecked whether it reports that the document was not checked, or only in part
  */
-public record Finding(String policy, boolean refused, String message) {}
+public record Finding(String policy, boolean refused, String message, boolean unchecked) {
+
+    public Finding(String policy, boolean refused, String message) {
+        this(policy, refused, message, false);
+    }
+
+    static Finding invalid(String message) {
+        return new Finding("", true, message);
+    }
+
+    static Finding notChecked(String why) {
+        return new Finding("", false, "not checked: " + why, true);
+    }
+
+    static Finding partlyChecked(String why) {
+        return new Finding("", false, "not fully checked: " + why, true);
+    }
+}

@@ -2,162 +2,153 @@ package io.davit.admission.check;
 
 import io.davit.admission.check.DryRunApiServer.Answer;
 import io.davit.admission.check.DryRunApiServer.Resource;
+import io.davit.admission.cluster.ServedResource;
 import io.davit.admission.known.KnownObjects;
 import io.davit.admission.library.BuiltInPolicies;
 import io.davit.admission.manifest.Manifest;
 import io.davit.admission.verdict.Action;
 import io.davit.admission.verdict.PolicyException;
+import io.davit.admission.verdict.PolicyFiles;
 import io.davit.admission.verdict.PolicyObjects;
 import io.davit.admission.verdict.PolicySet;
 import io.davit.admission.verdict.ReviewedRequest;
-import io.davit.model.GroupVersionKind;
+import io.davit.model.GroupVersionResource;
 import io.davit.model.meta.Meta;
-import java.net.HttpURLConnection;
+import io.davit.policy.MatchConstraints;
 import java.time.Clock;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Stream;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Checks manifests against API validation and admission policies. Policies see each object as it would be created:
- * validated, defaulted, and mutated by the mutating policies among the manifests.
+ * validated, defaulted, and mutated by the mutating policies among the manifests. An object that cannot be checked
+ * completely always has a finding that says so.
  */
 public final class ManifestCheck implements AutoCloseable {
 
-    private static final GroupVersionKind DEFINITION =
-            new GroupVersionKind("apiextensions.k8s.io", "v1", "CustomResourceDefinition");
-
     private final DryRunApiServer api = new DryRunApiServer();
+    private final UnknownKinds unknown = new UnknownKinds(api);
 
     /**
-     * Checks manifests.
+     * Returns one result for each manifest, in order, followed by the warnings about policies that can match nothing.
      *
      * @param policies policies, bindings and parameters, in addition to those among the manifests
      * @throws io.davit.admission.manifest.UnreadableManifestException if one of the policies is invalid
      */
     public List<CheckedManifest> check(Collection<Manifest> policies, Collection<Manifest> manifests) {
-        Map<Manifest, Answer> applied = new IdentityHashMap<>();
-        manifests.stream().filter(each -> comesFirst(each.kind())).forEach(each -> applied.put(each, apply(each)));
-        List<Manifest> judging = new ArrayList<>();
-        policies.forEach(each -> judging.add(required(each)));
-        List<Manifest> all =
+        List<Manifest> given =
                 Stream.concat(policies.stream(), manifests.stream()).toList();
-        PolicyObjects.missingBindings(all, Action.Deny).forEach(each -> judging.add(added(each)));
-        List<Rehearsed> rehearsed = manifests.stream()
-                .map(each ->
-                        new Rehearsed(each, Objects.requireNonNullElseGet(applied.get(each), () -> rehearse(each))))
-                .toList();
-        List<Manifest> accepted = rehearsed.stream()
-                .filter(each -> each.answer().isOk())
-                .map(each -> new Manifest(
-                        each.manifest().file(),
-                        each.manifest().line(),
-                        each.answer().body()))
+        List<Manifest> bindings = PolicyObjects.missingBindings(given, Action.Deny);
+        Admission admission = new Admission(
+                api, unknown, Stream.concat(given.stream(), bindings.stream()).toList());
+        List<Manifest> judging = new ArrayList<>();
+        policies.forEach(each -> required(each, admission.of(each)).ifPresent(judging::add));
+        List<Manifest> accepted = manifests.stream()
+                .filter(each -> admission.of(each).isOk())
+                .map(each -> withObject(each, admission.of(each).body()))
                 .toList();
         judging.addAll(accepted);
-        PolicySet set = new PolicySet(judging, BuiltInPolicies.JAVA, Clock.systemUTC());
-        KnownObjects known =
-                KnownObjects.of(accepted.stream().map(Manifest::object).toList());
-        return rehearsed.stream()
-                .map(each -> new CheckedManifest(each.manifest(), findings(each.manifest(), each.answer(), set, known)))
+        List<ServedResource> served = api.served();
+        Evaluation evaluation = new Evaluation(
+                new PolicySet(
+                        Stream.concat(judging.stream(), bindings.stream()).toList(),
+                        BuiltInPolicies.JAVA,
+                        Clock.systemUTC()),
+                KnownObjects.of(accepted.stream().map(Manifest::object).toList()),
+                served);
+        return Stream.concat(
+                        manifests.stream()
+                                .map(each -> new CheckedManifest(each, findings(each, admission.of(each), evaluation))),
+                        new IneffectivePolicies(judging, served, unknown).warnings().stream())
                 .toList();
     }
 
-    /** Creates the binding in the API server, where mutating policies are applied. */
-    private Manifest added(Manifest binding) {
-        if (comesFirst(binding.kind())) {
-            apply(binding);
-        }
-        return binding;
-    }
+    private record Evaluation(PolicySet policies, KnownObjects known, List<ServedResource> served) {}
 
-    private record Rehearsed(Manifest manifest, Answer answer) {}
-
-    /** Returns whether other objects depend on this kind: CRDs, namespaces and mutating policies. */
-    private static boolean comesFirst(GroupVersionKind kind) {
-        return kind.equals(DEFINITION)
-                || kind.equals(KnownObjects.NAMESPACE)
-                || kind.kind().startsWith(PolicyObjects.MUTATING);
+    private static Manifest withObject(Manifest manifest, ObjectNode object) {
+        return new Manifest(manifest.file(), manifest.line(), object);
     }
 
     /** Returns a policy, binding or parameter with its defaults, which affect its meaning. */
-    private Manifest required(Manifest policy) {
-        Answer answer = comesFirst(policy.kind()) ? apply(policy) : rehearse(policy);
+    private Optional<Manifest> required(Manifest policy, Answer answer) {
+        if (api.resource(policy.kind()) == null || unknown.hasPlaceholder(policy.kind())) {
+            PolicyFiles.refuseMisspelled(policy);
+            if (!answer.isOk()) {
+                Finding finding = unknown.finding(policy.kind());
+                if (finding.refused() && !unknown.hasPlaceholder(policy.kind())) {
+                    throw policy.refused(finding.message());
+                }
+                return Optional.empty();
+            }
+        }
         if (!answer.isOk()) {
             throw policy.refused(answer.message());
         }
-        return new Manifest(policy.file(), policy.line(), answer.body());
+        return Optional.of(withObject(policy, answer.body()));
     }
 
-    private Answer apply(Manifest manifest) {
-        Resource resource = api.resource(manifest.kind());
-        if (resource == null) {
-            return Answer.UNKNOWN_KIND;
-        }
-        return manifest.kind().equals(DEFINITION)
-                ? define(resource.path(""), manifest.object())
-                : api.apply(resource.path(""), manifest.object());
-    }
-
-    /** Creates a CRD without its conversion webhook, so that a manifest cannot trigger outbound requests. */
-    private Answer define(String path, ObjectNode definition) {
-        Answer answer = api.rehearse(path, definition);
-        if (!answer.isOk()) {
-            return answer;
-        }
-        ObjectNode alone = definition.deepCopy();
-        if (alone.get("spec") instanceof ObjectNode spec) {
-            spec.remove("conversion");
-        }
-        Answer applied = api.apply(path, alone);
-        return applied.isOk() ? api.awaitDefinition(Meta.of(definition).name()) : applied;
-    }
-
-    private Answer rehearse(Manifest manifest) {
-        if (manifest.kind().equals(PolicyException.KIND)) {
-            return new Answer(HttpURLConnection.HTTP_OK, manifest.object());
-        }
-        Resource resource = api.resource(manifest.kind());
-        if (resource == null) {
-            return Answer.UNKNOWN_KIND;
-        }
-        if (!resource.namespaced()) {
-            return api.rehearse(resource.path(""), manifest.object());
-        }
-        String namespace = Meta.of(manifest.object()).namespace();
-        Answer home = api.namespace(namespace.isEmpty() ? "default" : namespace);
-        return home.isOk() ? api.rehearse(resource.path(Meta.of(home.body()).name()), manifest.object()) : home;
-    }
-
-    private List<Finding> findings(Manifest manifest, Answer answer, PolicySet policies, KnownObjects known) {
+    private List<Finding> findings(Manifest manifest, Answer answer, Evaluation evaluation) {
         if (manifest.kind().equals(PolicyException.KIND)) {
             return List.of();
         }
         Resource resource = api.resource(manifest.kind());
         if (resource == null) {
-            return List.of(new Finding(
-                    "",
-                    false,
-                    "not checked: unknown kind " + manifest.kind().kind() + " in "
-                            + manifest.kind().apiVersion() + "; add its CustomResourceDefinition"));
+            return List.of(unknown.finding(manifest.kind()));
         }
-        if (!answer.isOk()) {
-            return List.of(new Finding("", true, answer.message()));
+        List<Finding> findings = new ArrayList<>();
+        ObjectNode object = answer.body();
+        if (unknown.hasPlaceholder(manifest.kind())) {
+            // Without a CRD, this may not even be meant for a cluster, so only a policy can reject it.
+            findings.add(Finding.partlyChecked("unknown kind " + manifest.kind().kind() + " in "
+                    + manifest.kind().apiVersion() + "; add its CustomResourceDefinition"
+                    + (answer.isOk() ? "" : " (" + answer.message() + ")")));
+            if (!answer.isOk()) {
+                object = manifest.object().deepCopy();
+                Meta.of(object).namespace(resource.namespaced() ? Admission.namespace(object) : "");
+            }
+        } else if (!answer.isOk()) {
+            return List.of(
+                    manifest.object().path("sops").has("mac")
+                            ? Finding.notChecked("it is encrypted with SOPS")
+                            : Finding.invalid(answer.message()));
         }
-        ReviewedRequest request = ReviewedRequest.creating(
-                resource.resource(),
-                answer.body(),
-                namespace -> api.namespace(namespace).body());
-        return policies.judge(request, known).stream()
+        evaluation.policies().judge(creating(resource.resource(), object), evaluation.known()).stream()
                 .flatMap(result -> result.counting().stream()
                         .map(each -> new Finding(result.policy(), each.action() == Action.Deny, each.message())))
                 .distinct()
-                .toList();
+                .forEach(findings::add);
+        findings.addAll(inOtherVersions(resource.resource(), object, evaluation));
+        return findings;
+    }
+
+    private ReviewedRequest creating(GroupVersionResource resource, ObjectNode object) {
+        return ReviewedRequest.creating(
+                resource, object, namespace -> api.namespace(namespace).body());
+    }
+
+    /** Names the policies for which a cluster would convert the object to another version. */
+    private List<Finding> inOtherVersions(GroupVersionResource resource, ObjectNode object, Evaluation evaluation) {
+        List<Finding> findings = new ArrayList<>();
+        for (ServedResource other : evaluation.served()) {
+            if (other.resource().groupResource().equals(resource.groupResource())
+                    && !other.resource().equals(resource)) {
+                evaluation.policies().validating().forEach((name, constraints) -> {
+                    if (matchesOnly(constraints, creating(other.resource(), object), creating(resource, object))) {
+                        findings.add(Finding.partlyChecked("the policy " + name + " is written for "
+                                + other.kind().apiVersion() + ", and the check does not convert objects"));
+                    }
+                });
+            }
+        }
+        return findings;
+    }
+
+    private static boolean matchesOnly(MatchConstraints constraints, ReviewedRequest one, ReviewedRequest other) {
+        return constraints.equivalent() && constraints.match(other) == null && constraints.match(one) != null;
     }
 
     @Override

@@ -58,6 +58,11 @@ public final class BuiltInPolicies {
             "priority-classes",
             "required-labels");
 
+    private static final String BASELINE = "pod-security-baseline";
+
+    /** This standard includes the baseline one. */
+    private static final String RESTRICTED = "pod-security-restricted";
+
     private static final List<String> SYSTEM = List.of("kube-system", "kube-public", "kube-node-lease");
     private static final Pattern VERSION = Pattern.compile("v?1\\.(?<minor>2[5-9]|[3-9]\\d)");
 
@@ -72,7 +77,11 @@ public final class BuiltInPolicies {
         List<Manifest> manifests = Stream.concat(bound(name, Action.Deny).stream(), parameters(name).stream())
                 .map(object -> new Manifest(name, 1, object))
                 .toList();
-        return new TestedPolicy(name, manifests, read(name + "/good.yaml"), read(name + "/bad.yaml"));
+        List<Manifest> bad = new ArrayList<>(read(name + "/bad.yaml"));
+        if (name.equals(RESTRICTED)) {
+            bad.addAll(read(BASELINE + "/bad.yaml"));
+        }
+        return new TestedPolicy(name, manifests, read(name + "/good.yaml"), bad, List.of());
     }
 
     /**
@@ -138,9 +147,7 @@ public final class BuiltInPolicies {
         if (inJava(name).isPresent()) {
             return List.of(binding(name, action));
         }
-        ObjectNode policy = read(name + "/policy.yaml").getFirst().object();
-        complete(policy);
-        return List.of(policy, binding(name, action));
+        return List.of(policy(name), binding(name, action));
     }
 
     private static Optional<JavaPolicy> inJava(String name) {
@@ -189,20 +196,17 @@ public final class BuiltInPolicies {
                         .asString(""));
     }
 
-    /** Adds the common pod match constraints and variables to a policy that has no match constraints. */
-    private static void complete(ObjectNode policy) {
-        if (!(policy.get("spec") instanceof ObjectNode spec) || spec.has("matchConstraints")) {
-            return;
+    /** Reads a policy. One without match constraints gets those for pods, and the common variables. */
+    private static ObjectNode policy(String name) {
+        ObjectNode policy = read(name + "/policy.yaml").getFirst().object();
+        ObjectNode spec = policy.withObjectProperty("spec");
+        if (!spec.has("matchConstraints")) {
+            ObjectNode base = name.equals(RESTRICTED) ? policy(BASELINE).withObjectProperty("spec") : aboutPods();
+            spec = PolicySource.extend(base, spec);
+            policy.set("spec", spec);
         }
-        ObjectNode whole = aboutPods();
-        for (Map.Entry<String, JsonNode> own : spec.properties()) {
-            if (whole.get(own.getKey()) instanceof ArrayNode common && own.getValue() instanceof ArrayNode more) {
-                common.addAll(more);
-            } else {
-                whole.set(own.getKey(), own.getValue());
-            }
-        }
-        policy.set("spec", whole);
+        PolicySource.expandValidations(spec);
+        return policy;
     }
 
     private static ObjectNode aboutPods() {

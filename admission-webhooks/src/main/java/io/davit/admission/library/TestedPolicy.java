@@ -6,6 +6,7 @@ import io.davit.admission.manifest.UnreadableManifestException;
 import io.davit.admission.verdict.PolicyObjects;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.FileVisitOption;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -19,11 +20,14 @@ import java.util.stream.Stream;
  * @param manifests the policies, bindings, parameters, and the CRDs that the examples need
  * @param good objects that pass all the policies
  * @param bad objects that each violate at least one policy
+ * @param expected what the mutating policies make of good objects
  */
-public record TestedPolicy(String name, List<Manifest> manifests, List<Manifest> good, List<Manifest> bad) {
+public record TestedPolicy(
+        String name, List<Manifest> manifests, List<Manifest> good, List<Manifest> bad, List<Manifest> expected) {
 
     private static final String GOOD = "good";
     private static final String BAD = "bad";
+    private static final String EXPECTED = "expected";
 
     /** Reads the objects in a file or directory tree, excluding examples. */
     public static List<Manifest> withoutExamples(Path place) {
@@ -34,7 +38,7 @@ public record TestedPolicy(String name, List<Manifest> manifests, List<Manifest>
 
     private static boolean isExample(Manifest manifest) {
         String name = Path.of(manifest.file()).getFileName().toString();
-        return name.startsWith(GOOD) || name.startsWith(BAD);
+        return name.startsWith(GOOD) || name.startsWith(BAD) || name.startsWith(EXPECTED);
     }
 
     /**
@@ -44,11 +48,11 @@ public record TestedPolicy(String name, List<Manifest> manifests, List<Manifest>
      * @throws UnreadableManifestException if there are none
      */
     public static List<TestedPolicy> in(Path directory) {
-        try (Stream<Path> found = Files.walk(directory)) {
+        try (Stream<Path> found = Files.walk(directory, FileVisitOption.FOLLOW_LINKS)) {
             List<TestedPolicy> all = new ArrayList<>();
             for (Path each : found.filter(Files::isDirectory).sorted().toList()) {
                 TestedPolicy policy = read(each);
-                if (!policy.good.isEmpty() || !policy.bad.isEmpty()) {
+                if (!policy.good.isEmpty() || !policy.bad.isEmpty() || !policy.expected.isEmpty()) {
                     all.add(policy);
                 }
             }
@@ -69,13 +73,18 @@ public record TestedPolicy(String name, List<Manifest> manifests, List<Manifest>
         List<Manifest> manifests = new ArrayList<>();
         List<Manifest> good = new ArrayList<>();
         List<Manifest> bad = new ArrayList<>();
+        List<Manifest> expected = new ArrayList<>();
         try (Stream<Path> files = Files.list(directory)) {
-            for (Path file : files.filter(Manifests::isManifest).sorted().toList()) {
+            for (Path file : files.filter(Manifests::isManifest)
+                    .filter(each -> !Files.isDirectory(each))
+                    .sorted()
+                    .toList()) {
                 String name = file.getFileName().toString();
                 List<Manifest> into = name.startsWith(GOOD) ? good : name.startsWith(BAD) ? bad : manifests;
-                into.addAll(Manifests.read(file.toString(), Files.readAllBytes(file)));
+                (name.startsWith(EXPECTED) ? expected : into)
+                        .addAll(Manifests.read(file.toString(), Files.readAllBytes(file)));
             }
         }
-        return new TestedPolicy(directory.toString(), manifests, good, bad);
+        return new TestedPolicy(directory.toString(), manifests, good, bad, expected);
     }
 }

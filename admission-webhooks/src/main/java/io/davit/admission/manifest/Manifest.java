@@ -2,6 +2,7 @@ package io.davit.admission.manifest;
 
 import io.davit.model.GroupVersionKind;
 import io.davit.model.meta.Meta;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -16,7 +17,7 @@ public record Manifest(String file, int line, ObjectNode object) {
         return kindOf(object);
     }
 
-    public static GroupVersionKind kindOf(ObjectNode object) {
+    public static GroupVersionKind kindOf(JsonNode object) {
         String version = object.path("apiVersion").asString("");
         int slash = version.indexOf('/');
         return new GroupVersionKind(

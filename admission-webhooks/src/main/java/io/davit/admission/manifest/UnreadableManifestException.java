@@ -24,8 +24,4 @@ public final class UnreadableManifestException extends RuntimeException {
     public String why() {
         return why;
     }
-
-    void rethrow() {
-        throw this;
-    }
 }

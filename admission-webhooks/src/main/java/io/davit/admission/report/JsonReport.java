@@ -15,16 +15,19 @@ final class JsonReport {
     static String of(List<CheckedManifest> checked) {
         ObjectNode report = Json.object();
         ArrayNode objects = report.putArray("objects");
+        ArrayNode policies = report.putArray("policies");
         for (CheckedManifest each : checked) {
             Meta meta = Meta.of(each.manifest().object());
-            ObjectNode object = objects.addObject()
+            ObjectNode object = (each.input() ? objects : policies)
+                    .addObject()
                     .put("file", each.manifest().file())
                     .put("line", each.manifest().line())
                     .put("apiVersion", each.manifest().kind().apiVersion())
                     .put("kind", each.manifest().kind().kind())
                     .put("namespace", meta.namespace())
                     .put("name", meta.name())
-                    .put("refused", each.isRefused());
+                    .put("refused", each.isRefused())
+                    .put("checked", !each.isUnchecked());
             ArrayNode findings = object.putArray("findings");
             each.findings()
                     .forEach(finding -> findings.addObject()
@@ -32,6 +35,14 @@ final class JsonReport {
                             .put("refused", finding.refused())
                             .put("message", finding.message()));
         }
+        report.putObject("summary")
+                .put("objects", objects.size())
+                .put(
+                        "refused",
+                        checked.stream().filter(CheckedManifest::isRefused).count())
+                .put(
+                        "unchecked",
+                        checked.stream().filter(CheckedManifest::isUnchecked).count());
         return report.toPrettyString() + "\n";
     }
 }

@@ -47,14 +47,29 @@ final class JunitReport {
                 "failures",
                 Long.toString(
                         objects.stream().filter(CheckedManifest::isRefused).count()));
+        attribute(
+                xml,
+                "skipped",
+                Long.toString(objects.stream().filter(JunitReport::isSkipped).count()));
         for (CheckedManifest each : objects) {
             xml.writeStartElement("testcase");
             attribute(xml, "classname", file);
-            attribute(xml, "name", each.manifest().title());
+            String title = each.manifest().title();
+            attribute(xml, "name", title.isEmpty() ? "line " + each.manifest().line() : title);
+            if (isSkipped(each)) {
+                xml.writeEmptyElement("skipped");
+                attribute(
+                        xml,
+                        "message",
+                        each.findings().stream()
+                                .filter(Finding::unchecked)
+                                .map(Finding::message)
+                                .collect(Collectors.joining("; ")));
+            }
             for (Finding finding : each.findings()) {
                 xml.writeStartElement(finding.refused() ? "failure" : "system-out");
                 if (finding.refused()) {
-                    attribute(xml, "type", finding.policy().isEmpty() ? "invalid" : finding.policy());
+                    attribute(xml, "type", type(finding));
                     attribute(xml, "message", finding.message());
                 }
                 xml.writeCharacters(allowed(file + ":" + each.manifest().line() + ": " + finding.message()));
@@ -63,6 +78,17 @@ final class JunitReport {
             xml.writeEndElement();
         }
         xml.writeEndElement();
+    }
+
+    private static boolean isSkipped(CheckedManifest manifest) {
+        return manifest.isUnchecked() && !manifest.isRefused();
+    }
+
+    private static String type(Finding finding) {
+        if (finding.unchecked()) {
+            return "unchecked";
+        }
+        return finding.policy().isEmpty() ? "invalid" : finding.policy();
     }
 
     private static void attribute(XMLStreamWriter xml, String name, String value) throws XMLStreamException {

@@ -20,6 +20,9 @@ public final class SarifReport {
     /** The rule ID for a manifest that the API server rejects as invalid. */
     private static final String INVALID = "invalid-manifest";
 
+    /** The rule ID for a document that was not checked, or only in part. */
+    private static final String UNCHECKED = "unchecked-document";
+
     private final ObjectNode log = Json.object()
             .put("$schema", "https://json.schemastore.org/sarif-2.1.0.json")
             .put("version", "2.1.0");
@@ -53,6 +56,9 @@ public final class SarifReport {
     }
 
     private static String rule(Finding finding) {
+        if (finding.unchecked()) {
+            return UNCHECKED;
+        }
         return finding.policy().isEmpty() ? INVALID : finding.policy();
     }
 

@@ -16,8 +16,11 @@ final class TextReport {
             each.findings().forEach(finding -> text.append(line(each.manifest(), finding)));
         }
         long refused = checked.stream().filter(CheckedManifest::isRefused).count();
-        return text.append(checked.size() == 1 ? "1 object" : checked.size() + " objects")
+        long unchecked = checked.stream().filter(CheckedManifest::isUnchecked).count();
+        long objects = checked.stream().filter(CheckedManifest::input).count();
+        return text.append(objects == 1 ? "1 object" : objects + " objects")
                 .append(refused == 0 ? ", none refused" : ", " + refused + " refused")
+                .append(unchecked == 0 ? "" : ", " + unchecked + " not checked")
                 .append('\n')
                 .toString();
     }

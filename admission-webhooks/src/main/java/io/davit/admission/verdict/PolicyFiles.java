@@ -73,7 +73,7 @@ public final class PolicyFiles {
     }
 
     /** Rejects misspelled policy kinds. Any other unknown kind may be a parameter. */
-    private static void refuseMisspelled(Manifest manifest) {
+    public static void refuseMisspelled(Manifest manifest) {
         GroupVersionKind kind = manifest.kind();
         boolean meant = kind.group().startsWith("admissionregistration")
                 || kind.kind().contains("AdmissionPolicy")

@@ -73,7 +73,7 @@ public final class ReviewedRequest implements PolicyRequest {
         request.set("object", object);
         request.putObject("options").put("apiVersion", "meta.k8s.io/v1").put("kind", "CreateOptions");
         request.putObject("userInfo")
-                .put("username", NOBODY)
+                .put("username", KubernetesObjects.isUnmodified(object) ? KubernetesObjects.CREATOR : NOBODY)
                 .putArray("groups")
                 .add("system:serviceaccounts")
                 .add("system:authenticated");

@@ -1,4 +1,5 @@
 # The shared part of all pod policies, which match pods and every resource with a pod template.
+# PolicySource describes the abbreviated validations.
 matchConstraints:
   resourceRules:
   - apiGroups: [""]
@@ -30,3 +31,5 @@ variables:
 - name: containers
   expression: >-
     variables.pod.containers + variables.pod.?initContainers.orValue([]) + variables.pod.?ephemeralContainers.orValue([])
+- name: podAndContainers
+  expression: "[variables.pod] + variables.containers"

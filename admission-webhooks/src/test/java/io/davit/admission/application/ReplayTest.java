@@ -40,8 +40,8 @@ class ReplayTest {
         assertThat(replay(events, Instant.MIN).lines())
                 .containsExactly(
                         "image-tags would have denied 2 of 3 writes",
-                        "  1 x Deployment default/bad by admin: each image must have a tag other than latest",
-                        "  1 x Deployment default/good by admin: each image must have a tag other than latest");
+                        "  1 x Deployment default/bad by admin: each image must have a tag other than latest: violated by container web with image nginx",
+                        "  1 x Deployment default/good by admin: each image must have a tag other than latest: violated by container web with image nginx:latest");
         assertThat(replay(events, Instant.now()).any()).isFalse();
 
         events.forEach(event -> event.remove("responseObject"));

@@ -5,16 +5,27 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.davit.admission.library.BuiltInPolicies;
 import io.davit.admission.library.TestedPolicy;
 import io.davit.admission.manifest.Manifest;
+import io.davit.admission.manifest.Manifests;
+import io.davit.admission.scan.ClusterScan;
+import io.davit.admission.scan.ScanReports;
 import io.davit.admission.verdict.Action;
+import io.davit.admission.verdict.PolicyFiles;
+import io.davit.admission.verdict.PolicySet;
+import java.nio.charset.StandardCharsets;
+import java.time.Clock;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestInstance.Lifecycle;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 @TestInstance(Lifecycle.PER_CLASS)
@@ -56,18 +67,106 @@ class ReadyPoliciesTest {
     @MethodSource("names")
     void haveABadExampleForEachOfTheirRules(String name) {
         TestedPolicy policy = BuiltInPolicies.tested(name);
-        long rules =
-                policy.manifests().getFirst().object().at("/spec/validations").size();
         // Some rules hold only in older versions of the Pod Security Standards.
         List<Manifest> oldest = BuiltInPolicies.chosen(
                 Map.of(name, Action.Deny), Map.of(BuiltInPolicies.POD_SECURITY_VERSION, "v1.25"));
-        assertThat(Stream.concat(
-                                check.check(policy.manifests(), policy.bad()).stream(),
-                                check.check(oldest, policy.good()).stream())
-                        .flatMap(each -> each.findings().stream())
-                        .map(Finding::message)
-                        .distinct())
-                .hasSizeGreaterThanOrEqualTo((int) rules);
+        List<String> messages = Stream.concat(
+                        check.check(policy.manifests(), policy.bad()).stream(),
+                        check
+                                .check(
+                                        oldest,
+                                        Stream.concat(policy.good().stream(), policy.bad().stream())
+                                                .toList())
+                                .stream())
+                .flatMap(each -> each.findings().stream())
+                .map(Finding::message)
+                .toList();
+        for (JsonNode rule : policy.manifests().getFirst().object().at("/spec/validations")) {
+            String message = rule.path("message").asString("").replace("an allowed registry", "registry.example.com");
+            boolean namesOffenders = rule.path("messageExpression").asString("").contains("violated by");
+            assertThat(messages).anyMatch(each -> each.startsWith(message + (namesOffenders ? ": violated by " : "")));
+        }
+    }
+
+    @Test
+    void nameOnlyTheOffendingContainers() {
+        assertThat(messages(
+                        List.of("image-registries"), Map.of("registries", "docker.io/library,ghcr.io/acme/web"), """
+                apiVersion: v1
+                kind: Pod
+                metadata: {name: web}
+                spec:
+                  initContainers: [{name: setup, image: "acme/setup:1"}]
+                  containers:
+                  - {name: proxy, image: "nginx:1.29"}
+                  - {name: web, image: "ghcr.io/acme/web:1"}
+                  - {name: other, image: "ghcr.io/acme/website:1"}
+                """))
+                .containsExactly(
+                        "each image must come from docker.io/library or ghcr.io/acme/web: violated by"
+                                + " container other with image ghcr.io/acme/website:1, container setup with image acme/setup:1");
+    }
+
+    @Test
+    void leaveReplicasToAnAutoscaler() {
+        Manifest single = BuiltInPolicies.tested("several-replicas").bad().getFirst();
+        assertThat(messages(List.of("several-replicas"), Map.of(), single.object() + """
+
+                ---
+                apiVersion: autoscaling/v2
+                kind: HorizontalPodAutoscaler
+                metadata: {name: web}
+                spec: {minReplicas: 2, maxReplicas: 9, scaleTargetRef: {apiVersion: apps/v1, kind: Deployment, name: web}}
+                """))
+                .isEmpty();
+        try (DryRunApiServer api = new DryRunApiServer()) {
+            BuiltInPolicies.tested("several-replicas").manifests().forEach(each -> create(api, each.object()));
+            create(api, single.object());
+        }
+    }
+
+    @Test
+    void reportNothingInANewCluster() {
+        PolicySet policies = new PolicySet(
+                PolicyFiles.validated(
+                        chosen(names(), Map.of("registries", "registry.example.com", "labels", "owner")),
+                        BuiltInPolicies.JAVA),
+                BuiltInPolicies.JAVA,
+                Clock.systemUTC());
+        ScanReports reports = new ScanReports(ScanReports.Limits.NONE, Instant.EPOCH);
+        try (DryRunApiServer api = new DryRunApiServer()) {
+            ClusterScan.run(policies, api.reader(), reports);
+            assertThat(reports.listed()).isEmpty();
+
+            ObjectNode binding = api.get("/apis/rbac.authorization.k8s.io/v1/clusterrolebindings/cluster-admin")
+                    .body();
+            binding.withObjectProperty("metadata").retain("name");
+            binding.withArrayProperty("subjects")
+                    .addObject()
+                    .put("kind", "User")
+                    .put("name", "jane");
+            create(api, binding);
+            ClusterScan.run(policies, api.reader(), reports);
+            assertThat(reports.listed())
+                    .extracting(ScanReports.Listed::policy)
+                    .containsExactly("cluster-admin-bindings");
+        }
+    }
+
+    private List<String> messages(List<String> policies, Map<String, String> parameters, String manifests) {
+        return check
+                .check(
+                        chosen(policies, parameters),
+                        Manifests.read("test.yaml", manifests.getBytes(StandardCharsets.UTF_8)))
+                .stream()
+                .flatMap(each -> each.findings().stream())
+                .map(Finding::message)
+                .toList();
+    }
+
+    private static List<Manifest> chosen(List<String> policies, Map<String, String> parameters) {
+        return BuiltInPolicies.chosen(
+                policies.stream().collect(Collectors.toMap(name -> name, name -> Action.Deny)), parameters);
     }
 
     /** The API server itself evaluates them as the check does. */

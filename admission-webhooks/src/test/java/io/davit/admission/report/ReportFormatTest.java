@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.davit.admission.check.CheckedManifest;
 import io.davit.admission.check.Finding;
 import io.davit.admission.manifest.Manifest;
+import io.davit.admission.manifest.SkippedDocument;
 import io.davit.model.json.Json;
 import java.io.StringReader;
 import java.util.List;
@@ -48,6 +49,19 @@ class ReportFormatTest {
         assertThat(suite.getAttribute("failures")).isEqualTo("1");
         assertThat(((Element) suite.getElementsByTagName("failure").item(0)).getAttribute("message"))
                 .isEqualTo("no <tag> \uFFFD");
+    }
+
+    @Test
+    void everyFormatNamesUncheckedDocuments() {
+        List<CheckedManifest> skipped =
+                List.of(CheckedManifest.of(new SkippedDocument("values.yaml", 3, "is not a Kubernetes object", false)));
+        for (ReportFormat format : ReportFormat.values()) {
+            assertThat(format.write(skipped)).contains("values.yaml", "not checked: it is not a Kubernetes object");
+        }
+        assertThat(ReportFormat.TEXT.write(skipped)).endsWith("1 object, none refused, 1 not checked\n");
+        assertThat(ReportFormat.JSON.write(skipped)).contains("\"checked\" : false", "\"unchecked\" : 1");
+        assertThat(ReportFormat.JUNIT.write(skipped)).contains("skipped=\"1\"", "<skipped message=");
+        assertThat(ReportFormat.SARIF.write(skipped)).contains("unchecked-document");
     }
 
     @Test

@@ -15,12 +15,16 @@ spec:
   # Kubernetes' default bindings are exempt.
   - name: not-by-kubernetes
     expression: request.userInfo.username != 'system:apiserver'
-  - name: changes-subjects
-    expression: oldObject == null || object.?subjects != oldObject.?subjects
+  - name: adds-subjects
+    expression: oldObject == null || object.?subjects.orValue([]).exists(s, !(s in oldObject.?subjects.orValue([])))
   validations:
-  - expression: object.kind != 'ClusterRoleBinding' || object.roleRef.name != 'cluster-admin'
-    message: the role cluster-admin must not be bound cluster-wide
+  # kubeadm binds its administrators' group when it creates or upgrades a cluster.
   - expression: >-
-      object.?subjects.orValue([]).all(s, !(s.name in ['system:anonymous', 'system:unauthenticated',
-      'system:authenticated', 'system:serviceaccounts']))
+      object.kind != 'ClusterRoleBinding' || object.roleRef.name != 'cluster-admin' ||
+      (object.metadata.?name.orValue('') == 'kubeadm:cluster-admins' &&
+      object.?subjects.orValue([]).all(s, s.kind == 'Group' && s.name == 'kubeadm:cluster-admins'))
+    message: the role cluster-admin must not be bound cluster-wide
+  - forEach: object.?subjects.orValue([])
+    require: "!(it.name in ['system:anonymous', 'system:unauthenticated', 'system:authenticated', 'system:serviceaccounts'])"
     message: roles must not be bound to all users
+    offender: "'subject ' + it.name"

@@ -17,9 +17,19 @@ spec:
     expression: request.userInfo.username != 'system:apiserver'
   - name: changes-rules
     expression: oldObject == null || object.?rules != oldObject.?rules
+  # The rules of an aggregated ClusterRole are copies of rules that were checked in their own roles.
+  - name: not-aggregated
+    expression: >-
+      !has(dyn(object).aggregationRule) ||
+      !dyn(object).metadata.?managedFields.orValue([]).exists(m, m.?manager.orValue('') == 'clusterrole-aggregation-controller')
+  - name: has-rules
+    expression: dyn(object).?rules.orValue(null) != null
   validations:
-  - expression: object.?rules.orValue([]).all(r, !r.verbs.exists(v, v in ['escalate', 'bind', 'impersonate']))
+  - forEach: object.rules
+    require: "!it.verbs.exists(v, v in ['escalate', 'bind', 'impersonate'])"
     message: the verbs escalate, bind and impersonate allow privilege escalation
-  - expression: >-
-      object.?rules.orValue([]).all(r, !r.?resources.orValue([]).exists(e, e in ['serviceaccounts/token', 'nodes/proxy']))
+    offender: &rule "'the rule for ' + (it.?resources.orValue([]) + it.?nonResourceURLs.orValue([])).join(' and ')"
+  - forEach: object.rules
+    require: "!it.?resources.orValue([]).exists(e, e in ['serviceaccounts/token', 'nodes/proxy'])"
     message: the resources serviceaccounts/token and nodes/proxy allow acting with other identities' permissions
+    offender: *rule

@@ -11,9 +11,11 @@ spec:
       !variables.pod.?hostNetwork.orValue(false) && !variables.pod.?hostPID.orValue(false) &&
       !variables.pod.?hostIPC.orValue(false)
     message: hostNetwork, hostPID and hostIPC must not be true
-  - expression: variables.pod.?volumes.orValue([]).all(v, !has(v.hostPath))
+  - forEach: variables.pod.?volumes.orValue([])
+    require: "!has(it.hostPath)"
     message: volumes must not be of type hostPath
-  - expression: variables.containers.all(c, c.?ports.orValue([]).all(p, p.?hostPort.orValue(0) == 0))
+    offender: "'volume ' + it.name"
+  - require: it.?ports.orValue([]).all(p, p.?hostPort.orValue(0) == 0)
     message: ports must not have a hostPort
-  - expression: variables.containers.all(c, !c.?securityContext.?privileged.orValue(false))
+  - require: "!it.?securityContext.?privileged.orValue(false)"
     message: securityContext.privileged must not be true

@@ -6,5 +6,6 @@ metadata:
     kubernetes.io/description: Images must be pinned by digest, so that moving a tag cannot change what runs.
 spec:
   validations:
-  - expression: variables.containers.all(c, c.image.matches('@sha256:[0-9a-f]{64}$'))
+  - require: it.image.matches('@sha256:[0-9a-f]{64}$')
     message: each image must be pinned by digest, such as nginx@sha256:…
+    offender: "'container ' + it.name + ' with image ' + it.image"

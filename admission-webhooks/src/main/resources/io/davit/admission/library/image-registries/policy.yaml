@@ -13,6 +13,12 @@ spec:
   - name: allowed
     expression: params.data.registries.split(',').map(r, r.trim()).filter(r, r != '')
   validations:
-  - expression: >-
-      variables.containers.all(c, variables.allowed.exists(r, c.image.startsWith(r.endsWith('/') ? r : r + '/')))
+  # An image without a registry comes from Docker Hub. A prefix with a path may be a whole repository.
+  - require: >-
+      [it.image, !it.image.contains('/') ? 'docker.io/library/' + it.image :
+      it.image.matches('^([^/]*[.:A-Z][^/]*|localhost)/') ? it.image : 'docker.io/' + it.image].exists(image,
+      variables.allowed.exists(r, image.startsWith(r.endsWith('/') ? r : r + '/') ||
+      (r.contains('/') && (image == r || image.startsWith(r + ':') || image.startsWith(r + '@')))))
+    message: each image must come from an allowed registry
     messageExpression: "'each image must come from ' + variables.allowed.join(' or ')"
+    offender: "'container ' + it.name + ' with image ' + it.image"

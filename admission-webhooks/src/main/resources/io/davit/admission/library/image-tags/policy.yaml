@@ -6,6 +6,6 @@ metadata:
     kubernetes.io/description: Images must have a version tag, so that all replicas run the same image and rollbacks work.
 spec:
   validations:
-  - expression: >-
-      variables.containers.all(c, c.image.contains('@') || (c.image.matches('(^|/)[^/:]+:[^/:]+$') && !c.image.endsWith(':latest')))
+  - require: it.image.contains('@') || (it.image.matches('(^|/)[^/:]+:[^/:]+$') && !it.image.endsWith(':latest'))
     message: each image must have a tag other than latest
+    offender: "'container ' + it.name + ' with image ' + it.image"

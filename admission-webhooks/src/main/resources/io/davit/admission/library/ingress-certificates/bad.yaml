@@ -35,3 +35,13 @@ spec:
             name: web
             port:
               number: 80
+---
+apiVersion: networking.k8s.io/v1
+kind: Ingress
+metadata:
+  name: wildcard
+spec:
+  tls:
+  - {hosts: ["*.example.com"], secretName: all}
+  rules:
+  - host: eu.shop.example.com

@@ -18,3 +18,13 @@ spec:
             name: web
             port:
               number: 80
+---
+apiVersion: networking.k8s.io/v1
+kind: Ingress
+metadata:
+  name: wildcard
+spec:
+  tls:
+  - {hosts: ["*.example.com"], secretName: all}
+  rules:
+  - host: shop.example.com

@@ -15,7 +15,10 @@ spec:
   - name: changes-spec
     expression: oldObject == null || object.spec != oldObject.spec
   validations:
-  - expression: >-
-      object.spec.?rules.orValue([]).all(r, !has(r.host) ||
-      object.spec.?tls.orValue([]).exists(t, r.host in t.?hosts.orValue([])))
+  # A wildcard stands for one label. An entry without hosts selects the controller's wildcard certificate.
+  - forEach: object.spec.?rules.orValue([])
+    require: >-
+      !has(it.host) || object.spec.?tls.orValue([]).exists(t, !has(t.hosts) || it.host in t.hosts ||
+      (it.host.contains('.') && ('*' + it.host.substring(it.host.indexOf('.'))) in t.hosts))
     message: each host in spec.rules must also be in spec.tls
+    offender: it.host

@@ -6,7 +6,6 @@ metadata:
     kubernetes.io/description: Containers must have a memory limit, so that none can exhaust its node's memory.
 spec:
   validations:
-  - expression: >-
-      'memory' in variables.pod.?resources.?limits.orValue({}) ||
-      (variables.pod.containers + variables.pod.?initContainers.orValue([])).all(c, 'memory' in c.?resources.?limits.orValue({}))
+  - forEach: (variables.pod.containers + variables.pod.?initContainers.orValue([]))
+    require: "'memory' in it.?resources.?limits.orValue({}) || 'memory' in variables.pod.?resources.?limits.orValue({})"
     message: each container must have resources.limits for memory

@@ -9,3 +9,15 @@ spec:
     env:
     - name: DB_PASSWORD
       value: swordfish
+---
+apiVersion: v1
+kind: Pod
+metadata:
+  name: indirect
+spec:
+  containers:
+  - name: main
+    image: registry.example.com/web:1.4
+    env:
+    - {name: WORD, value: swordfish}
+    - {name: DB_PASSWORD, value: $(WORD)}

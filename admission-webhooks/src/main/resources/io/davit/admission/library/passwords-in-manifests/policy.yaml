@@ -6,7 +6,15 @@ metadata:
     kubernetes.io/description: Passwords and keys must come from Secrets, not from the pod spec, where anyone who can read pods sees them.
 spec:
   validations:
-  - expression: >-
-      variables.containers.all(c, c.?env.orValue([]).all(e, e.?value.orValue('') == '' ||
-      !e.name.matches('(?i)(^|_)(password|passwd|secret|token|api_?key|private_?key)$')))
+  # Switches, file names, and references to variables without a literal value disclose nothing.
+  - require: >-
+      it.?env.orValue([]).all(e,
+      e.?value.orValue('') == '' || !e.name.matches('(?i)(^|_)(password|passwd|secret|token|api_?key|private_?key)$') ||
+      e.value.matches('^((?i:true|false)|/(etc|mnt|run|var)/[\\w./-]+)$') || (e.value.matches('^\\$\\([^()]+\\)$') &&
+      !it.env.exists(o, '$(' + o.name + ')' == e.value && has(o.value))))
     message: environment variables for passwords, tokens and keys must have a valueFrom.secretKeyRef instead of a value
+    offender: >-
+      'env ' + it.env.filter(e, !(
+      e.?value.orValue('') == '' || !e.name.matches('(?i)(^|_)(password|passwd|secret|token|api_?key|private_?key)$') ||
+      e.value.matches('^((?i:true|false)|/(etc|mnt|run|var)/[\\w./-]+)$') || (e.value.matches('^\\$\\([^()]+\\)$') &&
+      !it.env.exists(o, '$(' + o.name + ')' == e.value && has(o.value))))).map(e, string(e.name)).join(' and ') + ' of container ' + it.name

@@ -142,3 +142,14 @@ spec:
       httpGet:
         host: "10.0.0.1"
         port: 80
+---
+apiVersion: v1
+kind: Pod
+metadata:
+  name: unconfined-by-annotation
+  annotations:
+    container.apparmor.security.beta.kubernetes.io/main: unconfined
+spec:
+  containers:
+  - name: main
+    image: registry.example.com/web:1.4

@@ -6,7 +6,8 @@ metadata:
     kubernetes.io/description: Containers with ports must have a readiness probe, so that they receive no traffic before they are ready.
 spec:
   validations:
-  - expression: >-
-      object.kind in ['Job', 'CronJob'] || variables.pod.?restartPolicy.orValue('Always') != 'Always' ||
-      variables.pod.containers.all(c, !has(c.ports) || has(c.readinessProbe))
+  - forEach: variables.pod.containers
+    require: >-
+      !has(it.ports) || has(it.readinessProbe) || object.kind in ['Job', 'CronJob'] ||
+      variables.pod.?restartPolicy.orValue('Always') != 'Always'
     message: each container with ports must have a readinessProbe

@@ -24,8 +24,11 @@ spec:
       apiVersions: ["v1"]
       operations: ["CREATE", "UPDATE"]
       resources: ["cronjobs"]
-  # Removing finalizers and updating status are allowed regardless of the labels.
   matchConditions:
+  # The API server creates the default namespace.
+  - name: not-by-kubernetes
+    expression: request.userInfo.username != 'system:apiserver'
+  # Removing finalizers and updating status are allowed regardless of the labels.
   - name: changes-labels
     expression: oldObject == null || object.metadata.?labels != oldObject.metadata.?labels
   variables:

@@ -31,3 +31,17 @@ spec:
   containers:
   - name: main
     image: registry.example.com/web:1.4
+---
+apiVersion: batch/v1
+kind: Job
+metadata:
+  name: only-limits
+spec:
+  template:
+    spec:
+      restartPolicy: Never
+      containers:
+      - name: main
+        image: registry.example.com/report:2.0
+        resources:
+          limits: {cpu: "1", memory: 1Gi}

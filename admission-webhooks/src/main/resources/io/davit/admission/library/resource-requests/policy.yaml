@@ -6,7 +6,9 @@ metadata:
     kubernetes.io/description: Containers must request CPU and memory, so that the scheduler can place them on a node with enough capacity.
 spec:
   validations:
-  - expression: >-
-      ['cpu', 'memory'].all(r, r in variables.pod.?resources.?requests.orValue({}) ||
-      (variables.pod.containers + variables.pod.?initContainers.orValue([])).all(c, r in c.?resources.?requests.orValue({})))
+  # A limit is the default for the request.
+  - forEach: (variables.pod.containers + variables.pod.?initContainers.orValue([]))
+    require: >-
+      ['cpu', 'memory'].all(r, r in it.?resources.?requests.orValue({}) || r in it.?resources.?limits.orValue({}) ||
+      r in variables.pod.?resources.?requests.orValue({}) || r in variables.pod.?resources.?limits.orValue({}))
     message: each container must have resources.requests for cpu and memory

@@ -21,3 +21,14 @@ rules:
   - "*"
   verbs:
   - get
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRole
+metadata:
+  name: disguised
+  labels: {kubernetes.io/bootstrapping: rbac-defaults}
+aggregationRule:
+  clusterRoleSelectors:
+  - matchLabels: {example.com/aggregate: "true"}
+rules:
+- {apiGroups: ["*"], resources: ["*"], verbs: [get]}

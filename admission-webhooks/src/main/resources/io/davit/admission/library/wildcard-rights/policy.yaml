@@ -17,8 +17,17 @@ spec:
     expression: request.userInfo.username != 'system:apiserver'
   - name: changes-rules
     expression: oldObject == null || object.?rules != oldObject.?rules
+  # The rules of an aggregated ClusterRole are copies of rules that were checked in their own roles.
+  - name: not-aggregated
+    expression: >-
+      !has(dyn(object).aggregationRule) ||
+      !dyn(object).metadata.?managedFields.orValue([]).exists(m, m.?manager.orValue('') == 'clusterrole-aggregation-controller')
+  - name: has-rules
+    expression: dyn(object).?rules.orValue(null) != null
   validations:
-  - expression: >-
-      object.?rules.orValue([]).all(r, !('*' in r.verbs) && !('*' in r.?resources.orValue([])) &&
-      !('*' in r.?apiGroups.orValue([])) && !('*' in r.?nonResourceURLs.orValue([])))
+  - forEach: object.rules
+    require: >-
+      !('*' in it.verbs) && !('*' in it.?resources.orValue([])) && !('*' in it.?apiGroups.orValue([])) &&
+      !('*' in it.?nonResourceURLs.orValue([]))
     message: rules must list verbs, apiGroups, resources and nonResourceURLs instead of *
+    offender: "'the rule for ' + (it.?resources.orValue([]) + it.?nonResourceURLs.orValue([])).join(' and ')"

@@ -2,8 +2,9 @@ package io.davit.app.policy;
 
 import io.davit.admission.check.CheckedManifest;
 import io.davit.admission.check.ManifestCheck;
+import io.davit.admission.manifest.Documents;
 import io.davit.admission.manifest.Manifest;
-import io.davit.admission.manifest.Manifests;
+import io.davit.admission.manifest.SkippedDocument;
 import io.davit.admission.report.ReportFormat;
 import io.davit.admission.verdict.Action;
 import io.davit.admission.verdict.PolicyObjects;
@@ -12,7 +13,6 @@ import io.davit.app.cli.Logging;
 import io.davit.model.meta.Meta;
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -22,25 +22,19 @@ import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
 /** {@code davit policy check}: validates manifests against an API server and admission policies. */
 @Command(
         name = "check",
         description =
-                "Reports which manifests the API server and admission policies would reject. Policies among the manifests also apply. The exit code is 1 if anything is rejected, and 2 if the check itself fails.",
+                "Reports which manifests the API server and admission policies would reject. Policies among the manifests also apply, kustomizations are built, and documents that cannot be checked are listed. The exit code is 1 if anything is rejected, and 2 if the check itself fails.",
         mixinStandardHelpOptions = true,
         exitCodeOnExecutionException = ExitCode.USAGE)
 final class PolicyCheckCommand implements Callable<Integer> {
 
-    private static final String STANDARD_INPUT = "-";
-
-    @Parameters(
-            arity = "1..*",
-            paramLabel = "FILE",
-            description = "Manifest files, directories, or - for standard input.")
-    private List<String> places = List.of();
+    @Mixin
+    private InputFiles input = new InputFiles();
 
     @Mixin
     private PolicySelection.Named named = new PolicySelection.Named();
@@ -54,28 +48,32 @@ final class PolicyCheckCommand implements Callable<Integer> {
             description = "Output format: text, json, junit or sarif (default: text).")
     private ReportFormat format = ReportFormat.TEXT;
 
+    @Option(names = "--strict", description = "Fails if any document is not checked, or only in part.")
+    private boolean strict;
+
     @Spec
     private CommandSpec spec;
 
     @Override
     public Integer call() throws IOException {
         Logging.verbosity(0);
-        List<Manifest> manifests = new ArrayList<>();
+        Documents documents = input.read();
+        List<Manifest> manifests = documents.manifests();
+        if (manifests.isEmpty() && documents.skipped().stream().noneMatch(SkippedDocument::invalid)) {
+            throw new CommandException(input + " contains no manifests"
+                    + documents.skipped().stream()
+                            .findFirst()
+                            .map(each -> ": " + each.file() + " " + each.why())
+                            .orElse(""));
+        }
         List<CheckedManifest> checked = new ArrayList<>();
-        for (String place : places) {
-            manifests.addAll(
-                    place.equals(STANDARD_INPUT)
-                            ? Manifests.read("stdin", System.in.readAllBytes())
-                            : Manifests.read(
-                                    Path.of(place), problem -> checked.add(CheckedManifest.unreadable(problem))));
-        }
-        if (manifests.isEmpty() && checked.isEmpty()) {
-            throw new CommandException(
-                    String.join(", ", places) + " contains no manifests: no document has apiVersion and kind");
-        }
+        documents.skipped().forEach(each -> checked.add(CheckedManifest.of(each)));
         List<Manifest> judging = judging(manifests);
         try (ManifestCheck check = new ManifestCheck()) {
             checked.addAll(check.check(judging, manifests));
+            if (strict) {
+                checked.replaceAll(CheckedManifest::strict);
+            }
             PrintWriter out = spec.commandLine().getOut();
             String report = format.write(checked);
             out.print(

@@ -8,7 +8,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** {@code davit policy}: evaluates, tests and exports admission policies. */
+/** {@code davit policy}: evaluates, tests, imports and exports admission policies. */
 @Command(
         name = "policy",
         description = "Checks manifests, clusters and audit logs against admission policies, and tests policies.",
@@ -19,6 +19,7 @@ import picocli.CommandLine.Spec;
             PolicyScanCommand.class,
             PolicyReplayCommand.class,
             PolicyListCommand.class,
+            PolicyImportCommand.class,
             PolicyExportCommand.class
         },
         synopsisSubcommandLabel = "COMMAND")
@@ -30,7 +31,7 @@ public final class PolicyCommand implements Runnable {
     @Override
     public void run() {
         throw new ParameterException(
-                spec.commandLine(), "missing subcommand: check, test, scan, replay, list or export");
+                spec.commandLine(), "missing subcommand: check, test, scan, replay, list, import or export");
     }
 
     /** Joins lines and escapes them for a terminal, because messages can contain user-supplied object content. */

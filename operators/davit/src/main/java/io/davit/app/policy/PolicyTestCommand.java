@@ -3,6 +3,7 @@ package io.davit.app.policy;
 import io.davit.admission.check.CheckedManifest;
 import io.davit.admission.check.Finding;
 import io.davit.admission.check.ManifestCheck;
+import io.davit.admission.check.MutationCheck;
 import io.davit.admission.library.TestedPolicy;
 import io.davit.admission.manifest.Manifest;
 import io.davit.app.cli.Logging;
@@ -16,11 +17,11 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** {@code davit policy test}: checks that policies allow the good examples and deny the bad ones. */
+/** {@code davit policy test}: checks that policies allow, deny and mutate their examples as expected. */
 @Command(
         name = "test",
         description =
-                "Tests policies against examples in the same directory: objects in good* files must be allowed, and objects in bad* files must be denied.",
+                "Tests policies against examples in the same directory: objects in good* files must be allowed, objects in bad* files must be denied, and objects in expected* files must be the result of mutating the good ones.",
         mixinStandardHelpOptions = true)
 final class PolicyTestCommand implements Callable<Integer> {
 
@@ -40,14 +41,25 @@ final class PolicyTestCommand implements Callable<Integer> {
             // one API server per directory, so that mutating policies do not affect other directories
             try (ManifestCheck check = new ManifestCheck()) {
                 for (CheckedManifest good : check.check(policy.manifests(), policy.good())) {
-                    wrong += tell(out, good, good.findings().isEmpty(), "passes", "should pass");
+                    if (good.input()) {
+                        wrong += tell(out, good, good.findings().isEmpty(), "passes", "should pass");
+                    } else {
+                        good.findings()
+                                .forEach(each -> out.println(
+                                        "  warning: " + good.manifest().title() + ": " + each.message()));
+                    }
                 }
                 for (CheckedManifest bad : check.check(policy.manifests(), policy.bad())) {
                     boolean judged = bad.findings().stream()
                             .anyMatch(finding ->
                                     finding.refused() && !finding.policy().isEmpty());
-                    wrong += tell(out, bad, judged, "is denied", "should be denied by a policy");
+                    if (bad.input()) {
+                        wrong += tell(out, bad, judged, "is denied", "should be denied by a policy");
+                    }
                 }
+            }
+            for (CheckedManifest each : MutationCheck.compare(policy.manifests(), policy.good(), policy.expected())) {
+                wrong += tell(out, each, each.findings().isEmpty(), "is the result", "should be the result");
             }
         }
         out.println(wrong == 0 ? "all as expected" : wrong + " not as expected");

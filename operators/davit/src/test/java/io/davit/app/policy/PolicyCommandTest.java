@@ -31,7 +31,7 @@ class PolicyCommandTest {
         write("web.yaml", "# ours\n" + POD);
         assertThat(run("check", "--policy", "image-tags", files.toString())).isEqualTo(1);
         assertThat(said.toString()).isEqualTo("""
-                %s:2: Pod web: each image must have a tag other than latest (image-tags)
+                %s:2: Pod web: each image must have a tag other than latest: violated by container web with image nginx:latest (image-tags)
                 1 object, 1 refused
                 """.formatted(files.resolve("web.yaml")));
     }
@@ -57,6 +57,17 @@ class PolicyCommandTest {
     }
 
     @Test
+    void strictFailsForUncheckedDocumentsUnlessTheyAreExcluded() throws IOException {
+        write("web.yaml", POD);
+        write(".github/workflows/build.yml", "jobs: {}\n");
+        assertThat(run("check", "-p", "none", files.toString())).isZero();
+        assertThat(said.toString()).endsWith("2 objects, none refused, 1 not checked\n");
+        assertThat(run("check", "-p", "none", "--strict", files.toString())).isEqualTo(1);
+        assertThat(run("check", "-p", "none", "--strict", "--exclude", ".github", files.toString()))
+                .isZero();
+    }
+
+    @Test
     void exportedPoliciesAreUsedWithTheirOwnBinding() throws IOException {
         assertThat(run("export", "image-registries", "--param", "registries=ghcr.io/acme"))
                 .isZero();
@@ -65,7 +76,8 @@ class PolicyCommandTest {
         said.getBuffer().setLength(0);
         assertThat(run("check", "--policy", "none", files.toString())).isZero();
         assertThat(said.toString())
-                .contains("warning: Pod web: each image must come from ghcr.io/acme (image-registries)");
+                .contains(
+                        "warning: Pod web: each image must come from ghcr.io/acme: violated by container web with image nginx:latest (image-registries)");
     }
 
     @Test
@@ -105,6 +117,29 @@ class PolicyCommandTest {
     }
 
     @Test
+    void importPrintsPoliciesAndFailsForWhatItOmits() throws IOException {
+        write("kyverno.yaml", """
+                apiVersion: kyverno.io/v1
+                kind: ClusterPolicy
+                metadata: {name: pods}
+                spec:
+                  rules:
+                  - name: Has labels
+                    match: {resources: {kinds: [Pod], operations: [CREATE]}}
+                    validate: {cel: {expressions: [{expression: has(object.metadata.labels)}]}}
+                  - name: signed
+                    match: {resources: {kinds: [Pod]}}
+                    verifyImages: [{imageReferences: ["*"]}]
+                """);
+        assertThat(run("import", files.toString())).isEqualTo(1);
+        assertThat(said.toString())
+                .contains("policyName: pods-has-labels", "- Audit", "davit.io/pod-templates")
+                .contains(
+                        "kyverno.yaml:1: ClusterPolicy pods, rule signed: not converted: verifyImages is not supported")
+                .endsWith("1 of 2 converted\n");
+    }
+
+    @Test
     void replayNamesObjectAndUser() throws IOException {
         String event = """
                 {"stage":"ResponseComplete","verb":"create","stageTimestamp":"2020-01-01T00:00:00.000000Z","user":{"username":"jane"},\
@@ -116,7 +151,7 @@ class PolicyCommandTest {
         assertThat(run("replay", "-p", "image-tags", log)).isEqualTo(1);
         assertThat(said.toString()).isEqualTo("""
                 image-tags would have denied 2 of 2 writes
-                  2 x Pod shop/web-* by jane: each image must have a tag other than latest
+                  2 x Pod shop/web-* by jane: each image must have a tag other than latest: violated by container web with image nginx
                 Lines that are not valid JSON: 1
                 """);
         assertThat(run("replay", "-p", "image-tags", "--since", "7d", log)).isZero();

@@ -18,11 +18,11 @@ import tools.jackson.databind.node.ObjectNode;
  * @see <a href="https://kubernetes.io/docs/reference/access-authn-authz/rbac/#default-roles-and-role-bindings">Default
  *     roles</a>
  */
-final class BootstrapObjects {
+public final class BootstrapObjects {
 
     private BootstrapObjects() {}
 
-    static List<ObjectNode> all() {
+    public static List<ObjectNode> all() {
         try (InputStream in = Objects.requireNonNull(BootstrapObjects.class.getResourceAsStream("objects.jsonl"));
                 BufferedReader lines = new BufferedReader(new InputStreamReader(in, StandardCharsets.UTF_8))) {
             return lines.lines().map(line -> (ObjectNode) Json.parse(line)).toList();

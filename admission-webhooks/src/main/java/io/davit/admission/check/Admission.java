@@ -1,0 +1,123 @@
+package io.davit.admission.check;
+
+import io.davit.admission.check.DryRunApiServer.Answer;
+import io.davit.admission.check.DryRunApiServer.Resource;
+import io.davit.admission.known.KnownObjects;
+import io.davit.admission.manifest.Manifest;
+import io.davit.admission.verdict.PolicyException;
+import io.davit.admission.verdict.PolicyObjects;
+import io.davit.model.GroupVersionKind;
+import io.davit.model.json.Json;
+import io.davit.model.meta.Meta;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * Sends manifests to the API server. The objects that others depend on are created first, and all others are dry runs.
+ */
+final class Admission {
+
+    private static final GroupVersionKind DEFINITION =
+            new GroupVersionKind("apiextensions.k8s.io", "v1", "CustomResourceDefinition");
+
+    /** The fields of an exported object that only its cluster can interpret. */
+    private static final List<String> SERVER_POPULATED = List.of("uid", "resourceVersion", "managedFields");
+
+    private final DryRunApiServer api;
+    private final List<Manifest> manifests;
+    private final Map<Manifest, Answer> answers = new IdentityHashMap<>();
+
+    Admission(DryRunApiServer api, UnknownKinds unknown, List<Manifest> manifests) {
+        this.api = api;
+        this.manifests = manifests;
+        create(DEFINITION::equals);
+        unknown.define(manifests.stream()
+                .filter(each -> !each.kind().equals(PolicyException.KIND))
+                .toList());
+        Set<GroupVersionKind> parameters = manifests.stream()
+                .filter(each -> PolicyObjects.is(each.object(), PolicyObjects.MUTATING))
+                .map(each -> Manifest.kindOf(each.object().at("/spec/paramKind")))
+                // The server would act on these, for example by calling a webhook.
+                .filter(kind -> !Set.of("admissionregistration.k8s.io", "apiregistration.k8s.io")
+                        .contains(kind.group()))
+                .collect(Collectors.toSet());
+        create(parameters::contains);
+        create(kind -> PolicyObjects.contain(kind) && kind.kind().startsWith(PolicyObjects.MUTATING));
+        create(KnownObjects.NAMESPACE::equals);
+    }
+
+    private void create(Predicate<GroupVersionKind> kinds) {
+        manifests.stream()
+                .filter(each -> kinds.test(each.kind())
+                        && !Meta.of(each.object()).name().isEmpty())
+                .forEach(each -> answers.computeIfAbsent(each, any -> send(each, false)));
+    }
+
+    /** Returns the object as the server would store it, or the reason for rejecting it. */
+    Answer of(Manifest manifest) {
+        return answers.computeIfAbsent(manifest, any -> send(manifest, true));
+    }
+
+    private Answer send(Manifest manifest, boolean dryRun) {
+        GroupVersionKind kind = manifest.kind();
+        if (kind.equals(PolicyException.KIND)) {
+            return Answer.accepted(manifest.object());
+        }
+        Resource resource = api.resource(kind);
+        if (resource == null) {
+            return Answer.UNKNOWN_KIND;
+        }
+        ObjectNode object = manifest.object().deepCopy();
+        if (object.get("metadata") instanceof ObjectNode metadata) {
+            metadata.remove(SERVER_POPULATED);
+        }
+        if (kind.equals(DEFINITION)) {
+            return api.define(object);
+        }
+        String namespace = resource.namespaced() ? namespace(object) : "";
+        Answer home = namespace.isEmpty() ? Answer.accepted(Json.object()) : api.namespace(namespace);
+        if (!home.isOk()) {
+            return home;
+        }
+        String path = resource.path(namespace);
+        if (!dryRun) {
+            return api.apply(path, object);
+        }
+        autoscale(object);
+        Answer answer = api.rehearse(path, object);
+        return !answer.isOk() && kind.equals(PortableService.KIND)
+                ? PortableService.check(object, each -> api.rehearse(path, each))
+                : answer;
+    }
+
+    static String namespace(ObjectNode object) {
+        String namespace = Meta.of(object).namespace();
+        return namespace.isEmpty() ? "default" : namespace;
+    }
+
+    /** A workload that leaves its replicas to a HorizontalPodAutoscaler runs with at least that one's minimum. */
+    private void autoscale(ObjectNode workload) {
+        if (!(workload.get("spec") instanceof ObjectNode spec)
+                || spec.hasNonNull("replicas")
+                || !Manifest.kindOf(workload).group().equals("apps")) {
+            return;
+        }
+        for (Manifest each : manifests) {
+            JsonNode target = each.object().at("/spec/scaleTargetRef");
+            if (target.path("kind").equals(workload.path("kind"))
+                    && target.path("name").equals(workload.at("/metadata/name"))
+                    && each.kind().kind().equals("HorizontalPodAutoscaler")
+                    && namespace(each.object()).equals(namespace(workload))) {
+                spec.put(
+                        "replicas",
+                        Math.max(1, each.object().at("/spec/minReplicas").asInt(1)));
+            }
+        }
+    }
+}

@@ -1,0 +1,183 @@
+package io.davit.admission.check;
+
+import io.davit.admission.cluster.ServedResource;
+import io.davit.admission.known.KnownObjects;
+import io.davit.admission.known.ParamResolver;
+import io.davit.admission.library.BuiltInPolicies;
+import io.davit.admission.manifest.Manifest;
+import io.davit.admission.verdict.PolicyObjects;
+import io.davit.model.GroupVersionKind;
+import io.davit.model.meta.Meta;
+import io.davit.policy.MatchConstraints;
+import io.davit.policy.ParamReference;
+import io.davit.policy.PolicyBinding;
+import io.davit.policy.ResourceRule;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Stream;
+import tools.jackson.databind.node.ObjectNode;
+
+/** Finds the policies and bindings that would let every object pass because they match nothing. */
+final class IneffectivePolicies {
+
+    private static final String ALL = "*";
+
+    private final List<Manifest> manifests;
+    private final List<ServedResource> served;
+    private final UnknownKinds unknown;
+    private final KnownObjects known;
+
+    /** @param manifests policies, bindings and possible parameters, with their defaults */
+    IneffectivePolicies(List<Manifest> manifests, List<ServedResource> served, UnknownKinds unknown) {
+        this.manifests = manifests;
+        this.served = served;
+        this.unknown = unknown;
+        this.known = KnownObjects.of(manifests.stream().map(Manifest::object).toList());
+    }
+
+    List<CheckedManifest> warnings() {
+        List<CheckedManifest> warnings = new ArrayList<>();
+        for (Manifest each : manifests) {
+            if (PolicyObjects.contain(each.kind())) {
+                boolean binding = each.kind().kind().endsWith(PolicyObjects.BINDING);
+                String policy = binding
+                        ? each.object().at("/spec/policyName").asString("")
+                        : Meta.of(each.object()).name();
+                List<Finding> findings = (binding ? ofBinding(each, policy) : ofRules(rules(each.object())))
+                        .stream()
+                                .distinct()
+                                .map(why -> new Finding(policy, false, why))
+                                .toList();
+                if (!findings.isEmpty()) {
+                    warnings.add(new CheckedManifest(each, findings, false));
+                }
+            }
+        }
+        return warnings;
+    }
+
+    private static List<ResourceRule> rules(ObjectNode policy) {
+        return MatchConstraints.of(policy.at("/spec/matchConstraints")).rules();
+    }
+
+    private List<String> ofRules(List<ResourceRule> rules) {
+        List<String> warnings = new ArrayList<>();
+        for (ResourceRule rule : rules) {
+            rule.resources().forEach(resource -> unmatched(rule, resource).ifPresent(warnings::add));
+        }
+        if (!rules.isEmpty() && rules.stream().noneMatch(IneffectivePolicies::matchesCreation)) {
+            warnings.add("matches nothing in this check, which evaluates only the creation of objects");
+        }
+        return warnings;
+    }
+
+    private static boolean matchesCreation(ResourceRule rule) {
+        return has(rule.operations(), "CREATE")
+                && rule.resources().stream().anyMatch(each -> !each.contains("/") || each.endsWith("/*"));
+    }
+
+    /** A resource that is missing from a custom group may exist in the cluster, so only evident mistakes count. */
+    private Optional<String> unmatched(ResourceRule rule, String resource) {
+        String name = resource.split("/", -1)[0];
+        List<ServedResource> inGroups = served.stream()
+                .filter(each -> has(rule.groups(), each.resource().group()))
+                .toList();
+        if (inGroups.stream().anyMatch(each -> covers(rule, name, each))
+                || name.endsWith("reviews")
+                || name.equals("bindings")) {
+            return Optional.empty();
+        }
+        boolean closed = rule.groups().stream().allMatch(group -> !group.equals(ALL) && unknown.isClosed(group));
+        Optional<ServedResource> meant = (closed ? served : inGroups)
+                .stream()
+                        .filter(each -> name.equalsIgnoreCase(each.resource().resource())
+                                || name.equalsIgnoreCase(each.kind().kind()))
+                        // The versions of a kind without its CRD are unknown.
+                        .filter(each -> !unknown.hasPlaceholder(each.kind())
+                                || !name.equals(each.resource().resource()))
+                        .findFirst();
+        if (!closed && meant.isEmpty() && name.equals(name.toLowerCase(Locale.ROOT))) {
+            return Optional.empty();
+        }
+        return Optional.of("the rule for %s in apiGroups %s and apiVersions %s%s can match nothing%s"
+                .formatted(
+                        resource,
+                        quoted(rule.groups()),
+                        quoted(rule.versions()),
+                        rule.scope().equals(ALL) ? "" : " with scope " + rule.scope(),
+                        meant.map(each -> "; did you mean the %s resource %s in %s?"
+                                        .formatted(
+                                                each.namespaced() ? "namespaced" : "cluster-scoped",
+                                                each.resource().resource(),
+                                                each.kind().apiVersion()))
+                                .orElse("")));
+    }
+
+    private static boolean covers(ResourceRule rule, String name, ServedResource served) {
+        return (name.equals(ALL) || name.equals(served.resource().resource()))
+                && has(rule.versions(), served.resource().version())
+                && !rule.scope().equals(served.namespaced() ? "Cluster" : "Namespaced");
+    }
+
+    private List<String> ofBinding(Manifest manifest, String policyName) {
+        String kind = manifest.kind().kind().replace(PolicyObjects.BINDING, "");
+        Optional<ObjectNode> policy = manifests.stream()
+                .map(Manifest::object)
+                .filter(each ->
+                        PolicyObjects.is(each, kind) && Meta.of(each).name().equals(policyName))
+                .findFirst();
+        if (policy.isEmpty()) {
+            return BuiltInPolicies.JAVA.stream().anyMatch(each -> each.name().equals(policyName))
+                    ? List.of()
+                    : List.of("can match nothing: the " + kind + " " + policyName + " is not among the files");
+        }
+        PolicyBinding binding = PolicyBinding.of(manifest.object());
+        List<ResourceRule> own = binding.constraint().rules();
+        List<String> warnings = new ArrayList<>(ofRules(own));
+        if (!own.isEmpty()
+                && rules(policy.get()).stream()
+                        .noneMatch(rule -> own.stream().anyMatch(other -> overlap(rule, other)))) {
+            warnings.add("can match nothing: its resourceRules select none of the policy's resources");
+        }
+        GroupVersionKind paramKind = Manifest.kindOf(policy.get().at("/spec/paramKind"));
+        ParamReference reference = binding.params();
+        if (reference != null
+                && !reference.needed()
+                && !paramKind.kind().isEmpty()
+                && isMissing(paramKind, reference)) {
+            warnings.add(
+                    "matches nothing in this check: its parameter, a " + paramKind.kind() + ", is not among the files");
+        }
+        return warnings;
+    }
+
+    /** A reference without a namespace is resolved in the namespace of each object. */
+    private boolean isMissing(GroupVersionKind kind, ParamReference reference) {
+        Stream<String> namespaces = reference.namespace().isEmpty()
+                ? manifests.stream()
+                        .filter(each -> each.kind().equals(kind))
+                        .map(each -> Meta.of(each.object()).namespace())
+                : Stream.of(reference.namespace());
+        return namespaces.noneMatch(namespace -> ParamResolver.isGiven(
+                known, kind, new ParamReference(reference.name(), namespace, reference.selector(), false)));
+    }
+
+    private static boolean overlap(ResourceRule one, ResourceRule other) {
+        return overlap(one.groups(), other.groups()) && overlap(one.resources(), other.resources());
+    }
+
+    private static boolean overlap(List<String> one, List<String> other) {
+        return Stream.concat(one.stream(), other.stream()).anyMatch(each -> each.contains(ALL))
+                || one.stream().anyMatch(other::contains);
+    }
+
+    private static boolean has(List<String> values, String wanted) {
+        return values.contains(ALL) || values.contains(wanted);
+    }
+
+    private static List<String> quoted(List<String> values) {
+        return values.stream().map(each -> '"' + each + '"').toList();
+    }
+}

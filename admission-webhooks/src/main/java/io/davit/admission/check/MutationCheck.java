@@ -1,0 +1,110 @@
+package io.davit.admission.check;
+
+import io.davit.admission.check.DryRunApiServer.Answer;
+import io.davit.admission.manifest.Manifest;
+import io.davit.admission.mutation.JsonPatchDiff;
+import io.davit.admission.verdict.Action;
+import io.davit.admission.verdict.PolicyObjects;
+import io.davit.model.json.Json;
+import io.davit.model.meta.Meta;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/** Compares the results of mutating policies with expected objects. Both get their defaults first. */
+public final class MutationCheck {
+
+    private static final List<String> GENERATED =
+            List.of("uid", "resourceVersion", "creationTimestamp", "generation", "managedFields");
+
+    private MutationCheck() {}
+
+    /**
+     * Returns each expected object with its differences from the mutated input of the same kind, namespace and name.
+     * Objects with the same identity are paired in order.
+     */
+    public static List<CheckedManifest> compare(
+            List<Manifest> policies, List<Manifest> inputs, List<Manifest> expected) {
+        if (expected.isEmpty()) {
+            return List.of();
+        }
+        List<Answer> actual = admitted(PolicyObjects.allBound(policies, Action.Deny), inputs);
+        List<Answer> wanted = admitted(
+                policies.stream()
+                        .filter(each -> !PolicyObjects.contain(each.kind()))
+                        .toList(),
+                expected);
+        List<String> unpaired =
+                new ArrayList<>(inputs.stream().map(MutationCheck::identity).toList());
+        List<CheckedManifest> results = new ArrayList<>();
+        for (int i = 0; i < expected.size(); i++) {
+            int input = unpaired.indexOf(identity(expected.get(i)));
+            List<String> differences = List.of("no good example has this kind, namespace and name");
+            if (input >= 0) {
+                unpaired.set(input, "");
+                differences = differences(actual.get(input), wanted.get(i));
+            }
+            results.add(new CheckedManifest(
+                    expected.get(i), differences.stream().map(Finding::invalid).toList()));
+        }
+        return results;
+    }
+
+    private static String identity(Manifest manifest) {
+        Meta meta = Meta.of(manifest.object());
+        return String.join(
+                " ",
+                manifest.kind().toString(),
+                Admission.namespace(manifest.object()),
+                meta.name(),
+                meta.generateName());
+    }
+
+    private static List<Answer> admitted(List<Manifest> context, List<Manifest> objects) {
+        try (DryRunApiServer api = new DryRunApiServer()) {
+            Admission admission = new Admission(
+                    api,
+                    new UnknownKinds(api),
+                    Stream.concat(context.stream(), objects.stream()).toList());
+            return objects.stream().map(admission::of).toList();
+        }
+    }
+
+    private static List<String> differences(Answer actual, Answer expected) {
+        if (!actual.isOk()) {
+            return List.of("the good example is rejected: " + actual.message());
+        }
+        if (!expected.isOk()) {
+            return List.of("the expected object is invalid: " + expected.message());
+        }
+        ObjectNode found = comparable(actual.body());
+        ObjectNode wanted = comparable(expected.body());
+        return JsonPatchDiff.between(found, wanted)
+                .valueStream()
+                .map(operation -> operation.path("path").asString(""))
+                .map(path -> path + " is " + shown(found.at(path)) + ", expected " + shown(wanted.at(path)))
+                .toList();
+    }
+
+    /** Removes generated values. A Job repeats its UID and name in labels. */
+    private static ObjectNode comparable(ObjectNode object) {
+        Meta meta = Meta.of(object);
+        String text = Json.text(object);
+        if (!meta.uid().isEmpty()) {
+            text = text.replace(meta.uid(), "");
+        }
+        if (!meta.generateName().isEmpty()) {
+            text = text.replace(Json.quote(meta.name()), Json.quote(meta.generateName()));
+        }
+        ObjectNode copy = (ObjectNode) Json.parse(text);
+        Meta.of(copy).node().remove(GENERATED);
+        copy.remove("status");
+        return copy;
+    }
+
+    private static String shown(JsonNode value) {
+        return value.isMissingNode() ? "unset" : Json.text(value);
+    }
+}

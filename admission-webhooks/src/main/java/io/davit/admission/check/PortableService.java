@@ -1,0 +1,100 @@
+package io.davit.admission.check;
+
+import io.davit.admission.builtin.CheckableKind;
+import io.davit.admission.check.DryRunApiServer.Answer;
+import io.davit.builtin.services.ServiceAllocation;
+import io.davit.builtin.services.ServiceAllocators;
+import io.davit.model.GroupVersionKind;
+import io.davit.model.error.ApiException;
+import io.davit.model.json.Json;
+import java.util.List;
+import java.util.function.Function;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/** Validates a Service for a dual-stack cluster whose ranges contain every cluster IP and node port. */
+final class PortableService {
+
+    static final GroupVersionKind KIND = new GroupVersionKind("", "v1", "Service");
+
+    private static final List<String> ALLOCATED =
+            List.of("clusterIP", "clusterIPs", "ipFamilies", "ipFamilyPolicy", "healthCheckNodePort");
+    private static final String NODE_PORT = "nodePort";
+
+    private PortableService() {}
+
+    /** @param dryRun admits the Service without its allocated values, which are validated afterwards */
+    static Answer check(ObjectNode service, Function<ObjectNode, Answer> dryRun) {
+        ObjectNode unallocated = service.deepCopy();
+        if (unallocated.get("spec") instanceof ObjectNode spec) {
+            // A headless Service is validated by other rules.
+            boolean headless = spec.path("clusterIP").asString("").equals("None");
+            spec.remove(ALLOCATED);
+            if (headless) {
+                spec.put("clusterIP", "None");
+            }
+            spec.path("ports").forEach(port -> copy(NODE_PORT, Json.object(), port));
+        }
+        Answer answer = dryRun.apply(unallocated);
+        if (!answer.isOk()) {
+            return answer;
+        }
+        JsonNode written = service.path("spec");
+        JsonNode admitted = answer.body().path("spec");
+        ALLOCATED.forEach(field -> copy(field, written, admitted));
+        for (int i = 0; i < admitted.path("ports").size(); i++) {
+            copy(
+                    NODE_PORT,
+                    written.path("ports").path(i),
+                    admitted.path("ports").path(i));
+        }
+        try {
+            CheckableKind kind = CheckableKind.of(KIND).orElseThrow();
+            ObjectNode allocated = kind.withDefaults(answer.body());
+            ServiceAllocation.create(allocated, new AnyRange());
+            return Answer.accepted(kind.validated(allocated));
+        } catch (ApiException e) {
+            return Answer.rejected(e.message());
+        }
+    }
+
+    /** Copies a field, or its absence. */
+    private static void copy(String field, JsonNode from, JsonNode to) {
+        if (to instanceof ObjectNode target) {
+            target.remove(field);
+            if (from.hasNonNull(field)) {
+                target.set(field, from.get(field));
+            }
+        }
+    }
+
+    private static final class AnyRange implements ServiceAllocators {
+
+        private int nextPort = 32_767;
+
+        @Override
+        public List<String> families() {
+            return List.of("IPv4", "IPv6");
+        }
+
+        @Override
+        public String takeAddress(String family) {
+            return family.equals("IPv4") ? "10.96.0.2" : "fd00::2";
+        }
+
+        @Override
+        public String takeAddressNamed(String address) {
+            return "";
+        }
+
+        @Override
+        public int takePort() {
+            return nextPort--;
+        }
+
+        @Override
+        public String takePortNamed(int port) {
+            return "";
+        }
+    }
+}

@@ -1,0 +1,267 @@
+package io.davit.admission.manifest;
+
+import io.davit.kinds.codec.YamlBody;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * A kustomization with the local files that it uses, directly or through its bases and components. Kustomize itself
+ * builds it.
+ *
+ * @see <a href="https://kubectl.docs.kubernetes.io/references/kustomize/kustomization/">The Kustomization file</a>
+ */
+final class Kustomization {
+
+    private static final List<String> NAMES = List.of("kustomization.yaml", "kustomization.yml", "Kustomization");
+    private static final List<String> RESOURCES = List.of("resources", "bases", "components");
+    private static final List<String> DESCRIPTIVE = List.of("apiVersion", "kind", "metadata");
+
+    /** The fields that list file names or inline documents. */
+    private static final List<String> INPUTS =
+            List.of("patchesStrategicMerge", "transformers", "generators", "validators", "configurations", "crds");
+
+    private static final Pattern REMOTE = Pattern.compile("://|^git(@|::)|^[\\w-]+(\\.[\\w-]+)+[/:].");
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
+
+    private final Path file;
+    private final Map<Path, Path> resources = new LinkedHashMap<>();
+    private final Set<Path> inputs = new HashSet<>();
+    private final Set<Path> includes = new HashSet<>();
+    private final List<String> problems = new ArrayList<>();
+    private final List<String> remote = new ArrayList<>();
+    private boolean changesObjects;
+    private boolean component;
+
+    /** Signals that the objects of a kustomization are unknown. */
+    static final class BuildException extends Exception {
+
+        private static final long serialVersionUID = 1L;
+
+        BuildException(String message) {
+            super(message);
+        }
+    }
+
+    private Kustomization(Path file) {
+        this.file = file;
+    }
+
+    static boolean isNamed(Path file) {
+        return NAMES.stream().anyMatch(file::endsWith);
+    }
+
+    /** Returns empty if the file is not for Kustomize, such as a Kustomization of Flux. */
+    static Optional<Kustomization> read(Path file) {
+        return parse(file).map(root -> {
+            Kustomization kustomization = new Kustomization(file);
+            kustomization.component = root.path("kind").asString("").equals("Component");
+            kustomization.collect(file, root, false);
+            return kustomization;
+        });
+    }
+
+    private static Optional<JsonNode> parse(Path file) {
+        try {
+            return Optional.of(YamlBody.read(Files.readAllBytes(file)).root())
+                    .filter(root -> root.isObject()
+                            && (!root.has("apiVersion")
+                                    || root.path("apiVersion").asString("").startsWith("kustomize.config.k8s.io/")));
+        } catch (IOException | YamlBody.InvalidYamlException e) {
+            // It is then read, and reported, like any other file.
+            return Optional.empty();
+        }
+    }
+
+    /** @param input whether the resources configure a plugin instead of being objects */
+    private void collect(Path from, JsonNode root, boolean input) {
+        root.forEachEntry((field, value) -> {
+            if (RESOURCES.contains(field)) {
+                value.forEach(each -> follow(from, each.asString(""), input));
+            } else if (!DESCRIPTIVE.contains(field) && !(value.isContainer() && value.isEmpty())) {
+                changesObjects = true;
+                inputNames(field, value).forEach(each -> follow(from, each, true));
+            }
+        });
+    }
+
+    private static Stream<String> inputNames(String field, JsonNode value) {
+        Stream<JsonNode> names = switch (field) {
+            case "patches", "patchesJson6902", "replacements" ->
+                value.valueStream().map(each -> each.isString() ? each : each.path("path"));
+            case "configMapGenerator", "secretGenerator" ->
+                value.valueStream()
+                        .flatMap(each -> Stream.concat(
+                                each.path("files").valueStream(),
+                                each.path("envs").valueStream()));
+            case "helmCharts" -> value.valueStream().map(each -> each.path("valuesFile"));
+            case "openapi" -> Stream.of(value.path("path"));
+            default -> INPUTS.contains(field) ? value.valueStream() : Stream.empty();
+        };
+        return names.map(each -> each.asString(""))
+                .filter(each -> !each.isEmpty() && !each.contains("\n") && !each.startsWith("{"))
+                // a generator's file may be given as key=path
+                .map(each -> field.endsWith("Generator") ? each.substring(each.indexOf('=') + 1) : each);
+    }
+
+    private void follow(Path from, String name, boolean input) {
+        Path target = from.resolveSibling(name.replace('\0', '?'));
+        if (!Files.exists(target)) {
+            if (REMOTE.matcher(name).find()) {
+                remote.add(name);
+            } else if (input) {
+                // Files with credentials are often kept out of a repository.
+                changesObjects = true;
+            } else {
+                problems.add("refers to " + target.normalize() + ", which does not exist");
+            }
+        } else if (Files.isDirectory(target)) {
+            include(target, input);
+        } else if (input) {
+            inputs.add(real(target));
+        } else {
+            resources.put(real(target), shortened(target));
+        }
+    }
+
+    private void include(Path directory, boolean input) {
+        Path nested = NAMES.stream()
+                .map(directory::resolve)
+                .filter(Files::exists)
+                .findFirst()
+                .orElseGet(() -> directory.resolve(NAMES.getFirst()));
+        Optional<JsonNode> root = parse(nested);
+        if (root.isEmpty()) {
+            problems.add("refers to " + directory.normalize() + ", which has no valid kustomization");
+        } else if (real(nested).equals(realPath())) {
+            problems.add("includes itself");
+        } else if (includes.add(real(nested))) {
+            collect(nested, root.get(), input);
+        }
+    }
+
+    /** Removes {@code ..} from a path, unless a symbolic link makes that wrong. */
+    private static Path shortened(Path path) {
+        return real(path.normalize()).equals(real(path)) ? path.normalize() : real(path);
+    }
+
+    /** Returns the identity of a file. A pipe has no real path. */
+    static Path real(Path path) {
+        try {
+            return path.toRealPath();
+        } catch (IOException e) {
+            return path.toAbsolutePath();
+        }
+    }
+
+    Path file() {
+        return file;
+    }
+
+    Path realPath() {
+        return real(file);
+    }
+
+    Path directory() {
+        return file.getParent() == null ? Path.of(".") : file.getParent();
+    }
+
+    /** Returns the files of objects, by real path. */
+    Map<Path, Path> resources() {
+        return resources;
+    }
+
+    /** Returns the real paths of patches, generator sources and plugin configurations. */
+    Set<Path> inputs() {
+        return inputs;
+    }
+
+    /** Returns the real paths of the kustomizations that this one includes. */
+    Set<Path> includes() {
+        return includes;
+    }
+
+    /** Returns the reasons why Kustomize would reject it. */
+    List<String> problems() {
+        return problems;
+    }
+
+    /** Returns false if a build would yield exactly the objects in {@link #resources}. */
+    boolean changesObjects() {
+        return changesObjects || !remote.isEmpty();
+    }
+
+    /** Returns the output of {@code kustomize build}, or else of {@code kubectl kustomize}. Plugins are disabled. */
+    byte[] build() throws BuildException {
+        if (component) {
+            throw new BuildException("no kustomization among the files uses this component");
+        }
+        if (!remote.isEmpty()) {
+            throw new BuildException(remote.getFirst() + " is remote; use the output of kubectl kustomize instead");
+        }
+        String directory = directory().toAbsolutePath().toString();
+        for (List<String> command :
+                List.of(List.of("kustomize", "build", directory), List.of("kubectl", "kustomize", directory))) {
+            Optional<Process> process = start(command);
+            if (process.isPresent()) {
+                return output(process.get());
+            }
+        }
+        throw new BuildException("neither kustomize nor kubectl is on the PATH");
+    }
+
+    private static Optional<Process> start(List<String> command) {
+        try {
+            return Optional.of(new ProcessBuilder(command).start());
+        } catch (IOException e) {
+            return Optional.empty();
+        }
+    }
+
+    private static byte[] output(Process process) throws BuildException {
+        FutureTask<byte[]> out = drained(process.getInputStream());
+        FutureTask<byte[]> err = drained(process.getErrorStream());
+        try {
+            if (!process.waitFor(TIMEOUT)) {
+                throw new BuildException("Kustomize did not finish in " + TIMEOUT.toSeconds() + " seconds");
+            }
+            if (process.exitValue() != 0) {
+                throw new BuildException(String.join(
+                        " ",
+                        new String(err.get(), StandardCharsets.UTF_8)
+                                .lines()
+                                .filter(line -> !line.startsWith("# Warning"))
+                                .toList()));
+            }
+            return out.get();
+        } catch (ExecutionException e) {
+            throw new BuildException("cannot read the output of Kustomize: " + e.getCause());
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new BuildException("interrupted");
+        } finally {
+            process.destroyForcibly();
+        }
+    }
+
+    private static FutureTask<byte[]> drained(InputStream stream) {
+        FutureTask<byte[]> bytes = new FutureTask<>(stream::readAllBytes);
+        Thread.ofPlatform().daemon().start(bytes);
+        return bytes;
+    }
+}

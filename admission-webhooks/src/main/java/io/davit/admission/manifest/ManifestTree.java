@@ -1,0 +1,184 @@
+package io.davit.admission.manifest;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Reads the documents of files and directory trees. Symbolic links are followed, each file is read once, and a
+ * kustomization is replaced by the objects that it builds.
+ */
+public final class ManifestTree {
+
+    private final Predicate<Path> excluded;
+    private final boolean exactly;
+    private final Documents documents = new Documents();
+    private final Set<Path> directories = new HashSet<>();
+    private final Set<Path> named = new HashSet<>();
+
+    /** The files as they are named in reports, by real path. */
+    private final Map<Path, Path> files = new LinkedHashMap<>();
+
+    /** @param exactly whether a kustomization that cannot be built is invalid */
+    private ManifestTree(Predicate<Path> excluded, boolean exactly) {
+        this.excluded = excluded;
+        this.exactly = exactly;
+    }
+
+    /**
+     * Reads files and directories. The resources of a kustomization that cannot be built are read as they are written.
+     *
+     * @throws UnreadableManifestException if one of the places does not exist
+     */
+    public static Documents read(List<Path> places, Predicate<Path> excluded) {
+        return new ManifestTree(excluded, false).read(places);
+    }
+
+    static Documents readExactly(Path place) {
+        return new ManifestTree(any -> false, true).read(List.of(place));
+    }
+
+    private Documents read(List<Path> places) {
+        for (Path place : places) {
+            if (!Files.exists(place)) {
+                throw new UnreadableManifestException(place.toString(), "does not exist");
+            }
+            named.add(place);
+            visit(place);
+        }
+        List<Kustomization> kustomizations = files.values().stream()
+                .filter(Kustomization::isNamed)
+                .flatMap(file -> Kustomization.read(file).stream())
+                .toList();
+        Set<Path> included = kustomizations.stream()
+                .flatMap(each -> each.includes().stream())
+                .collect(Collectors.toSet());
+        Set<Path> done = new HashSet<>();
+        Map<Path, String> notObjects = new LinkedHashMap<>();
+        for (Kustomization each : kustomizations) {
+            // A base is checked as its overlays change it, unless it is named too.
+            if (!included.contains(each.realPath()) || isNamed(each)) {
+                build(each, done, notObjects);
+            }
+        }
+        files.forEach((real, file) -> {
+            if (done.contains(real)) {
+                return;
+            }
+            String why = notObjects.get(real);
+            if (why == null) {
+                documents.addAll(parse(file));
+            } else {
+                skip(file, why, false);
+            }
+        });
+        return documents;
+    }
+
+    private boolean isNamed(Kustomization kustomization) {
+        return named.contains(kustomization.file()) || named.contains(kustomization.directory());
+    }
+
+    private void visit(Path path) {
+        if (excluded.test(path)) {
+            return;
+        }
+        try {
+            if (Files.isDirectory(path)) {
+                visitDirectory(path);
+            } else if (named.contains(path)) {
+                files.putIfAbsent(Kustomization.real(path), path);
+            } else if (!Files.exists(path)) {
+                skip(path, "is a broken symbolic link", Manifests.isManifest(path));
+            } else if (Files.isRegularFile(path) && Manifests.isManifest(path)) {
+                files.putIfAbsent(path.toRealPath(), path);
+            }
+        } catch (IOException e) {
+            skip(path, "cannot be read: " + e, true);
+        }
+    }
+
+    private void visitDirectory(Path directory) throws IOException {
+        if (directory.endsWith(".git") || !directories.add(directory.toRealPath())) {
+            return;
+        }
+        if (directory.endsWith("templates") && Files.exists(directory.resolveSibling("Chart.yaml"))) {
+            skip(directory, "contains Helm templates; pipe the output of helm template into the check", false);
+            return;
+        }
+        try (Stream<Path> entries = Files.list(directory)) {
+            entries.sorted().toList().forEach(this::visit);
+        }
+    }
+
+    /**
+     * @param done receives the files that need not be read any more
+     * @param notObjects receives the patches and other inputs of a kustomization that was not built
+     */
+    private void build(Kustomization kustomization, Set<Path> done, Map<Path, String> notObjects) {
+        done.add(kustomization.realPath());
+        done.addAll(kustomization.includes());
+        if (!kustomization.problems().isEmpty()) {
+            skip(kustomization.file(), kustomization.problems().getFirst(), true);
+        } else if (kustomization.changesObjects()) {
+            try {
+                addBuilt(kustomization, Documents.parse(kustomization.file().toString(), kustomization.build()));
+                done.addAll(kustomization.resources().keySet());
+                done.addAll(kustomization.inputs());
+                return;
+            } catch (Kustomization.BuildException e) {
+                skip(kustomization.file(), "cannot be built: " + e.getMessage(), exactly);
+            }
+        }
+        kustomization.resources().forEach((real, file) -> {
+            if (!excluded.test(file)) {
+                files.putIfAbsent(real, file);
+            }
+        });
+        kustomization
+                .inputs()
+                .forEach(each -> notObjects.put(each, "is an input of " + kustomization.file() + ", not an object"));
+    }
+
+    /** An object that the build leaves unchanged keeps the position of its source. */
+    private void addBuilt(Kustomization kustomization, Documents built) {
+        List<Manifest> sources = new ArrayList<>();
+        kustomization
+                .resources()
+                .forEach((real, file) ->
+                        sources.addAll(parse(files.getOrDefault(real, file)).manifests()));
+        for (Manifest each : built.manifests()) {
+            documents.add(sources.stream()
+                    .filter(source -> source.object().equals(each.object()))
+                    .findFirst()
+                    .orElseGet(() -> new Manifest(each.file(), 1, each.object())));
+        }
+        built.skipped().forEach(documents::skip);
+    }
+
+    private Documents parse(Path file) {
+        try {
+            byte[] text = Files.readAllBytes(file);
+            return named.contains(file)
+                    ? Documents.parse(file.toString(), text)
+                    : Documents.parseFound(file.toString(), text);
+        } catch (IOException e) {
+            Documents none = new Documents();
+            none.skip(new SkippedDocument(file.toString(), 1, "cannot be read: " + e, true));
+            return none;
+        }
+    }
+
+    private void skip(Path file, String why, boolean invalid) {
+        documents.skip(new SkippedDocument(file.toString(), 1, why, invalid));
+    }
+}

@@ -1,0 +1,193 @@
+package io.davit.admission.migration;
+
+import io.davit.admission.manifest.Manifest;
+import io.davit.admission.migration.KindResolver.Target;
+import io.davit.model.json.Json;
+import io.davit.model.meta.Meta;
+import io.davit.schema.Defaulter;
+import io.davit.schema.Schema;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * Converts a Gatekeeper constraint with the CEL code of its template. The constraint's parameters become a variable, so
+ * the policy needs no other object.
+ *
+ * @see <a href="https://open-policy-agent.github.io/gatekeeper/website/docs/howto">How to use Gatekeeper</a>
+ */
+final class GatekeeperConstraints {
+
+    private static final Set<String> ADMISSION = Set.of("validation.gatekeeper.sh", "vap.k8s.io", "*");
+
+    private GatekeeperConstraints() {}
+
+    static PolicyDraft of(Manifest constraint, Manifest template, KindResolver kinds) {
+        JsonNode target = template.object().at("/spec/targets/0");
+        JsonNode source = celSource(template);
+        JsonNode spec = constraint.object().path("spec");
+        Fields.allowOnly(
+                source,
+                "source",
+                "validations",
+                "variables",
+                "matchConditions",
+                "matchCondition",
+                "failurePolicy",
+                "generateVAP");
+        Fields.allowOnly(spec, "spec", "match", "parameters", "enforcementAction", "scopedEnforcementActions");
+        PolicyDraft draft = new PolicyDraft(
+                constraint.kind().kind() + "-" + Meta.of(constraint.object()).name(), constraint);
+        draft.copy(source, "failurePolicy");
+        List<String> operations = Fields.strings(target, "operations");
+        match(draft, spec.path("match"), operations.isEmpty() ? List.of("CREATE", "UPDATE") : operations, kinds);
+        draft.conditions(Fields.list(source, "matchConditions"));
+        draft.conditions(Fields.list(source, "matchCondition"));
+        ArrayNode variables = draft.spec().putArray("variables");
+        variables.addObject().put("name", "anyObject").put("expression", "object != null ? object : oldObject");
+        variables.addObject().put("name", "params").put("expression", Cel.literal(parameters(spec, template)));
+        variables.addAll(Fields.list(source, "variables"));
+        draft.validations(Fields.list(source, "validations"), "");
+        draft.bind(actions(spec));
+        return draft;
+    }
+
+    private static JsonNode celSource(Manifest template) {
+        if (template.object().at("/spec/targets").size() != 1) {
+            throw new NotConvertibleException(template.title() + " must have one target");
+        }
+        return Fields.list(template.object().at("/spec/targets/0"), "code").stream()
+                .filter(each -> each.path("engine").asString("").equals("K8sNativeValidation"))
+                .map(each -> each.path("source"))
+                .findFirst()
+                .orElseThrow(() -> new NotConvertibleException(
+                        template.title() + " has only Rego, and no K8sNativeValidation code"));
+    }
+
+    /** Returns the parameters with the defaults of the template's schema. */
+    private static JsonNode parameters(JsonNode spec, Manifest template) {
+        ObjectNode copy = spec instanceof ObjectNode object ? object.deepCopy() : Json.object();
+        if (template.object().at("/spec/crd/spec/validation/openAPIV3Schema") instanceof ObjectNode parameters) {
+            ObjectNode schema = Json.object().put("type", "object");
+            schema.putObject("properties").set("parameters", parameters);
+            Defaulter.apply(copy, Schema.read(schema));
+        }
+        return copy.path("parameters");
+    }
+
+    private static void match(PolicyDraft draft, JsonNode match, List<String> operations, KindResolver kinds) {
+        Fields.allowOnly(
+                match,
+                "spec.match",
+                "kinds",
+                "scope",
+                "namespaces",
+                "excludedNamespaces",
+                "labelSelector",
+                "namespaceSelector",
+                "name",
+                "source");
+        if (!Set.of("All", "Original").contains(match.path("source").asString("All"))) {
+            throw new NotConvertibleException("spec.match.source selects the objects of ExpansionTemplates");
+        }
+        List<Target> targets = targets(match, kinds);
+        targets.forEach(each -> draft.match(each, operations));
+        if (!targets.stream().allMatch(Target::isExact)) {
+            draft.condition(
+                    "gatekeeper-kinds",
+                    Cel.any(targets.stream().map(Target::condition).toList()));
+        }
+        if (targets.stream().anyMatch(each -> each.isExact() && each.resource().equals(KindResolver.ALL))) {
+            draft.note("matches all resources, but none of their subresources");
+        }
+        if (match.hasNonNull("scope")) {
+            draft.constraints()
+                    .path("resourceRules")
+                    .forEach(rule -> ((ObjectNode) rule).set("scope", match.get("scope")));
+        }
+        if (Fields.isSet(match.path("labelSelector"))) {
+            draft.constraints().set("objectSelector", match.get("labelSelector"));
+        }
+        if (Fields.isSet(match.path("namespaceSelector"))) {
+            draft.constraints().set("namespaceSelector", match.get("namespaceSelector"));
+        }
+        // Namespace lists do not restrict other cluster-scoped objects.
+        String clusterScoped = targets.stream().allMatch(Target::namespaced) ? Cel.FALSE : Cel.NAMESPACE + " == ''";
+        List<String> included = Fields.strings(match, "namespaces");
+        List<String> excluded = Fields.strings(match, "excludedNamespaces");
+        if (!included.isEmpty()) {
+            draft.condition(
+                    "gatekeeper-namespaces", Cel.any(List.of(clusterScoped, Cel.matchesAny(Cel.NAMESPACE, included))));
+        }
+        if (!excluded.isEmpty()) {
+            draft.condition(
+                    "gatekeeper-excluded-namespaces",
+                    Cel.any(List.of(clusterScoped, Cel.not(Cel.matchesAny(Cel.NAMESPACE, excluded)))));
+        }
+        String name = match.path("name").asString("");
+        if (!name.isEmpty()) {
+            draft.condition(
+                    "gatekeeper-name",
+                    Cel.any(List.of(
+                            Cel.matchesAny(Cel.METADATA + ".?name.orValue('')", List.of(name)),
+                            name.endsWith("*")
+                                    ? Cel.matchesAny(Cel.METADATA + ".?generateName.orValue('')", List.of(name))
+                                    : Cel.FALSE)));
+        }
+    }
+
+    private static List<Target> targets(JsonNode match, KindResolver kinds) {
+        List<JsonNode> entries = Fields.list(match, "kinds");
+        List<Target> targets = new ArrayList<>();
+        for (JsonNode entry : entries.isEmpty() ? List.<JsonNode>of(Json.object()) : entries) {
+            Fields.allowOnly(entry, "spec.match.kinds", "apiGroups", "kinds");
+            for (String kind : orAll(Fields.strings(entry, "kinds"))) {
+                List<String> groups = orAll(Fields.strings(entry, "apiGroups"));
+                List<Target> found = groups.stream()
+                        .flatMap(group -> kinds.resolve(group, KindResolver.ALL, kind, "").stream())
+                        .toList();
+                if (found.isEmpty()) {
+                    throw new NotConvertibleException(
+                            "the kind " + kind + " is not a resource of the groups " + entry.path("apiGroups"));
+                }
+                targets.addAll(found);
+            }
+        }
+        return targets;
+    }
+
+    private static List<String> orAll(List<String> values) {
+        return values.isEmpty() ? List.of(KindResolver.ALL) : values;
+    }
+
+    private static List<String> actions(JsonNode spec) {
+        String action = spec.path("enforcementAction").asString("deny");
+        List<String> actions = !action.equals("scoped")
+                ? List.of(action)
+                : Fields.list(spec, "scopedEnforcementActions").stream()
+                        .filter(each -> Fields.list(each, "enforcementPoints").stream()
+                                .anyMatch(point ->
+                                        ADMISSION.contains(point.path("name").asString(""))))
+                        .map(each -> each.path("action").asString(""))
+                        .distinct()
+                        .toList();
+        if (actions.isEmpty()) {
+            throw new NotConvertibleException("none of its enforcement points handles admission requests");
+        }
+        // Kubernetes does not allow Warn together with Deny.
+        return actions.stream()
+                .filter(each -> !each.equals("warn") || !actions.contains("deny"))
+                .map(each -> switch (each) {
+                    case "deny" -> "Deny";
+                    case "warn" -> "Warn";
+                    case "dryrun" -> "Audit";
+                    default ->
+                        throw new NotConvertibleException(
+                                "the enforcement action must be deny, warn or dryrun, not '" + each + "'");
+                })
+                .toList();
+    }
+}

@@ -1,0 +1,226 @@
+package io.davit.admission.migration;
+
+import io.davit.admission.migration.KindResolver.Target;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * The {@code match} and {@code exclude} of a rule of a Kyverno ClusterPolicy.
+ *
+ * @see <a href="https://kyverno.io/docs/policy-types/cluster-policy/match-exclude/">Selecting Resources</a>
+ */
+final class KyvernoMatch {
+
+    private static final String RESOURCES = "resources";
+    private static final String OPERATIONS = "operations";
+    private static final String NAMESPACE_SELECTOR = "namespaceSelector";
+    private static final Pattern VERSION = Pattern.compile("v\\d+((alpha|beta)\\d+)?|\\*");
+    private static final List<String> CONNECTIONS = List.of("exec", "attach", "portforward", "proxy");
+
+    private final JsonNode rule;
+    private final KindResolver kinds;
+    private final List<JsonNode> filters;
+
+    KyvernoMatch(JsonNode rule, KindResolver kinds) {
+        this.rule = rule;
+        this.kinds = kinds;
+        this.filters = filters(rule.path("match"));
+    }
+
+    private static List<JsonNode> filters(JsonNode match) {
+        for (String operator : List.of("any", "all")) {
+            if (Fields.isSet(match.path(operator))) {
+                Fields.allowOnly(match, "next to " + operator + ", match", operator);
+                return Fields.list(match, operator);
+            }
+        }
+        return Fields.isSet(match) ? List.of(match) : List.of();
+    }
+
+    /** Returns whether the rule lets Kyverno generate rules for pod controllers from its policy. */
+    static boolean allowsAutogen(JsonNode rule) {
+        return Stream.concat(filters(rule.path("match")).stream(), filters(rule.path("exclude")).stream())
+                .map(each -> each.path(RESOURCES))
+                .noneMatch(each -> Stream.of("name", "names", "selector", "annotations")
+                                .anyMatch(field -> Fields.isSet(each.path(field)))
+                        || (each.path("kinds").size() > 1
+                                && Fields.strings(each, "kinds").stream()
+                                        .anyMatch(kind -> kind.equals("Pod") || kind.endsWith("/Pod"))));
+    }
+
+    List<Target> targets() {
+        return filters.stream().flatMap(each -> targets(each).stream()).toList();
+    }
+
+    private List<Target> targets(JsonNode filter) {
+        return Fields.strings(filter.path(RESOURCES), "kinds").stream()
+                .flatMap(each -> resolve(each).stream())
+                .toList();
+    }
+
+    /** Parses {@code [[group/]version/]Kind[/subresource]}. */
+    private List<Target> resolve(String selector) {
+        List<String> parts = new ArrayList<>(List.of(selector.split("/", -1)));
+        String last = parts.getLast();
+        String subresource = "";
+        if (parts.size() > 1 && (last.matches("[a-z]+") || (last.equals("*") && endsWithSubresource(parts)))) {
+            subresource = parts.removeLast();
+        } else if (last.contains(".")) {
+            subresource = last.substring(last.indexOf('.') + 1);
+            parts.set(parts.size() - 1, last.substring(0, last.indexOf('.')));
+        }
+        String kind = parts.removeLast();
+        String version = parts.isEmpty() ? KindResolver.ALL : parts.removeLast();
+        String group = parts.isEmpty() ? KindResolver.ALL : parts.removeLast();
+        if (!parts.isEmpty()
+                || !kind.matches("[A-Z*].*")
+                || !VERSION.matcher(version).matches()) {
+            throw new NotConvertibleException("the kind " + selector + " is not of the form group/version/Kind");
+        }
+        List<Target> targets = kinds.resolve(group, version, kind, subresource);
+        if (targets.isEmpty()) {
+            throw new NotConvertibleException("the kind " + selector + " is not a resource of this Kubernetes version");
+        }
+        return targets;
+    }
+
+    /** Tells {@code Pod/*} from {@code v1/*}. */
+    private static boolean endsWithSubresource(List<String> parts) {
+        return parts.get(parts.size() - 2).matches("[A-Z].*") || parts.size() == 4 || parts.equals(List.of("*", "*"));
+    }
+
+    /** Adds resource rules that cover the match, and conditions for whatever the rules cannot express. */
+    void addTo(PolicyDraft draft) {
+        if (targets().isEmpty()) {
+            throw new NotConvertibleException("match has no kinds");
+        }
+        boolean any = Fields.isSet(rule.at("/match/any"));
+        boolean single = filters.size() == 1;
+        List<String> terms = new ArrayList<>();
+        for (JsonNode filter : filters) {
+            List<Target> targets = targets(filter);
+            if (any && targets.isEmpty()) {
+                throw new NotConvertibleException("an entry of match.any has no kinds");
+            }
+            targets.forEach(each -> draft.match(each, operations(filter, each, draft)));
+            JsonNode rest = single ? withoutNative(filter, targets, draft) : filter;
+            terms.add(condition(rest));
+        }
+        draft.condition("kyverno-match", any ? Cel.any(terms) : Cel.all(terms));
+        List<String> excluded = filters(rule.path("exclude")).stream()
+                .map(each -> each.valueStream().anyMatch(Fields::isSet) ? condition(each) : Cel.FALSE)
+                .toList();
+        draft.condition(
+                "kyverno-exclude",
+                Cel.not(Fields.isSet(rule.at("/exclude/all")) ? Cel.all(excluded) : Cel.any(excluded)));
+    }
+
+    /** Returns what remains of the only filter after the match constraints have taken their part. */
+    private static JsonNode withoutNative(JsonNode filter, List<Target> targets, PolicyDraft draft) {
+        JsonNode rest = filter.deepCopy();
+        if (rest.path(RESOURCES) instanceof ObjectNode resources) {
+            resources.remove(OPERATIONS);
+            JsonNode selector = resources.path(NAMESPACE_SELECTOR);
+            if (targets.stream().allMatch(Target::namespaced)
+                    && Fields.isSet(selector)
+                    && !Cel.hasWildcard(selector.toString())) {
+                draft.constraints().set(NAMESPACE_SELECTOR, resources.remove(NAMESPACE_SELECTOR));
+            }
+            if (targets.stream().allMatch(Target::isExact)
+                    && targets.stream()
+                            .noneMatch(each -> each.resource().equals("namespaces") && Fields.isSet(selector))) {
+                resources.remove("kinds");
+            }
+        }
+        return rest;
+    }
+
+    private List<String> operations(JsonNode filter, Target target, PolicyDraft draft) {
+        List<String> named = Fields.strings(filter.path(RESOURCES), OPERATIONS);
+        if (!named.isEmpty()) {
+            return named;
+        }
+        List<String> operations = new ArrayList<>(List.of("CREATE", "UPDATE"));
+        if (CONNECTIONS.contains(target.subresource()) || target.subresource().equals(KindResolver.ALL)) {
+            operations.add("CONNECT");
+        }
+        if (rule.toString().contains("DELETE")) {
+            operations.add("DELETE");
+        } else {
+            draft.note("names no operations, and matches " + String.join(", ", operations) + " but not DELETE");
+        }
+        return operations;
+    }
+
+    private String condition(JsonNode filter) {
+        Fields.allowOnly(filter, "match or exclude", RESOURCES, "subjects");
+        JsonNode resources = filter.path(RESOURCES);
+        Fields.allowOnly(
+                resources,
+                RESOURCES,
+                "kinds",
+                OPERATIONS,
+                "name",
+                "names",
+                "namespaces",
+                "annotations",
+                "selector",
+                NAMESPACE_SELECTOR);
+        String name = Cel.METADATA + ".?name.orValue(" + Cel.METADATA + ".?generateName.orValue(''))";
+        List<String> terms = new ArrayList<>();
+        List<Target> targets = targets(filter);
+        if (!targets.isEmpty()) {
+            terms.add(Cel.any(targets.stream().map(Target::condition).toList()));
+        }
+        terms.add(oneOf("request.operation", Fields.strings(resources, OPERATIONS)));
+        terms.add(oneOf(name, Fields.strings(resources, "names")));
+        terms.add(oneOf(
+                name,
+                Stream.of(resources.path("name").asString(""))
+                        .filter(each -> !each.isEmpty())
+                        .toList()));
+        terms.add(oneOf(Cel.NAMESPACE, Fields.strings(resources, "namespaces")));
+        terms.add(Cel.hasEntries(Cel.METADATA + ".?annotations.orValue({})", resources.path("annotations")));
+        terms.add(Cel.selects(resources.path("selector"), Cel.METADATA + ".?labels.orValue({})"));
+        if (Fields.isSet(resources.path(NAMESPACE_SELECTOR))) {
+            if (Stream.concat(targets.stream(), targets().stream())
+                    .anyMatch(each -> each.resource().equals("namespaces"))) {
+                throw new NotConvertibleException(
+                        "the meaning of a namespaceSelector for Namespaces depends on the Kyverno version");
+            }
+            terms.add(Cel.selects(
+                    resources.path(NAMESPACE_SELECTOR),
+                    "(dyn(namespaceObject) == null ? dyn({}) : dyn(namespaceObject).metadata.?labels.orValue({}))"));
+        }
+        if (Fields.isSet(filter.path("subjects"))) {
+            terms.add(Cel.any(Fields.list(filter, "subjects").stream()
+                    .map(KyvernoMatch::subject)
+                    .toList()));
+        }
+        return Cel.all(terms);
+    }
+
+    private static String oneOf(String value, List<String> patterns) {
+        return patterns.isEmpty() ? Cel.TRUE : Cel.matchesAny(value, patterns);
+    }
+
+    private static String subject(JsonNode subject) {
+        String name = subject.path("name").asString("");
+        String user = "request.userInfo.?username.orValue('')";
+        return switch (subject.path("kind").asString("")) {
+            case "User" -> Cel.matchesAny(user, List.of(name));
+            case "Group" ->
+                "request.userInfo.?groups.orValue([]).exists(g, " + Cel.matchesAny("g", List.of(name)) + ")";
+            case "ServiceAccount" ->
+                Cel.matchesAny(
+                        user,
+                        List.of("system:serviceaccount:"
+                                + subject.path("namespace").asString("") + ":" + name));
+            default -> throw new NotConvertibleException("a subject has an invalid kind: " + subject);
+        };
+    }
+}

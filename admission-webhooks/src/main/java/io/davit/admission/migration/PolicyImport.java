@@ -1,0 +1,147 @@
+package io.davit.admission.migration;
+
+import io.davit.admission.manifest.Manifest;
+import io.davit.admission.manifest.UnreadableManifestException;
+import io.davit.admission.verdict.PolicyFiles;
+import io.davit.admission.verdict.PolicySet;
+import io.davit.model.meta.Meta;
+import java.time.Clock;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * Converts the Kyverno and Gatekeeper objects among manifests. Each rule or constraint is converted as a whole into a
+ * valid policy, or not at all.
+ */
+public final class PolicyImport {
+
+    private static final String TEMPLATES = "templates.gatekeeper.sh";
+    private static final String CONSTRAINTS = "constraints.gatekeeper.sh";
+
+    /** The groups of the engines' test tools. */
+    private static final List<String> TESTS = List.of("cli.kyverno.io", "chainsaw.kyverno.io", "test.gatekeeper.sh");
+
+    private final List<Manifest> manifests;
+    private final KindResolver kinds;
+    private final List<Outcome> outcomes = new ArrayList<>();
+    private final Map<String, String> sourcesByName = new HashMap<>();
+
+    /**
+     * The result for one rule, constraint or other object.
+     *
+     * @param source its position and title
+     * @param objects the policy and its bindings; empty if it is not converted
+     * @param notes the differences from the original, or the reason why it is not converted
+     */
+    public record Outcome(String source, List<ObjectNode> objects, List<String> notes) {
+
+        public boolean isConverted() {
+            return !objects.isEmpty();
+        }
+    }
+
+    private PolicyImport(List<Manifest> manifests) {
+        this.manifests = manifests;
+        this.kinds = new KindResolver(manifests);
+    }
+
+    public static List<Outcome> of(List<Manifest> manifests) {
+        PolicyImport conversion = new PolicyImport(manifests);
+        manifests.forEach(conversion::add);
+        return conversion.outcomes;
+    }
+
+    private void add(Manifest manifest) {
+        String group = manifest.kind().group();
+        String kind = manifest.kind().kind();
+        if (group.equals("kyverno.io") && (kind.equals("ClusterPolicy") || kind.equals("Policy"))) {
+            JsonNode rules = manifest.object().at("/spec/rules");
+            if (rules.isEmpty()) {
+                reject(source(manifest), "it has no rules");
+            }
+            rules.forEach(rule -> convert(
+                    manifest,
+                    source(manifest) + ", rule " + rule.path("name").asString(""),
+                    () -> KyvernoPolicies.ofRule(manifest, rule, kinds)));
+        } else if (group.equals("policies.kyverno.io")
+                && (kind.equals("ValidatingPolicy") || kind.equals("NamespacedValidatingPolicy"))) {
+            convert(manifest, source(manifest), () -> KyvernoPolicies.ofValidatingPolicy(manifest));
+        } else if (group.equals(CONSTRAINTS)) {
+            convert(manifest, source(manifest), () -> GatekeeperConstraints.of(manifest, template(kind), kinds));
+        } else if (group.equals(TEMPLATES)) {
+            if (manifests.stream()
+                    .noneMatch(each -> each.kind().group().equals(CONSTRAINTS)
+                            && defines(manifest, each.kind().kind()))) {
+                reject(source(manifest), "none of its constraints is among the files");
+            }
+        } else if ((group.endsWith("kyverno.io") || group.endsWith("gatekeeper.sh")) && !TESTS.contains(group)) {
+            reject(
+                    source(manifest),
+                    kind.equals("PolicyException")
+                            ? "the converted policies do not have this exception; write a PolicyException of davit.io/v1"
+                            : "this kind is not supported, so the converted policies are not affected by it");
+        }
+    }
+
+    private static String source(Manifest manifest) {
+        return manifest.file() + ":" + manifest.line() + ": " + manifest.title();
+    }
+
+    private static boolean defines(Manifest template, String kind) {
+        return template.kind().group().equals(TEMPLATES)
+                && template.object()
+                        .at("/spec/crd/spec/names/kind")
+                        .asString("")
+                        .equals(kind);
+    }
+
+    private Manifest template(String kind) {
+        List<Manifest> templates =
+                manifests.stream().filter(each -> defines(each, kind)).toList();
+        if (templates.isEmpty()) {
+            throw new NotConvertibleException("its ConstraintTemplate is not among the files");
+        }
+        if (templates.stream()
+                        .map(each -> each.object().path("spec"))
+                        .distinct()
+                        .count()
+                > 1) {
+            throw new NotConvertibleException("different ConstraintTemplates define its kind");
+        }
+        return templates.getFirst();
+    }
+
+    private void convert(Manifest manifest, String source, Supplier<PolicyDraft> conversion) {
+        try {
+            PolicyDraft draft = conversion.get();
+            List<ObjectNode> objects = draft.build();
+            List<Manifest> converted = objects.stream()
+                    .map(each -> new Manifest(manifest.file(), manifest.line(), each))
+                    .toList();
+            // Compiling finds functions that only the other engine has.
+            new PolicySet(PolicyFiles.validated(converted, List.of()), List.of(), Clock.systemUTC()).validating();
+            for (Manifest each : converted) {
+                String first = sourcesByName.get(each.title());
+                if (first != null) {
+                    throw new NotConvertibleException(
+                            "the name " + Meta.of(each.object()).name() + " is taken by " + first);
+                }
+            }
+            converted.forEach(each -> sourcesByName.put(each.title(), source));
+            outcomes.add(new Outcome(source, objects, draft.notes()));
+        } catch (NotConvertibleException e) {
+            reject(source, String.valueOf(e.getMessage()));
+        } catch (UnreadableManifestException e) {
+            reject(source, "the result " + PolicyDraft.oneLine(e.why()));
+        }
+    }
+
+    private void reject(String source, String why) {
+        outcomes.add(new Outcome(source, List.of(), List.of(why)));
+    }
+}

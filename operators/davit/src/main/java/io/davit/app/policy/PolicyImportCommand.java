@@ -1,0 +1,76 @@
+package io.davit.app.policy;
+
+import io.davit.admission.manifest.Documents;
+import io.davit.admission.manifest.SkippedDocument;
+import io.davit.admission.migration.PolicyImport;
+import io.davit.admission.migration.PolicyImport.Outcome;
+import io.davit.app.cli.CommandException;
+import io.davit.app.cli.Logging;
+import io.davit.app.cli.Yaml;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.ExitCode;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Spec;
+
+/** {@code davit policy import}: converts the CEL policies of Kyverno and Gatekeeper. */
+@Command(
+        name = "import",
+        description =
+                "Prints Kyverno's CEL policies, and Gatekeeper's constraints with their CEL templates, as ValidatingAdmissionPolicies with bindings. The exit code is 1 if anything is not converted, and 2 if the import itself fails.",
+        mixinStandardHelpOptions = true,
+        exitCodeOnExecutionException = ExitCode.USAGE)
+final class PolicyImportCommand implements Callable<Integer> {
+
+    @Mixin
+    private InputFiles input = new InputFiles();
+
+    @Spec
+    private CommandSpec spec;
+
+    @Override
+    public Integer call() throws IOException {
+        Logging.verbosity(0);
+        Documents documents = input.read();
+        List<Outcome> outcomes = new ArrayList<>(PolicyImport.of(documents.manifests()));
+        List<String> lines = new ArrayList<>();
+        for (SkippedDocument each : documents.skipped()) {
+            String position = each.file() + ":" + each.line();
+            if (each.invalid()) {
+                outcomes.add(new Outcome(position, List.of(), List.of("it " + each.why())));
+            } else {
+                lines.add(position + ": skipped: it " + each.why());
+            }
+        }
+        if (outcomes.isEmpty()) {
+            throw new CommandException(input + " contains no policies of Kyverno or Gatekeeper");
+        }
+        PrintWriter out = spec.commandLine().getOut();
+        out.print(outcomes.stream()
+                .flatMap(each -> each.objects().stream())
+                .map(Yaml::of)
+                .collect(Collectors.joining("---\n")));
+        out.flush();
+        for (Outcome each : outcomes) {
+            each.notes()
+                    .forEach(note ->
+                            lines.add(each.source() + (each.isConverted() ? ": note: " : ": not converted: ") + note));
+        }
+        long converted = outcomes.stream().filter(Outcome::isConverted).count();
+        if (converted > 0) {
+            lines.add(
+                    "note: namespaces that the old engine's configuration excludes, and custom resources that share a built-in kind's name, are not taken into account");
+        }
+        lines.add(converted + " of " + outcomes.size() + " converted");
+        PrintWriter err = spec.commandLine().getErr();
+        err.print(PolicyCommand.printable(lines));
+        err.flush();
+        return converted == outcomes.size() ? ExitCode.OK : ExitCode.SOFTWARE;
+    }
+}
