@@ -36,11 +36,11 @@ import org.bouncycastle.util.io.pem.PemObject;
 import org.bouncycastle.util.io.pem.PemWriter;
 import org.springframework.stereotype.Component;
 
-/** Signs certificates with an issuer's. Certificates and keys are in Secrets of type {@code kubernetes.io/tls}. */
+/** Issues certificates. Certificates and keys are stored in Secrets of type {@code kubernetes.io/tls}. */
 @Component
 class Authority {
 
-    /** A new key with a certificate. */
+    /** Generates a key and signs a certificate for it. */
     Secret issue(Certificate.Spec wanted, Secret issuer, Instant from) {
         try {
             var keys = KeyPairGenerator.getInstance("EC").generateKeyPair();
@@ -66,7 +66,7 @@ class Authority {
         }
     }
 
-    /** Whether the certificate is this issuer's, for these names and this number of days. */
+    /** Returns whether the certificate has this issuer, these names and this validity period. */
     static boolean isFor(Certificate.Spec wanted, Secret issuer, Secret pair) {
         try {
             var present = read(pair);
@@ -78,7 +78,7 @@ class Authority {
         }
     }
 
-    /** When a third of its life is left. */
+    /** Returns the time at which a third of the validity period remains. */
     static Instant renewal(Secret pair) {
         return end(pair).minus(life(read(pair)).dividedBy(3));
     }

@@ -11,7 +11,7 @@ import io.davit.operator.Reported;
 import io.fabric8.kubernetes.api.model.Secret;
 import java.util.Optional;
 
-/** Keeps a certificate in a Secret, and renews it in time. */
+/** Stores a certificate in a Secret, and renews it before it expires. */
 @Operator
 class Certificates {
 
@@ -25,7 +25,7 @@ class Certificates {
         return Ref.to(certificate.getSpec().issuer());
     }
 
-    /** The present pair until it is time, or until another one is asked for. */
+    /** Keeps the current key pair until it is due for renewal or the spec changes. */
     @Desired Secret pair(Certificate certificate, Secret issuer, Optional<Secret> pair, Now now) {
         var wanted = certificate.getSpec();
         return pair.filter(it -> Authority.isFor(wanted, issuer, it) && !now.reached(Authority.renewal(it)))

@@ -21,7 +21,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.springframework.scheduling.support.CronExpression;
 
-/** Runs a Job whenever the schedule says so, and keeps the last few. */
+/** Creates Jobs on a schedule, and keeps the most recent ones. */
 @Operator
 class CronJobs {
 
@@ -51,7 +51,10 @@ class CronJobs {
         return new CronJob.Status(runs.stream().filter(not(CronJobs::finished)).map(Resources::name).toList(), last(cron, runs));
     }
 
-    /** The latest time that was missed and may still be made up for. Asking whether the next one is reached also sets the alarm for it. */
+    /**
+     * Returns the latest missed time within the starting deadline. Checking the next time also schedules a reconcile
+     * for it.
+     */
     private static Optional<Instant> due(CronJob cron, List<Job> runs, Now now) {
         var schedule = CronExpression.parse("0 " + cron.getSpec().schedule());
         var deadline = now.instant().minusSeconds(cron.getSpec().startingDeadlineSeconds());

@@ -10,7 +10,7 @@ import java.security.MessageDigest;
 import java.util.HexFormat;
 import java.util.Optional;
 
-/** Reads large files, and tells their checksums. */
+/** Downloads large files and reports their checksums. */
 @Operator
 class Downloads {
 

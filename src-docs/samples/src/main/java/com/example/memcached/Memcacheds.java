@@ -13,7 +13,7 @@ import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.apps.DeploymentBuilder;
 import java.util.List;
 
-/** Runs Memcached in as many pods as asked for, and reports their names. */
+/** Runs Memcached with the desired number of replicas, and reports the pod names. */
 @Operator
 class Memcacheds {
 

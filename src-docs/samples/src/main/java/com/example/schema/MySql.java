@@ -6,7 +6,7 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
 /**
- * Makes schemas, each with a user of the same name. Every call may be repeated.
+ * Creates schemas, each with a user of the same name. Every call is idempotent.
  *
  * <p>A schema has the name of a Kubernetes object, so it needs no escaping; everything else is a parameter.
  */

@@ -14,7 +14,7 @@ import java.net.URI;
 import java.util.Optional;
 import java.util.UUID;
 
-/** Makes a schema in a database, and a Secret to log in with. */
+/** Creates a database schema, and a Secret with its credentials. */
 @Operator
 class Schemas {
 
@@ -24,7 +24,7 @@ class Schemas {
         this.mysql = mysql;
     }
 
-    /** A password that is there stays. */
+    /** Keeps an existing password. */
     @Desired Secret login(Schema schema, Optional<Secret> login) {
         return new SecretBuilder()
                 .addToStringData("user", id(schema))

@@ -18,7 +18,7 @@ import io.fabric8.kubernetes.api.model.rbac.RoleBindingBuilder;
 import io.fabric8.kubernetes.api.model.rbac.Subject;
 import java.util.List;
 
-/** Gives a tenant a namespace for each stage, with a quota, administrators, and a network of its own. */
+/** Creates a namespace for each of a tenant's stages, with a quota, administrators and network isolation. */
 @Operator
 @RbacRule(apiGroups = "rbac.authorization.k8s.io", resources = "clusterroles", resourceNames = "admin", verbs = "bind")
 class Tenants {

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** The guide in reading order: each heading of {@code index.md} is a part, and has the pages that are first linked below it. */
+/** The guide's table of contents: each heading of {@code index.md} is a part with the pages first linked below it. */
 record Contents(Page index, List<Part> parts) {
 
     record Part(String title, List<Page> pages) {}
@@ -38,7 +38,7 @@ record Contents(Page index, List<Part> parts) {
         return link.endsWith(".md") && !link.contains("/");
     }
 
-    /** The index first. */
+    /** Returns all pages, starting with the index. */
     List<Page> pages() {
         return Stream.concat(Stream.of(index), parts.stream().flatMap(part -> part.pages().stream()))
                 .toList();

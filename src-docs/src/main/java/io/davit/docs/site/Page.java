@@ -79,12 +79,12 @@ final class Page {
         return anchors.containsValue(anchor);
     }
 
-    /** Where its links lead. */
+    /** Returns the link destinations. */
     List<String> links() {
         return links(document).toList();
     }
 
-    /** Where its links lead, by the heading above them. */
+    /** Returns the link destinations by heading. */
     Map<String, List<String>> linksByHeading() {
         Map<String, List<String>> links = new LinkedHashMap<>();
         parts().forEach(part -> links.put(
@@ -103,10 +103,10 @@ final class Page {
     }
 
     /**
-     * Its HTML. HTML in the Markdown is shown as text.
+     * Renders the page. HTML in the Markdown is escaped.
      *
-     * @param prefix what the ids of its headings begin with
-     * @param address the {@code href} for a link's destination; empty for no link
+     * @param prefix the prefix of heading IDs
+     * @param address maps a link's destination to its {@code href}; empty for no link
      */
     String html(String prefix, UnaryOperator<String> address) {
         return HtmlRenderer.builder()
@@ -124,7 +124,7 @@ final class Page {
                 .render(document);
     }
 
-    /** Its blocks in groups, each of which begins with a heading. */
+    /** Splits the page's blocks at each heading. */
     private List<List<Node>> parts() {
         List<List<Node>> parts = new ArrayList<>();
         children(document).dropWhile(block -> !(block instanceof Heading)).forEach(block -> {

@@ -45,7 +45,7 @@ public final class Site {
         }
     }
 
-    /** Paper has no links, so there each page is a numbered chapter, and a link to another one shows its number. */
+    /** Numbers the pages as chapters, so that a printed link can show its target. */
     private String chapterNumbers() {
         List<Page> pages = contents.pages();
         return IntStream.range(1, pages.size())

@@ -245,7 +245,7 @@ class DamageTest {
     @Test
     void aKeyServiceThatIsAwayIsUnavailable() {
         KeyEncryptionKey away = KeyEncryptionKey.ofKms(Path.of("none.sock"));
-        assertFails(() -> repository.addKey(away), Reason.Unavailable, "no KMS plugin listens at none.sock");
+        assertFails(() -> repository.addKey(away), Reason.Unavailable, "no KMS plugin is listening at none.sock");
     }
 
     @Test

@@ -176,7 +176,7 @@ class SymptomsTest {
     void aPodStaysPending() throws InterruptedException {
         explains("pod large", "default/large: it has no node: 0/2 nodes are available:", "Insufficient cpu");
         explains("pod picky", "node(s) didn't match Pod's node affinity/selector", "PodScheduled=False");
-        explains("pod unbound", "the claim unknown has no volume: there is no storage class none, only broken");
+        explains("pod unbound", "PVC unknown is not bound: there is no storage class none, only broken");
         explains("schedule large", "Insufficient cpu");
         assertThat(events("large")).contains("FailedScheduling");
     }
@@ -185,7 +185,7 @@ class SymptomsTest {
     void aPodCrashesAgainAndAgain() throws InterruptedException {
         explains(
                 "pod failing",
-                "default/failing: container app fails with exit code 3, and says: no configuration",
+                "default/failing: container app fails with exit code 3, with the message: no configuration",
                 "BackOff");
         explains(
                 "pod greedy",
@@ -229,7 +229,7 @@ class SymptomsTest {
                         .addToAnnotations("simulated.davit.io/trouble", "memory")
                         .endMetadata()
                         .build());
-        explains("node node2", "a resource is used up: kubelet has insufficient memory available");
+        explains("node node2", "it is under resource pressure: kubelet has insufficient memory available");
         client.nodes()
                 .withName("node2")
                 .edit(node -> node.edit()
@@ -245,7 +245,7 @@ class SymptomsTest {
         explains("claim unknown", "default/unknown: there is no storage class none, only broken", "ProvisioningFailed");
         explains(
                 "claim stuck",
-                "default/stuck: the provisioner storage.example.com has not made its volume: is it running?",
+                "default/stuck: the provisioner storage.example.com has not provisioned its volume: is it running?",
                 "ExternalProvisioning");
     }
 }

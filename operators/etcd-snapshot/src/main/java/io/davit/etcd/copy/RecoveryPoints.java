@@ -67,7 +67,7 @@ public final class RecoveryPoints {
         }
         Optional<String> own = repository.cluster(runs);
         ClusterChoice choice = ClusterChoice.of(runs, own);
-        // Another cluster, whose only snapshot is lost, may be the one that the user wants.
+        // The user may mean another cluster, whose only snapshot is lost.
         Optional<LatestSnapshot> lost = latest.stream()
                 .filter(each ->
                         !choice.includes(each.cluster()) && !choice.cluster().equals(own))

@@ -82,7 +82,7 @@ public final class NodeSetup {
                     FileChannel.open(directory.resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
             if (file.tryLock() == null) {
                 file.close();
-                throw new NodeException("a node agent runs in " + directory + ": stop it first");
+                throw new NodeException("a node agent is running in " + directory + ": stop it first");
             }
             return file;
         } catch (IOException e) {

@@ -94,7 +94,7 @@ final class StaticPods {
                 || pod.getMetadata() == null
                 || pod.getMetadata().getName() == null
                 || pod.getSpec() == null) {
-            throw new IOException("it must hold one Pod with a name and a spec");
+            throw new IOException("it must contain one Pod with a name and a spec");
         }
         String name = node.getMetadata().getName();
         String hash = UUID.nameUUIDFromBytes(text.getBytes(UTF_8)).toString().replace("-", "");

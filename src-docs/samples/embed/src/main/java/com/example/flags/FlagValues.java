@@ -5,7 +5,7 @@ import io.davit.registry.extension.AdmissionRequest;
 import io.davit.registry.extension.AdmissionStep;
 import org.springframework.stereotype.Component;
 
-/** Flags are on or off, and say who has changed them last. */
+/** Requires each flag to be on or off, and records who changed the flags last. */
 @Component
 class FlagValues implements AdmissionStep {
 

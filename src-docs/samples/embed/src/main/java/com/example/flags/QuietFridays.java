@@ -12,7 +12,7 @@ import java.time.LocalDate;
 import java.util.Set;
 import org.springframework.stereotype.Component;
 
-/** On Fridays nobody changes flags in the namespace production. Otherwise roles decide. */
+/** Denies changes to flags in the production namespace on Fridays. RBAC decides all other requests. */
 @Component
 class QuietFridays implements Authorizer {
 

@@ -65,7 +65,7 @@ public final class Unicode {
         int at = from;
         for (; at + Long.BYTES <= json.length; at += Long.BYTES) {
             long bytes = (long) LONGS.get(json, at);
-            // Of ASCII, only a backslash becomes zero here, and only zero gets its high bit by subtracting one.
+            // For ASCII, the XOR yields zero only for a backslash, and subtracting one sets the high bit only for zero.
             long found = (bytes | ((bytes ^ (EACH_BYTE * '\\')) - EACH_BYTE)) & (EACH_BYTE << 7);
             if (found != 0) {
                 return at + Long.numberOfTrailingZeros(found) / Byte.SIZE;

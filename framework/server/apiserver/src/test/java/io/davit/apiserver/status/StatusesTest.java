@@ -56,7 +56,7 @@ class StatusesTest {
     @Test
     void saysWhenToTryAStoreAgainThatCannotServe() {
         ApiException gone = Statuses.refusal(UnavailableException.late("etcd does not answer"));
-        ApiException busy = Statuses.refusal(UnavailableException.overloaded("etcd has too much to do", new Error()));
+        ApiException busy = Statuses.refusal(UnavailableException.overloaded("etcd is overloaded", new Error()));
 
         assertThat(gone.code()).isEqualTo(503);
         assertThat(gone.details().retryAfterSeconds()).isEqualTo(1);

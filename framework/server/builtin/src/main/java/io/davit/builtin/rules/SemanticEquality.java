@@ -22,7 +22,10 @@ public final class SemanticEquality {
 
     private SemanticEquality() {}
 
-    /** Tells maps from structs, of which an empty one is a value. Where both have the same name, the sibling fields decide. */
+    /**
+     * Distinguishes maps from structs: an empty map equals an absent one, but an empty struct does not. If both have
+     * the same field name, the sibling fields decide.
+     */
     private static final class MapNames {
 
         private static final Set<String> MAPS = new HashSet<>();

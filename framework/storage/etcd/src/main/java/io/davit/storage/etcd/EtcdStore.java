@@ -195,7 +195,7 @@ public final class EtcdStore implements Store {
         long revision = newest();
         sharedWatch.expect(revision);
         if (!watchProgress.await(revision, MOST_LATE)) {
-            throw UnavailableException.late("etcd does not tell what others wrote: try again");
+            throw UnavailableException.late("timed out waiting for the etcd watch to catch up: try again");
         }
         requireOpen();
     }
@@ -267,8 +267,8 @@ public final class EtcdStore implements Store {
     public void checkpoint(Path directory) {
         requireOpen();
         if (reads.findKeysOfOthers()) {
-            throw new StoreException("this etcd also keeps keys that are not under the prefix of this server, and a"
-                    + " snapshot has them all: take it with etcdctl snapshot save");
+            throw new StoreException("this etcd has keys outside this server's prefix, which a"
+                    + " snapshot would include: use etcdctl snapshot save instead");
         }
         // The member that serves the snapshot must have applied all acknowledged writes.
         newest();
@@ -277,7 +277,7 @@ public final class EtcdStore implements Store {
             var responses = members.stream(MaintenanceGrpc.getSnapshotMethod(), SnapshotRequest.getDefaultInstance());
             SnapshotDownload.save(responses, file, _ -> {}, _ -> {});
         } catch (FileAlreadyExistsException e) {
-            throw new StoreException(directory + " exists already: name a new directory", e);
+            throw new StoreException(directory + " already exists: specify a new directory", e);
         } catch (IOException e) {
             throw new StoreException("cannot write the snapshot to " + directory + ": " + e.getMessage(), e);
         }
@@ -325,7 +325,7 @@ public final class EtcdStore implements Store {
         @Override
         public void lost() {
             StoreException cause = UnavailableException.late(
-                    "etcd could not be reached for so long that it has compacted what changed meanwhile: start this server"
+                    "etcd has compacted revisions that this server missed while it was disconnected: start this server"
                             + " again");
             end(cause);
             lost.complete(cause);

@@ -114,7 +114,7 @@ public final class RunningCommand implements AutoCloseable {
             case WebSocketHandshakeException refused ->
                 "the API server responded with HTTP status "
                         + refused.getResponse().code();
-            case TimeoutException _ -> "there was no answer for %d seconds".formatted(SECONDS_TO_START);
+            case TimeoutException _ -> "there was no response for %d seconds".formatted(SECONDS_TO_START);
             default -> cause.toString();
         };
     }

@@ -19,18 +19,18 @@ final class NodeCauses {
         List<NodeCondition> conditions = wrong(node);
         if (node.getStatus().getConditions().stream()
                 .noneMatch(each -> each.getType().equals(READY))) {
-            causes.add("its kubelet has never said how it is");
+            causes.add("its kubelet has never posted the node status");
         } else if (conditions.stream().anyMatch(each -> "Unknown".equals(each.getStatus()))) {
-            causes.add("its kubelet is silent: it has stopped, or the network to it is cut");
+            causes.add("its kubelet stopped posting the node status: it is down or unreachable");
         } else {
             conditions.forEach(each -> causes.add(
                     each.getType().equals(READY)
                             ? "it is not ready: " + each.getMessage()
-                            : (each.getType().endsWith("Pressure") ? "a resource is used up: " : each.getType() + ": ")
+                            : (each.getType().endsWith("Pressure") ? "it is under resource pressure: " : each.getType() + ": ")
                                     + each.getMessage()));
         }
         if (Boolean.TRUE.equals(node.getSpec().getUnschedulable())) {
-            causes.add("it takes no new pods: kubectl uncordon changes that");
+            causes.add("it is cordoned: run kubectl uncordon to allow new pods");
         }
         return causes;
     }

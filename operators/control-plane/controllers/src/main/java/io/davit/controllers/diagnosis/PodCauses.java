@@ -56,10 +56,10 @@ final class PodCauses {
                 Optional<PersistentVolumeClaim> claim = cluster.find(
                         PersistentVolumeClaim.class, pod.getMetadata().getNamespace(), name);
                 if (claim.isEmpty()) {
-                    causes.add("there is no claim " + name);
+                    causes.add("PVC " + name + " does not exist");
                 } else if (!PvcCauses.waitsForPod(claim.get(), cluster)) {
                     PvcCauses.of(claim.get(), cluster)
-                            .ifPresent(why -> causes.add("the claim " + name + " has no volume: " + why));
+                            .ifPresent(why -> causes.add("PVC " + name + " is not bound: " + why));
                 }
             }
         }
@@ -68,7 +68,7 @@ final class PodCauses {
                 .map(Said::message)
                 .findFirst()
                 .map(message -> "it has no node: " + message)
-                .orElse("it has no node, and no scheduler has looked at it: does %s run?"
+                .orElse("it is not scheduled, and no scheduler has processed it: is %s running?"
                         .formatted(pod.getSpec().getSchedulerName())));
         return causes;
     }
@@ -84,7 +84,7 @@ final class PodCauses {
         }
         return List.of(
                 status.getMessage() == null
-                        ? "it is not ready, and its containers do not say why: see davit explain node "
+                        ? "it is not ready, and its containers report no cause: see davit explain node "
                                 + pod.getSpec().getNodeName()
                         : status.getMessage());
     }
@@ -126,10 +126,10 @@ final class PodCauses {
         String words = lastWords(status);
         return switch (last.getExitCode()) {
                     case NOT_EXECUTABLE, NOT_FOUND ->
-                        "ends with exit code %d: its command cannot be started".formatted(last.getExitCode());
+                        "exits with code %d: its command cannot be started".formatted(last.getExitCode());
                     default -> "fails with exit code " + last.getExitCode();
                 }
-                + (words.isEmpty() ? "" : ", and says: " + words);
+                + (words.isEmpty() ? "" : ", with the message: " + words);
     }
 
     /** Returns the last line of the container's log, or an empty string if it cannot be read. */

@@ -34,7 +34,7 @@ final class PvcCauses {
                             : "none is the default"));
         }
         if (name.isEmpty()) {
-            return Optional.of("it wants a volume that somebody has made by hand, and none fits");
+            return Optional.of("it needs a statically provisioned volume, and none matches");
         }
         return Optional.of(classes.stream()
                 .filter(each -> each.getMetadata().getName().equals(name))
@@ -55,11 +55,11 @@ final class PvcCauses {
 
     private static String waits(StorageClass found) {
         if (BY_HAND.equals(found.getProvisioner())) {
-            return "its storage class makes no volumes: somebody has to make one that fits";
+            return "its storage class has no provisioner: create a matching PersistentVolume";
         }
         return "WaitForFirstConsumer".equals(found.getVolumeBindingMode())
-                ? "it gets its volume from %s when a pod that uses it has a node".formatted(found.getProvisioner())
-                : "the provisioner %s has not made its volume: is it running?".formatted(found.getProvisioner());
+                ? "%s provisions its volume when a pod that uses it is scheduled".formatted(found.getProvisioner())
+                : "the provisioner %s has not provisioned its volume: is it running?".formatted(found.getProvisioner());
     }
 
     private static String others(List<StorageClass> classes) {

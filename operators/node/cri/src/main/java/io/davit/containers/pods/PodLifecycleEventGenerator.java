@@ -73,7 +73,7 @@ final class PodLifecycleEventGenerator {
                             .add(each));
         } catch (CriException | NodeException e) {
             if (!failing && !Thread.currentThread().isInterrupted()) {
-                LOG.warn("The container runtime does not answer: {}", e.getMessage());
+                LOG.warn("The container runtime is not responding: {}", e.getMessage());
             }
             failing = true;
             return;

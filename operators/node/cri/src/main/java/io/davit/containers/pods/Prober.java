@@ -115,7 +115,7 @@ final class Prober implements AutoCloseable {
                 try {
                     repeat(name, probe, verdict);
                 } catch (InterruptedException e) {
-                    LOG.trace("The probe of an ended container stops");
+                    LOG.trace("Stopped probing a terminated container");
                 }
             }));
         }

@@ -115,7 +115,7 @@ final class RunningContainer implements Prober.Listener, AutoCloseable {
             }
             changed();
         } catch (InterruptedException e) {
-            LOG.trace("The container has ended, or the agent stops");
+            LOG.trace("The container has terminated, or the agent is stopping");
         }
     }
 

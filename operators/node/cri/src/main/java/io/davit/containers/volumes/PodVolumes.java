@@ -188,7 +188,7 @@ public final class PodVolumes {
             Files.setAttribute(Files.createDirectories(path), "unix:mode", 0777);
         }
         if (!Files.isDirectory(path)) {
-            throw new NodeException("path \"" + path + "\" does not exist or is no directory");
+            throw new NodeException("path \"" + path + "\" does not exist or is not a directory");
         }
         Long group = fsGroup(pod);
         if (group != null) {

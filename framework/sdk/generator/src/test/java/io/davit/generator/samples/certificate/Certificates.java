@@ -25,7 +25,7 @@ class Certificates {
         return Ref.to(certificate.getSpec().issuer());
     }
 
-    /** The present pair until it is time, or until another one is asked for. */
+    /** Keeps the current key pair until it is due for renewal or the spec changes. */
     @Desired
     Secret pair(Certificate certificate, Secret issuer, Optional<Secret> pair, Now now) {
         var wanted = certificate.getSpec();

@@ -23,7 +23,7 @@ class Schemas {
         this.mysql = mysql;
     }
 
-    /** A password that is there stays. */
+    /** Keeps an existing password. */
     @Desired
     Secret login(Schema schema, Optional<Secret> login) {
         return new SecretBuilder()

@@ -28,7 +28,7 @@ record DataKey(SecretKey key, boolean derives) {
 
     static DataKey of(byte[] key, boolean derives) throws GeneralSecurityException {
         if (key.length < LENGTH) {
-            throw new GeneralSecurityException("the plugin gave a key of " + key.length + " bytes");
+            throw new GeneralSecurityException("the plugin returned a key of " + key.length + " bytes");
         }
         return new DataKey(new SecretKeySpec(key, derives ? "Generic" : "AES"), derives);
     }

@@ -78,7 +78,7 @@ final class KmsPluginClient implements AutoCloseable {
 
     private <R extends Message> R call(String name, Message request, R responseType) throws GeneralSecurityException {
         if (!Files.exists(socket)) {
-            throw new GeneralSecurityException("no KMS plugin listens at " + socket + ": start it");
+            throw new GeneralSecurityException("no KMS plugin is listening at " + socket + ": start it");
         }
         try {
             var method = GrpcCalls.method(SERVICE + "/" + name, request, responseType);
@@ -86,7 +86,7 @@ final class KmsPluginClient implements AutoCloseable {
         } catch (StatusRuntimeException e) {
             Status status = e.getStatus();
             throw new GeneralSecurityException(
-                    "the KMS plugin at " + socket + " answered " + status.getCode()
+                    "the KMS plugin at " + socket + " responded with " + status.getCode()
                             + (status.getDescription() == null ? "" : ": " + status.getDescription()),
                     e);
         }

@@ -101,7 +101,7 @@ public final class KmsProvider implements Provider {
         try {
             return EncryptedObject.parser().parseFrom(stored, prefix.length, stored.length - prefix.length);
         } catch (IOException e) {
-            throw new GeneralSecurityException("the stored data is no protobuf", e);
+            throw new GeneralSecurityException("the stored data is not valid protobuf", e);
         }
     }
 

@@ -171,7 +171,7 @@ class KmsProviderTest {
         try (KmsProvider provider = new KmsProvider("vault", directory.resolve("none.sock"), Duration.ofSeconds(1))) {
             assertThatThrownBy(() -> provider.encrypt(ABOUT, VALUE.getBytes(UTF_8)))
                     .isInstanceOf(GeneralSecurityException.class)
-                    .hasMessage("no KMS plugin listens at " + directory.resolve("none.sock") + ": start it");
+                    .hasMessage("no KMS plugin is listening at " + directory.resolve("none.sock") + ": start it");
         }
     }
 }

@@ -33,7 +33,7 @@ enum EtcdErrorKind {
     REFUSED;
 
     private static final String QUOTA_REACHED =
-            "etcd is full: it takes deletions only until its history is compacted, its members are"
+            "etcd is full: it accepts only deletions until its history is compacted, its members are"
                     + " defragmented and the alarm is disarmed (etcdctl defrag, etcdctl alarm disarm)";
 
     static EtcdErrorKind of(StatusRuntimeException e) {
@@ -65,23 +65,23 @@ enum EtcdErrorKind {
             case COMPACTED, FUTURE -> new RevisionRefusedException(this == COMPACTED, e);
             case FULL ->
                 write ? UnknownOutcomeException.ambiguousError(QUOTA_REACHED, e) : new StoreException(QUOTA_REACHED, e);
-            case BUSY -> UnavailableException.overloaded("etcd has too much to do: try again (" + why + ")", e);
+            case BUSY -> UnavailableException.overloaded("etcd is overloaded: try again (" + why + ")", e);
             case TOO_LARGE ->
-                new StoreException("etcd refuses a value of this size: its flag --max-request-bytes sets the limit", e);
+                new StoreException("the value exceeds etcd's --max-request-bytes", e);
             case NOT_DONE -> UnavailableException.unreachable(unreachable(member, why), e);
             case UNANSWERED ->
                 write
                         ? new UnknownOutcomeException(
-                                "etcd did not say in time whether it was written: read it before you try again (" + why
+                                "the etcd write timed out and may have been applied: read the object before you retry (" + why
                                         + ")",
                                 e)
                         : UnavailableException.unreachable(unreachable(member, why), e);
-            case REFUSED -> new StoreException("etcd at " + member + " refused: " + why, e);
+            case REFUSED -> new StoreException("etcd at " + member + " rejected the request: " + why, e);
         };
     }
 
     private static String unreachable(URI member, String why) {
-        return "etcd does not answer at " + member + ": " + why;
+        return "etcd is not responding at " + member + ": " + why;
     }
 
     private static boolean neverArrived(@Nullable Throwable cause) {

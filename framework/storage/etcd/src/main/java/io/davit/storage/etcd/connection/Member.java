@@ -82,7 +82,7 @@ public record Member(URI url, ManagedChannel channel) {
             return cause.getMessage();
         }
         if (status.getCode() == Status.Code.DEADLINE_EXCEEDED) {
-            return "no answer in time";
+            return "the request timed out";
         }
         return status.getDescription() == null ? status.getCode().toString() : status.getDescription();
     }

@@ -148,9 +148,9 @@ public final class Members implements AutoCloseable {
     private static StoreException closedException(Throwable cause, boolean mayBeWritten) {
         return mayBeWritten
                 ? new UnknownOutcomeException(
-                        "the connection to etcd was closed before it answered a write: read it before you try again",
+                        "the connection to etcd was closed during a write, which may have been applied: read the object before you retry",
                         cause)
-                : UnavailableException.unreachable("the connection to etcd was closed meanwhile: try again", cause);
+                : UnavailableException.unreachable("the connection to etcd was closed: try again", cause);
     }
 
     @Override

@@ -54,7 +54,7 @@ final class ReloadingFiles<T> {
         } catch (IOException | GeneralSecurityException | PkiException e) {
             LOG.log(
                     Level.WARNING,
-                    "cannot read certificates for etcd anew, uses the old ones files={0} reason={1}",
+                    "cannot reload the etcd certificates, keeping the previous ones files={0} reason={1}",
                     files,
                     describe(e));
         }

@@ -10,7 +10,7 @@ public final class RevisionRefusedException extends StoreException {
     private final boolean compacted;
 
     RevisionRefusedException(boolean compacted, Throwable cause) {
-        super(compacted ? "the revision has been compacted" : "the revision is yet to come", cause);
+        super(compacted ? "the revision has been compacted" : "the revision is a future revision", cause);
         this.compacted = compacted;
     }
 

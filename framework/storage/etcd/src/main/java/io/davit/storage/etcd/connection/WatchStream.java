@@ -100,7 +100,7 @@ public final class WatchStream implements AutoCloseable {
             Objects.requireNonNull(requests).onNext(request);
         } catch (IllegalStateException e) {
             // The connection has just failed, which ends the call before the listener is notified.
-            throw UnavailableException.unreachable("etcd at " + member.url() + " ended the watch", e);
+            throw UnavailableException.unreachable("etcd at " + member.url() + " closed the watch", e);
         }
     }
 
@@ -148,13 +148,13 @@ public final class WatchStream implements AutoCloseable {
         public void onError(Throwable failure) {
             StoreException cause = failure instanceof StatusRuntimeException refusal
                     ? EtcdErrorKind.of(refusal).explain(member.url(), refusal, false)
-                    : new StoreException("the watch of etcd ended: " + failure.getMessage(), failure);
+                    : new StoreException("the etcd watch failed: " + failure.getMessage(), failure);
             end(cause);
         }
 
         @Override
         public void onCompleted() {
-            end(new StoreException("etcd at " + member.url() + " ended the watch"));
+            end(new StoreException("etcd at " + member.url() + " closed the watch"));
         }
 
         private void end(StoreException cause) {
@@ -168,6 +168,6 @@ public final class WatchStream implements AutoCloseable {
     private StoreException cancelled(WatchResponse answer) {
         return answer.getCompactRevision() > 0
                 ? new RevisionRefusedException(true, new StoreException(answer.getCancelReason()))
-                : new StoreException("etcd at " + member.url() + " ended the watch: " + answer.getCancelReason());
+                : new StoreException("etcd at " + member.url() + " closed the watch: " + answer.getCancelReason());
     }
 }

@@ -95,7 +95,7 @@ final class JobPods {
                 : Map.of(FAILURES, Integer.toString(counted), IGNORED_FAILURES, Integer.toString(ignored));
     }
 
-    /** Which pod of its index this is, from 1. Only with {@code backoffLimitPerIndex}. */
+    /** Returns the attempt number of the pod's index, starting at 1. Applies only with {@code backoffLimitPerIndex}. */
     static int attempt(Pod pod) {
         return failuresBefore(pod) + number(pod, IGNORED_FAILURES).orElse(0) + 1;
     }

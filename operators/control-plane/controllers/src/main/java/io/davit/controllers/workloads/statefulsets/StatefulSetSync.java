@@ -188,7 +188,7 @@ final class StatefulSetSync {
         return Objects.requireNonNullElse(pod.getMetadata().getLabels().get(PodIdentity.REVISION), "");
     }
 
-    /** Makes the StatefulSet, a condemned pod or neither the owner of each pod's PVCs. */
+    /** Sets the owner of each pod's PVCs to the StatefulSet, the condemned pod or none. */
     private void applyRetentionPolicy(Map<Integer, Pod> some, boolean condemned) {
         var policy = spec.getPersistentVolumeClaimRetentionPolicy();
         if (policy == null || spec.getVolumeClaimTemplates().isEmpty()) {
