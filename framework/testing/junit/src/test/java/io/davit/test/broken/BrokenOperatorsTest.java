@@ -251,8 +251,7 @@ class BrokenOperatorsTest {
     @Test
     void rejectsAnIncludedFaultThatCannotHappen() {
         assertThat(failureOf(NeverChanging.class))
-                .contains(
-                        "includes RESTART_BETWEEN_CHANGES, which cannot happen in this test: the test does not change");
+                .contains("includes RESTART_BETWEEN_CHANGES, which cannot happen here: the test does not change");
     }
 
     @OperatorTest(ReplacesPasswords.class)
