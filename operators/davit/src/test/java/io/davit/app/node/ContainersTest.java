@@ -309,7 +309,8 @@ class ContainersTest {
         eventually(() -> {
             String real = scenario("");
             assertThat(real).contains("Succeeded", "BackoffLimitExceeded", "CreateContainerConfigError", "FailedMount");
-            assertThat(scenario("--kubeconfig=simulated ")).isEqualTo(real);
+            String withoutHint = scenario("--kubeconfig=simulated ").replaceFirst("\\. This pod is simulated.*", "");
+            assertThat(withoutHint).isEqualTo(real);
         });
         simulated.kill();
     }
