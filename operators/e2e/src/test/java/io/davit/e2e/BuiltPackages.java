@@ -27,7 +27,7 @@ final class BuiltPackages {
     }
 
     void installIn(Path repository) throws IOException {
-        try (Stream<Path> files = Files.find(checkout, 3, (file, any) -> file.endsWith("pom.xml"))) {
+        try (Stream<Path> files = Files.find(checkout, 4, (file, any) -> file.endsWith("pom.xml"))) {
             for (Path pom : files.toList()) {
                 install(pom, repository);
             }
