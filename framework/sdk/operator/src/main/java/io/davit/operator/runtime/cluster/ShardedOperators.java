@@ -51,6 +51,11 @@ record ShardedOperators(Supplier<List<RunningOperator<?>>> operators, Supplier<S
     }
 
     @Override
+    public Stream<Key> hardToMove() {
+        return operators.get().stream().flatMap(RunningOperator::hardToMove);
+    }
+
+    @Override
     public void interrupt(Predicate<Key> resources, Duration timeout) {
         operators
                 .get()

@@ -108,6 +108,13 @@ final class BackgroundWork {
         return works.keySet().stream().map(Id::resource);
     }
 
+    /** Returns the resources with a task that will finish by itself, or that was interrupted and still runs. */
+    Stream<Key> hardToMove() {
+        return works.values().stream()
+                .filter(work -> !work.endless || work.interrupted)
+                .map(work -> work.id.resource());
+    }
+
     /** Cancels all tasks of a resource, and returns false if any of them has not stopped. */
     boolean end(Key resource) {
         return end(resource::equals, PATIENCE);

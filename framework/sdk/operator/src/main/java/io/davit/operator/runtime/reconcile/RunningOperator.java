@@ -153,6 +153,11 @@ public final class RunningOperator<P extends HasMetadata> implements AutoCloseab
         return operator.background().resources();
     }
 
+    /** Returns the resources with a background task that would lose its progress, or that ignores an interrupt. */
+    public Stream<Key> hardToMove() {
+        return operator.background().hardToMove();
+    }
+
     /** Cancels the background tasks of these resources, and waits up to the timeout for them. */
     public void interrupt(Predicate<Key> resources, Duration timeout) {
         operator.background().end(resources, timeout);

@@ -3,12 +3,14 @@ package io.davit.operator.runtime.sharding;
 import io.davit.operator.runtime.lead.LeaseTimes;
 import io.davit.operator.runtime.leaderelection.LeaseHolder;
 import io.davit.operator.runtime.sharding.ShardTable.Replica;
+import io.davit.operator.runtime.watch.Key;
 import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 
 /**
  * Maintains this replica's entry in the {@link ShardTable} with each renewal of the Lease.
@@ -158,12 +160,12 @@ final class ShardMember implements LeaseHolder {
 
     /** Returns up to {@code count} shards in which nothing runs any more. One whose background task does not stop is kept. */
     private Shards release(Shards mine, int count) {
-        Shards closed = local.closeIdle(mine, count, busy());
+        Shards closed = local.closeIdle(mine, count, shardsOf(work.hardToMove()));
         work.interrupt(closed::contains, times.retry().dividedBy(4));
-        return closed.minus(busy());
+        return closed.minus(shardsOf(work.busy()));
     }
 
-    private Shards busy() {
-        return Shards.of(work.busy().mapToInt(Shards::indexOf));
+    private static Shards shardsOf(Stream<Key> resources) {
+        return Shards.of(resources.mapToInt(Shards::indexOf));
     }
 }

@@ -26,6 +26,9 @@ public interface ShardedWork {
     /** Returns the resources that have a background task. */
     Stream<Key> busy();
 
+    /** Returns the resources with a background task that would lose its progress, or that ignores an interrupt. */
+    Stream<Key> hardToMove();
+
     /** Interrupts the background tasks of these resources, and waits up to the timeout for them to stop. */
     void interrupt(Predicate<Key> resources, Duration timeout);
 }

@@ -135,6 +135,11 @@ class ShardingTest {
         }
 
         @Override
+        public Stream<Key> hardToMove() {
+            return stuck.stream();
+        }
+
+        @Override
         public void interrupt(Predicate<Key> resources, Duration timeout) {}
     }
 
