@@ -12,6 +12,7 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.io.InputStream;
 import java.net.URLEncoder;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -19,7 +20,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Consumer;
+import java.util.function.BiConsumer;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -33,6 +34,10 @@ import org.jspecify.annotations.Nullable;
 public final class ApiClient {
 
     private static final long PAGE = 500;
+
+    /** The response size above which a list continues with smaller pages. */
+    private static final long PAGE_BYTES = 4 << 20;
+
     static final String APPLY = "application/apply-patch+yaml";
     private static final String MERGE = "application/merge-patch+json";
     private static final String JSON = "application/json";
@@ -110,7 +115,11 @@ public final class ApiClient {
     }
 
     private <T extends HasMetadata> RequestSender.Reading<T> decoding(Kind<T> kind) {
-        return body -> new ObjectDecoder<>(json.mapper(), kind.type()).decode(body, 0, body.length);
+        return body -> decoder(kind.type()).decode(body, 0, body.length);
+    }
+
+    <T extends HasMetadata> ObjectDecoder<T> decoder(Class<T> type) {
+        return new ObjectDecoder<>(json.mapper(), type);
     }
 
     /** Deletes the object with a UID precondition. Succeeds if it is already deleted. */
@@ -224,18 +233,32 @@ public final class ApiClient {
      */
     public <T extends HasMetadata> Listing<T> list(String path, Class<T> type, UnaryOperator<T> reduction) {
         List<T> items = new ArrayList<>();
-        String revision = forEach(path, type, item -> items.add(reduction.apply(item)));
+        String revision = forEach(path, type, PAGE, (item, source) -> items.add(reduction.apply(item)));
         return new Listing<>(revision, items);
     }
 
-    /** Passes each object of a collection to the action, holding one page at a time, and returns the list's {@code resourceVersion}. */
-    public <T extends HasMetadata> String forEach(String path, Class<T> type, Consumer<T> action) {
+    /**
+     * Passes each object of a collection and its JSON to the action, holding one page at a time.
+     *
+     * @param firstPage the number of objects to request before their size is known
+     * @return the list's {@code resourceVersion}
+     */
+    public <T extends HasMetadata> String forEach(
+            String path, Class<T> type, long firstPage, BiConsumer<T, ByteBuffer> action) {
+        long limit = firstPage;
         String next = "";
         ListPage<T> page;
         do {
-            String part = with(path, "limit=" + PAGE + (next.isEmpty() ? "" : "&continue=" + encoded(next)));
+            String part = with(path, "limit=" + limit + (next.isEmpty() ? "" : "&continue=" + encoded(next)));
             page = requests.read(part, form(type, "List"), body -> ListPage.read(body, json.mapper(), type));
-            page.items().forEach(action);
+            long bytes = 1;
+            for (int i = 0; i < page.items().size(); i++) {
+                bytes += page.sources().get(i).remaining();
+                action.accept(page.items().get(i), page.sources().get(i));
+            }
+            if (!page.items().isEmpty()) {
+                limit = Math.clamp(PAGE_BYTES * page.items().size() / bytes, 1, PAGE);
+            }
             next = Objects.requireNonNullElse(page.metadata().getContinue(), "");
         } while (!next.isEmpty());
         return page.metadata().getResourceVersion();

@@ -1,11 +1,13 @@
 package io.davit.operator.runtime.api;
 
+import com.fasterxml.jackson.core.JsonLocation;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ListMeta;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -14,8 +16,10 @@ import java.util.List;
  *
  * <p>Jackson's class introspection is expensive, so it is deferred until there is an item: most kinds have no objects
  * in most clusters.
+ *
+ * @param sources the JSON of each item, as views of the response body
  */
-record ListPage<T>(ListMeta metadata, List<T> items) {
+record ListPage<T>(ListMeta metadata, List<T> items, List<ByteBuffer> sources) {
 
     private interface ItemReader<T> {
         T read() throws IOException;
@@ -23,19 +27,20 @@ record ListPage<T>(ListMeta metadata, List<T> items) {
 
     static <T extends HasMetadata> ListPage<T> read(byte[] body, ObjectMapper json, Class<T> type) throws IOException {
         try (JsonParser from = json.createParser(body)) {
-            return read(from, json, () -> from.readValueAs(type));
+            return read(from, body, json, () -> from.readValueAs(type));
         } catch (IOException | RuntimeException | StackOverflowError e) {
             // Decoding each item on its own parses it twice, so only a page that needs it pays for that.
             ObjectDecoder<T> decoder = new ObjectDecoder<>(json, type);
             try (JsonParser from = ObjectDecoder.parser(body, body.length)) {
-                return read(from, json, () -> decoder.next(from, body));
+                return read(from, body, json, () -> decoder.next(from, body));
             }
         }
     }
 
-    private static <T> ListPage<T> read(JsonParser from, ObjectMapper json, ItemReader<T> item) throws IOException {
+    private static <T> ListPage<T> read(JsonParser from, byte[] body, ObjectMapper json, ItemReader<T> item) throws IOException {
         ListMeta metadata = new ListMeta();
         List<T> items = new ArrayList<>();
+        List<ByteBuffer> sources = new ArrayList<>();
         if (from.nextToken() != JsonToken.START_OBJECT) {
             throw new IOException("not a list");
         }
@@ -46,12 +51,14 @@ record ListPage<T>(ListMeta metadata, List<T> items) {
                 case "items" -> {
                     // Go writes an empty list as null in some places.
                     while (value == JsonToken.START_ARRAY && from.nextToken() != JsonToken.END_ARRAY) {
+                        JsonLocation start = from.currentTokenLocation();
                         items.add(item.read());
+                        sources.add(ObjectDecoder.since(start, from, body));
                     }
                 }
                 default -> from.skipChildren();
             }
         }
-        return new ListPage<>(metadata, items);
+        return new ListPage<>(metadata, items, sources);
     }
 }

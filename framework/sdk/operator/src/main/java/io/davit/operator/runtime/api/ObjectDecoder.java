@@ -1,6 +1,7 @@
 package io.davit.operator.runtime.api;
 
 import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonLocation;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
@@ -17,6 +18,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -64,6 +66,12 @@ final class ObjectDecoder<T extends HasMetadata> {
         int start = (int) from.currentTokenLocation().getByteOffset();
         from.skipChildren();
         return decode(source, start, (int) from.currentLocation().getByteOffset() - start);
+    }
+
+    /** Returns a view of what the parser has consumed since the location. */
+    static ByteBuffer since(JsonLocation start, JsonParser from, byte[] source) {
+        int offset = (int) start.getByteOffset();
+        return ByteBuffer.wrap(source, offset, (int) from.currentLocation().getByteOffset() - offset);
     }
 
     /** @throws IOException if this is not JSON, or not a Kubernetes object */

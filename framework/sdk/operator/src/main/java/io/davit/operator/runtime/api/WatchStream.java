@@ -1,5 +1,6 @@
 package io.davit.operator.runtime.api;
 
+import com.fasterxml.jackson.core.JsonLocation;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -11,6 +12,7 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -29,8 +31,12 @@ public final class WatchStream<T extends HasMetadata> implements Closeable {
         String revision();
     }
 
-    /** An object was added or changed. */
-    public record Present<T extends HasMetadata>(T object) implements Event<T> {
+    /**
+     * An object was added or changed.
+     *
+     * @param json the JSON from which it was read
+     */
+    public record Present<T extends HasMetadata>(T object, ByteBuffer json) implements Event<T> {
 
         @Override
         public String revision() {
@@ -101,10 +107,10 @@ public final class WatchStream<T extends HasMetadata> implements Closeable {
 
     private @Nullable Event<T> decode(byte[] line) {
         try (JsonParser from = json.createParser(line)) {
-            return event(from, () -> objects.readValue(from));
+            return event(from, line, () -> objects.readValue(from));
         } catch (IOException | RuntimeException | StackOverflowError first) {
             try (JsonParser from = ObjectDecoder.parser(line, line.length)) {
-                return event(from, () -> decoder.next(from, line));
+                return event(from, line, () -> decoder.next(from, line));
             } catch (IOException e) {
                 throw new UncheckedIOException("the server sent a malformed watch event", e);
             }
@@ -112,7 +118,7 @@ public final class WatchStream<T extends HasMetadata> implements Closeable {
     }
 
     /** Reads the fields in the order in which every API server writes them: first the type, then the object. Null for a blank line. */
-    private @Nullable Event<T> event(JsonParser from, ObjectReading<T> object) throws IOException {
+    private @Nullable Event<T> event(JsonParser from, byte[] line, ObjectReading<T> object) throws IOException {
         if (from.nextToken() == null) {
             return null;
         }
@@ -124,7 +130,10 @@ public final class WatchStream<T extends HasMetadata> implements Closeable {
                 case "type" -> type = from.getText();
                 case "object" ->
                     event = switch (type) {
-                        case "ADDED", "MODIFIED" -> new Present<>(object.read());
+                        case "ADDED", "MODIFIED" -> {
+                            JsonLocation start = from.currentTokenLocation();
+                            yield new Present<>(object.read(), ObjectDecoder.since(start, from, line));
+                        }
                         case "DELETED" -> new Gone<>(object.read());
                         case "ERROR" -> throw problem(json.readValue(from, Status.class));
                         // Parsed as a tree, so that an idle watch never triggers introspection of the kind's class.

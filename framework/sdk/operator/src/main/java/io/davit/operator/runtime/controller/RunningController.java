@@ -147,6 +147,7 @@ public final class RunningController implements Cluster, AutoCloseable {
             Class<T> kind, String index, Function<T, List<String>> keys) {
         InformerCache<T> objects = shared.watches().of(WatchScope.all(Kind.of(kind), shared.namespaces()), index, keys);
         objects.rejectUnreadable();
+        objects.keepDecoded();
         watched.add(objects);
         return objects;
     }
@@ -161,6 +162,7 @@ public final class RunningController implements Cluster, AutoCloseable {
         InformerCache<T> objects = shared.watches().of(scope);
         objects.onChange(change -> concerned(change, keys).forEach(this::wake));
         objects.rejectUnreadable();
+        objects.keepDecoded();
         watched.add(objects);
         initial.add(() -> objects.all().stream()
                 .flatMap(object -> IsolatedCallbacks.keys(keys, object).stream())

@@ -2,32 +2,39 @@ package io.davit.operator.runtime.informer;
 
 import io.davit.operator.runtime.watch.Key;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** A store of objects with secondary indexes, like client-go's {@code Indexer}. */
+/** A store of objects with secondary indexes, like client-go's {@code Indexer}. Reads decode {@linkplain Storage stored} objects outside the lock. */
 final class Indexer<T extends HasMetadata> {
 
-    private record Place(String index, String indexKey) {}
+    /** @param keys by index key; an immutable set while it has one element, which is the usual case and much smaller */
+    private record Index<T>(Function<T, List<String>> function, Map<String, Set<Key>> keys) {}
 
-    private final Map<String, Function<T, List<String>>> indexes = new HashMap<>();
-    private final Map<Key, T> objects = new HashMap<>();
-    private final Map<Place, Set<Key>> places = new HashMap<>();
+    private final Map<String, Index<T>> indexes = new HashMap<>();
+    private final Map<Key, Supplier<T>> objects = new HashMap<>();
 
     /** Adds an index. Must be called while the store is empty. */
     synchronized void index(String name, Function<T, List<String>> indexKeys) {
-        indexes.putIfAbsent(name, indexKeys);
+        indexes.putIfAbsent(name, new Index<>(indexKeys, new HashMap<>()));
     }
 
-    synchronized @Nullable T get(Key key) {
-        return objects.get(key);
+    @Nullable
+    T get(Key key) {
+        Supplier<T> stored;
+        synchronized (this) {
+            stored = objects.get(key);
+        }
+        return stored == null ? null : stored.get();
     }
 
     synchronized List<Key> keys() {
@@ -38,47 +45,51 @@ final class Indexer<T extends HasMetadata> {
         return objects.size();
     }
 
-    synchronized List<T> all() {
-        return List.copyOf(objects.values());
+    List<T> all() {
+        List<Supplier<T>> stored;
+        synchronized (this) {
+            stored = new ArrayList<>(objects.values());
+        }
+        return stored.stream().map(Supplier::get).toList();
     }
 
     /** Returns the objects with the given index key. */
-    synchronized List<T> find(String index, String indexKey) {
-        Set<Key> keys = places.get(new Place(index, indexKey));
-        return keys == null
-                ? List.of()
-                : keys.stream()
-                        .flatMap(key -> Stream.ofNullable(objects.get(key)))
-                        .toList();
+    List<T> find(String index, String indexKey) {
+        List<Supplier<T>> stored = new ArrayList<>();
+        synchronized (this) {
+            indexed(index, indexKey).forEach(key -> Optional.ofNullable(objects.get(key)).ifPresent(stored::add));
+        }
+        return stored.isEmpty() ? List.of() : stored.stream().map(Supplier::get).toList();
     }
 
     synchronized List<Key> keys(String index, String indexKey) {
-        return List.copyOf(places.getOrDefault(new Place(index, indexKey), Set.of()));
+        return List.copyOf(indexed(index, indexKey));
     }
 
-    synchronized void put(T object) {
+    /** Returns the index keys that at least one object has. */
+    synchronized List<String> indexKeys(String index) {
+        Index<T> found = indexes.get(index);
+        return found == null ? List.of() : List.copyOf(found.keys().keySet());
+    }
+
+    void put(T object) {
+        putIf(object, () -> object, any -> true);
+    }
+
+    /** Stores the object if it satisfies the condition, atomically with respect to {@link #keys()}. */
+    synchronized boolean putIf(T object, Supplier<T> stored, Predicate<T> condition) {
+        if (!condition.test(object)) {
+            return false;
+        }
         Key key = Key.of(object);
         remove(key);
-        objects.put(key, object);
-        placesOf(object)
-                .forEach(place ->
-                        places.computeIfAbsent(place, any -> new HashSet<>()).add(key));
-    }
-
-    /** Stores the object if it satisfies the condition, atomically with respect to {@link #removeAll}. */
-    synchronized boolean putIf(T object, Predicate<T> condition) {
-        boolean satisfied = condition.test(object);
-        if (satisfied) {
-            put(object);
+        objects.put(key, stored);
+        for (Index<T> index : indexes.values()) {
+            for (String indexKey : IsolatedCallbacks.keys(index.function(), object)) {
+                index.keys().merge(indexKey, Set.of(key), Indexer::union);
+            }
         }
-        return satisfied;
-    }
-
-    /** Removes and returns the objects that satisfy the condition. */
-    synchronized List<T> removeAll(Predicate<T> condition) {
-        List<T> removed = objects.values().stream().filter(condition).toList();
-        removed.forEach(object -> remove(Key.of(object)));
-        return removed;
+        return true;
     }
 
     synchronized boolean remove(Key key) {
@@ -87,23 +98,35 @@ final class Indexer<T extends HasMetadata> {
 
     /** Removes the object if it exists and satisfies the condition, and returns whether it did. */
     synchronized boolean removeIf(Key key, Predicate<T> condition) {
-        T present = objects.get(key);
+        T present = get(key);
         if (present == null || !condition.test(present)) {
             return false;
         }
         objects.remove(key);
-        placesOf(present)
-                .forEach(place -> places.computeIfPresent(place, (any, keys) -> {
-                    keys.remove(key);
-                    return keys.isEmpty() ? null : keys;
-                }));
+        for (Index<T> index : indexes.values()) {
+            for (String indexKey : IsolatedCallbacks.keys(index.function(), present)) {
+                index.keys().computeIfPresent(indexKey, (any, keys) -> without(keys, key));
+            }
+        }
         return true;
     }
 
-    private Set<Place> placesOf(T object) {
-        Set<Place> found = new HashSet<>();
-        indexes.forEach((index, indexKeys) ->
-                IsolatedCallbacks.keys(indexKeys, object).forEach(indexKey -> found.add(new Place(index, indexKey))));
-        return found;
+    private Set<Key> indexed(String index, String indexKey) {
+        Index<T> found = indexes.get(index);
+        return found == null ? Set.of() : found.keys().getOrDefault(indexKey, Set.of());
+    }
+
+    private static Set<Key> union(Set<Key> keys, Set<Key> more) {
+        Set<Key> all = keys.size() == 1 ? new HashSet<>(keys) : keys;
+        all.addAll(more);
+        return all;
+    }
+
+    private static @Nullable Set<Key> without(Set<Key> keys, Key key) {
+        if (keys.size() == 1) {
+            return keys.contains(key) ? null : keys;
+        }
+        keys.remove(key);
+        return keys;
     }
 }

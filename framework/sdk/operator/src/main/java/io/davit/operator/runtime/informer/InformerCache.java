@@ -22,6 +22,8 @@ import org.jspecify.annotations.Nullable;
  * One controller's view of the informer cache for a {@link WatchScope}. Its own writes are visible immediately and do not
  * trigger its listeners. Cached objects are shared, must not be modified, and have no managed fields. An object that
  * cannot be deserialized is a {@linkplain Unreadable placeholder}.
+ *
+ * <p>A large cache holds its objects {@linkplain CompactStorage compressed}, so two reads may return different instances.
  */
 public final class InformerCache<T extends HasMetadata> {
 
@@ -75,6 +77,11 @@ public final class InformerCache<T extends HasMetadata> {
         rejectsUnreadable = true;
     }
 
+    /** Never compresses the objects, for callers that scan the cache. Must be called before the informer starts. */
+    public void keepDecoded() {
+        sharedInformer.keepDecoded();
+    }
+
     public Optional<T> get(Key key) {
         Optional<T> found = newest(key);
         return rejectsUnreadable ? found.map(Unreadable::requireReadable) : found;
@@ -114,12 +121,25 @@ public final class InformerCache<T extends HasMetadata> {
 
     /** Returns all objects, sorted by namespace and name. */
     public List<T> all() {
-        return Stream.concat(sharedInformer.all(), recent.pending())
-                .map(Key::of)
+        return Stream.concat(sharedInformer.keys(), recent.pending().map(Key::of))
                 .distinct()
                 .flatMap(key -> newest(key).stream())
                 .sorted(BY_NAME)
                 .toList();
+    }
+
+    /** Returns the keys that the watch has reported, in the order of {@link #all}, without decoding the objects. */
+    public List<Key> keys() {
+        return sharedInformer
+                .keys()
+                .sorted(Comparator.comparing((Key key) -> Objects.toString(key.namespace(), ""))
+                        .thenComparing(Key::name))
+                .toList();
+    }
+
+    /** Returns the index keys of the objects that the watch has reported, without decoding the objects. */
+    public Stream<String> indexKeys(String index) {
+        return sharedInformer.indexKeys(index).distinct();
     }
 
     /** Performs a write. The cache then returns the response, and the matching watch event is suppressed. */

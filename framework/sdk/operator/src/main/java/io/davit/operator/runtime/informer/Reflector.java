@@ -8,6 +8,7 @@ import io.davit.operator.runtime.watch.Key;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
@@ -59,6 +60,7 @@ public final class Reflector<T extends HasMetadata> implements AutoCloseable {
     private final Class<T> type;
     private final Predicate<T> filter;
     private final UnaryOperator<T> reduction;
+    private final Storage<T> storage;
     private final Consumer<ObjectChange<T>> listener;
     private final Indexer<T> objects = new Indexer<>();
     private final CompletableFuture<Void> started = new CompletableFuture<>();
@@ -78,7 +80,7 @@ public final class Reflector<T extends HasMetadata> implements AutoCloseable {
      */
     public Reflector(
             ApiClient api, String path, Class<T> type, UnaryOperator<T> reduction, Consumer<ObjectChange<T>> listener) {
-        this(api, path, type, any -> true, reduction, listener);
+        this(api, path, type, any -> true, reduction, Storage.decoded(), listener);
     }
 
     /** @param filter selects the objects to cache. After its result changes, call {@link #evict} or {@link #relist}. */
@@ -88,7 +90,9 @@ public final class Reflector<T extends HasMetadata> implements AutoCloseable {
             Class<T> type,
             Predicate<T> filter,
             UnaryOperator<T> reduction,
+            Storage<T> storage,
             Consumer<ObjectChange<T>> listener) {
+        this.storage = storage;
         this.filter = filter;
         this.api = api;
         this.path = path;
@@ -121,9 +125,14 @@ public final class Reflector<T extends HasMetadata> implements AutoCloseable {
         return synced;
     }
 
-    /** Removes and returns the objects that the filter no longer selects. The listener is not called. */
-    List<T> evict() {
-        return objects.removeAll(filter.negate());
+    /** Removes the objects that the filter no longer selects, and passes them to the action instead of the listener. */
+    void evict(Consumer<T> action) {
+        for (Key key : objects.keys()) {
+            T object = objects.get(key);
+            if (object != null && !filter.test(object) && objects.removeIf(key, filter.negate())) {
+                action.accept(object);
+            }
+        }
     }
 
     private void replaceThread(CompletableFuture<Void> synced) {
@@ -205,6 +214,14 @@ public final class Reflector<T extends HasMetadata> implements AutoCloseable {
 
     List<T> find(String index, String indexKey) {
         return objects.find(index, indexKey);
+    }
+
+    List<Key> keys() {
+        return objects.keys();
+    }
+
+    List<String> indexKeys(String index) {
+        return objects.indexKeys(index);
     }
 
     int size() {
@@ -291,9 +308,9 @@ public final class Reflector<T extends HasMetadata> implements AutoCloseable {
 
     private void list() {
         Set<Key> absent = new HashSet<>(objects.keys());
-        String listed = api.forEach(path, type, object -> {
+        String listed = api.forEach(path, type, storage.firstPage(), (object, json) -> {
             absent.remove(Key.of(object));
-            put(object);
+            put(object, json);
         });
         absent.forEach(this::remove);
         revision = listed;
@@ -327,7 +344,7 @@ public final class Reflector<T extends HasMetadata> implements AutoCloseable {
     private void follow(WatchStream<T> events) throws IOException {
         for (var event = events.next(); event != null && !isCancelled(); event = events.next()) {
             switch (event) {
-                case WatchStream.Present<T>(T object) -> put(object);
+                case WatchStream.Present<T>(T object, ByteBuffer json) -> put(object, json);
                 case WatchStream.Gone<T>(T object) -> remove(reduction.apply(object));
                 case WatchStream.Bookmark<T> bookmark -> {
                     // A bookmark carries only a resourceVersion.
@@ -337,7 +354,7 @@ public final class Reflector<T extends HasMetadata> implements AutoCloseable {
         }
     }
 
-    private void put(T read) {
+    private void put(T read, ByteBuffer json) {
         Key key = Key.of(read);
         if (!filter.test(read)) {
             remove(key);
@@ -348,7 +365,7 @@ public final class Reflector<T extends HasMetadata> implements AutoCloseable {
             return;
         }
         T after = reduction.apply(read);
-        if (objects.putIf(after, filter)) {
+        if (objects.putIf(after, storage.store(after, json, objects.size()), filter)) {
             Optional<String> unreadable = Unreadable.of(after).map(Unreadable::message);
             if (unreadable.isPresent()
                     && (before == null

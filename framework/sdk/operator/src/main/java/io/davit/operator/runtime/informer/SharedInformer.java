@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
 final class SharedInformer<T extends HasMetadata> implements AutoCloseable {
 
     private final WatchScope<T> scope;
+    private final CompactStorage<T> storage;
 
     /** One reflector per namespace, or a single one under the empty name for all namespaces. */
     private final Map<String, Reflector<T>> reflectors = new HashMap<>();
@@ -32,6 +33,7 @@ final class SharedInformer<T extends HasMetadata> implements AutoCloseable {
     /** @param filter selects the objects to cache */
     SharedInformer(WatchScope<T> scope, ApiClient api, Predicate<T> filter) {
         this.scope = scope;
+        this.storage = new CompactStorage<>(api, scope.kind().type());
         Set<String> namespaces = scope.namespaces().isEmpty() ? Set.of("") : scope.namespaces();
         namespaces.forEach(namespace -> reflectors.put(
                 namespace,
@@ -41,6 +43,7 @@ final class SharedInformer<T extends HasMetadata> implements AutoCloseable {
                         scope.kind().type(),
                         filter,
                         object -> api.observed(object, scope.manager()),
+                        storage,
                         change -> IsolatedCallbacks.tell(listeners, change))));
     }
 
@@ -58,9 +61,9 @@ final class SharedInformer<T extends HasMetadata> implements AutoCloseable {
 
     /** Removes the objects that the filter no longer selects. */
     void evict() {
-        reflectors.values().stream()
-                .flatMap(reflector -> reflector.evict().stream())
-                .forEach(object -> evictionListeners.forEach(listener -> listener.accept(object)));
+        for (Reflector<T> reflector : reflectors.values()) {
+            reflector.evict(object -> evictionListeners.forEach(listener -> listener.accept(object)));
+        }
     }
 
     /** Lists again, to add the objects that the filter now selects. */
@@ -84,8 +87,16 @@ final class SharedInformer<T extends HasMetadata> implements AutoCloseable {
         reflectors.values().forEach(reflector -> reflector.find(index, indexKey).forEach(found));
     }
 
-    Stream<T> all() {
-        return reflectors.values().stream().flatMap(reflector -> reflector.all().stream());
+    Stream<Key> keys() {
+        return reflectors.values().stream().flatMap(reflector -> reflector.keys().stream());
+    }
+
+    Stream<String> indexKeys(String index) {
+        return reflectors.values().stream().flatMap(reflector -> reflector.indexKeys(index).stream());
+    }
+
+    void keepDecoded() {
+        storage.disable();
     }
 
     int size() {
@@ -126,6 +137,7 @@ final class SharedInformer<T extends HasMetadata> implements AutoCloseable {
     @Override
     public void close() {
         reflectors.values().forEach(Reflector::close);
+        storage.close();
     }
 
     private @Nullable Reflector<T> reflector(Key key) {

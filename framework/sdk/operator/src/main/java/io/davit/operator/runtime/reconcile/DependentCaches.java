@@ -85,8 +85,8 @@ final class DependentCaches {
     /** Returns the resources that have dependents. */
     Stream<Key> resources() {
         return watches.values().stream()
-                .flatMap(informerCache -> informerCache.all().stream())
-                .flatMap(object -> metadata.resourceOf(object).stream())
+                .flatMap(informerCache -> informerCache.indexKeys(RESOURCE))
+                .map(Key::parse)
                 .distinct();
     }
 }

@@ -116,8 +116,8 @@ public final class RunningOperator<P extends HasMetadata> implements AutoCloseab
                 operator.plan().name(),
                 operator.resources().scope());
         started = true;
-        operator.kinds().start(reason -> operator.resources().all().forEach(it -> wake(Key.of(it), reason)));
-        operator.resources().all().forEach(resource -> loop.addToBacklog(Key.of(resource)));
+        operator.kinds().start(reason -> operator.resources().keys().forEach(key -> wake(key, reason)));
+        operator.resources().keys().forEach(loop::addToBacklog);
     }
 
     /** Enqueues a watched resource, and makes its {@code @External} methods due. */
@@ -130,7 +130,7 @@ public final class RunningOperator<P extends HasMetadata> implements AutoCloseab
 
     /** Triggers all watched resources. */
     public void triggerAll() {
-        operator.resources().all().forEach(resource -> trigger(Key.of(resource)));
+        operator.resources().keys().forEach(this::trigger);
     }
 
     /** Returns whether the object is one of the resources that this operator watches. */
@@ -144,7 +144,7 @@ public final class RunningOperator<P extends HasMetadata> implements AutoCloseab
 
     /** Enqueues the resources of shards that this replica has acquired, and the scan for stray ones. */
     public void enqueue(Predicate<Key> resources) {
-        operator.resources().all().stream().map(Key::of).filter(resources).forEach(loop::addToBacklog);
+        operator.resources().keys().stream().filter(resources).forEach(loop::addToBacklog);
         loop.addToBacklog(STRAYS);
     }
 

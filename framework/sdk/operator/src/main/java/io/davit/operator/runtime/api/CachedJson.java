@@ -1,0 +1,66 @@
+package io.davit.operator.runtime.api;
+
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonToken;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+
+/**
+ * Converts between a cached object and the JSON from which it was read. The API server's JSON is kept instead of
+ * serializing the object, because a class may not serialize everything that it deserializes.
+ */
+public final class CachedJson {
+
+    private CachedJson() {}
+
+    /** Returns a copy of an object's JSON in which {@code metadata.managedFields} is an empty list. */
+    public static byte[] withoutManagedFields(ByteBuffer json) {
+        byte[] source = new byte[json.remaining()];
+        json.get(json.position(), source);
+        try (JsonParser parser = ObjectDecoder.parser(source, source.length)) {
+            parser.nextToken();
+            if (!enter(parser, "metadata") || !enter(parser, "managedFields") || !parser.isExpectedStartArrayToken()) {
+                return source;
+            }
+            int start = (int) parser.currentTokenLocation().getByteOffset() + 1;
+            parser.skipChildren();
+            int end = (int) parser.currentLocation().getByteOffset() - 1;
+            return ByteBuffer.allocate(source.length - (end - start))
+                    .put(source, 0, start)
+                    .put(source, end, source.length - end)
+                    .array();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Moves from the start of an object to the value of one of its fields, and returns whether there is one. */
+    private static boolean enter(JsonParser parser, String field) throws IOException {
+        if (!parser.hasToken(JsonToken.START_OBJECT)) {
+            return false;
+        }
+        for (String name = parser.nextFieldName(); name != null; name = parser.nextFieldName()) {
+            parser.nextToken();
+            if (name.equals(field)) {
+                return true;
+            }
+            parser.skipChildren();
+        }
+        return false;
+    }
+
+    /** Decodes an object as {@link ApiClient#observed} returned it, with the digest of its applied fields. */
+    public static <T extends HasMetadata> T decode(ApiClient api, byte[] json, Class<T> type, long appliedDigest) {
+        try {
+            T object = api.decoder(type).decode(json, 0, json.length);
+            ObservedMeta meta = ObservedMeta.of(object);
+            meta.setManagedFields(null);
+            meta.applied(appliedDigest);
+            return object;
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}

@@ -1,0 +1,91 @@
+package io.davit.operator.runtime.informer;
+
+import io.davit.operator.runtime.api.ApiClient;
+import io.davit.operator.runtime.api.CachedJson;
+import io.davit.operator.runtime.api.ObservedMeta;
+import io.davit.operator.runtime.api.Unreadable;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import java.nio.ByteBuffer;
+import java.util.ArrayDeque;
+import java.util.Queue;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Holds the objects of a large cache as compressed JSON, and decodes them on use. The most recently stored or decoded
+ * ones also stay decoded, because a reconciliation reads each of its objects several times.
+ */
+final class CompactStorage<T extends HasMetadata> implements Storage<T>, AutoCloseable {
+
+    /** The size below which a cache is not compressed, and the number of compressed objects that stay decoded. */
+    static final int DECODED = 100;
+
+    private final ApiClient api;
+    private final Class<T> type;
+    private final JsonCompressor compressor = new JsonCompressor();
+    private final Queue<Entry> recent = new ArrayDeque<>();
+    private volatile boolean disabled;
+
+    CompactStorage(ApiClient api, Class<T> type) {
+        this.api = api;
+        this.type = type;
+    }
+
+    /** Holds all subsequent objects decoded. */
+    void disable() {
+        disabled = true;
+    }
+
+    @Override
+    public Supplier<T> store(T object, ByteBuffer json, int cached) {
+        if (disabled || cached < DECODED || Unreadable.of(object).isPresent()) {
+            return () -> object;
+        }
+        Entry entry = new Entry(
+                compressor.compress(CachedJson.withoutManagedFields(json)),
+                object.getMetadata() instanceof ObservedMeta meta ? meta.appliedDigest() : 0);
+        keepDecoded(entry, object);
+        return entry;
+    }
+
+    /** A page of 500 large ConfigMaps would not fit into an operator's heap. */
+    @Override
+    public long firstPage() {
+        return disabled ? Storage.super.firstPage() : 20;
+    }
+
+    @Override
+    public void close() {
+        compressor.close();
+    }
+
+    private synchronized void keepDecoded(Entry entry, T object) {
+        entry.decoded = object;
+        recent.add(entry);
+        if (recent.size() > DECODED) {
+            recent.remove().decoded = null;
+        }
+    }
+
+    private final class Entry implements Supplier<T> {
+
+        private final byte[] compressed;
+        private final long appliedDigest;
+        private volatile @Nullable T decoded;
+
+        Entry(byte[] compressed, long appliedDigest) {
+            this.compressed = compressed;
+            this.appliedDigest = appliedDigest;
+        }
+
+        @Override
+        public T get() {
+            T object = decoded;
+            if (object == null) {
+                object = CachedJson.decode(api, compressor.decompress(compressed), type, appliedDigest);
+                keepDecoded(this, object);
+            }
+            return object;
+        }
+    }
+}

@@ -1,0 +1,27 @@
+package io.davit.operator.runtime.informer;
+
+import java.nio.ByteBuffer;
+import java.util.function.Supplier;
+
+/** The form in which a cache holds its objects. */
+@FunctionalInterface
+interface Storage<T> {
+
+    /**
+     * Returns what the cache holds for an object. It yields an equal object each time.
+     *
+     * @param json the JSON from which the object was read; valid only during this call
+     * @param cached the number of objects in the cache
+     */
+    Supplier<T> store(T object, ByteBuffer json, int cached);
+
+    /** Returns the size of a list's first page, which is requested before the size of the objects is known. */
+    default long firstPage() {
+        return 500;
+    }
+
+    /** Holds the objects themselves. */
+    static <T> Storage<T> decoded() {
+        return (object, json, cached) -> () -> object;
+    }
+}

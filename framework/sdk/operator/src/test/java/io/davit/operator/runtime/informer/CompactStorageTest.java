@@ -1,0 +1,113 @@
+package io.davit.operator.runtime.informer;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.davit.operator.runtime.TestServer;
+import io.davit.operator.runtime.api.ApiClient;
+import io.davit.operator.runtime.api.CachedJson;
+import io.davit.operator.runtime.api.Kind;
+import io.davit.operator.runtime.api.KubernetesJson;
+import io.davit.operator.runtime.api.ObservedMeta;
+import io.davit.operator.runtime.watch.Key;
+import io.fabric8.kubernetes.api.model.ConfigMap;
+import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+class CompactStorageTest {
+
+    private static final Kind<ConfigMap> KIND = Kind.of(ConfigMap.class);
+    private static final int COUNT = 3 * CompactStorage.DECODED;
+
+    private static ConfigMap apply(ApiClient api, int number, String color) {
+        ObjectNode tree = api.tree(new ConfigMapBuilder()
+                .withNewMetadata()
+                .withNamespace("default")
+                .withName("c%03d".formatted(number))
+                .addToLabels("color", color)
+                .endMetadata()
+                .addToData("managedFields", "größe ] \"" + number)
+                .build());
+        return api.apply(KIND, tree, "test", ApiClient.Mode.WRITE);
+    }
+
+    private static long digest(ConfigMap object) {
+        return ((ObservedMeta) object.getMetadata()).appliedDigest();
+    }
+
+    @Test
+    void aLargeCacheReturnsWhatWasListedAndWatched() {
+        try (TestServer server = new TestServer()) {
+            ApiClient api = new ApiClient(server.client(), new KubernetesJson(), Duration.ofMinutes(1));
+            try (InformerFactory compact = new InformerFactory(api);
+                    InformerFactory decoded = new InformerFactory(api)) {
+                List<ConfigMap> written = IntStream.range(0, COUNT)
+                        .mapToObj(number -> apply(api, number, "red"))
+                        .toList();
+                WatchScope<ConfigMap> scope = new WatchScope<>(KIND, "color", "", Set.of(), "test");
+                InformerCache<ConfigMap> cache = compact.withLabels(scope);
+                InformerCache<ConfigMap> plain = decoded.of(scope);
+                plain.keepDecoded();
+                compact.start(List.of(cache), Duration.ofMinutes(1));
+                decoded.start(List.of(plain), Duration.ofMinutes(1));
+
+                Key cold = Key.of(written.get(COUNT / 2));
+                ConfigMap first = cache.get(cold).orElseThrow();
+                assertThat(cache.get(cold)).containsSame(first);
+                assertThat(cache.all()).isEqualTo(written).isEqualTo(plain.all());
+                assertThat(cache.all().stream().map(CompactStorageTest::digest))
+                        .doesNotContain(0L)
+                        .isEqualTo(written.stream().map(CompactStorageTest::digest).toList());
+                assertThat(cache.get(cold).orElseThrow()).isNotSameAs(first);
+                assertThat(plain.get(cold)).containsSame(plain.all().get(COUNT / 2));
+
+                List<ObjectChange<ConfigMap>> changes = new CopyOnWriteArrayList<>();
+                cache.onChange(changes::add);
+                List<ConfigMap> changed = IntStream.range(0, COUNT)
+                        .mapToObj(number -> apply(api, number, "blue"))
+                        .toList();
+                TestServer.await("all changes", () -> changes.size() == COUNT);
+                assertThat(changes.stream().map(ObjectChange::before)).isEqualTo(written);
+                assertThat(cache.labelled(null, Map.of("color", "blue"))).isEqualTo(changed);
+                assertThat(cache.labelled(null, Map.of("color", "red"))).isEmpty();
+            }
+        }
+    }
+
+    @Test
+    void removesOnlyTheManagedFieldsOfTheObjectItself() {
+        String json = "xx{'spec':{'metadata':{'managedFields':[1]}},'metadata':{'managedFields': [%s],'name':'ä'}}"
+                .replace('\'', '"');
+        byte[] source = json.formatted("{\"a\":[\"]\"]}").getBytes(UTF_8);
+        assertThat(CachedJson.withoutManagedFields(ByteBuffer.wrap(source, 2, source.length - 2)))
+                .asString(UTF_8)
+                .isEqualTo(json.formatted("").substring(2));
+    }
+
+    @Test
+    void compressesSimilarObjectsAndPreservesIncompressibleOnes() {
+        Random random = new Random(1);
+        byte[] large = new byte[100_000];
+        random.nextBytes(large);
+        byte[] similar = new byte[2_000];
+        random.nextBytes(similar);
+        try (JsonCompressor compressor = new JsonCompressor()) {
+            byte[] compressedLarge = compressor.compress(large);
+            compressor.compress(similar);
+            similar[1_000]++;
+            byte[] compressedSimilar = compressor.compress(similar);
+            assertThat(compressedSimilar).hasSizeLessThan(100);
+            assertThat(compressor.decompress(compressedSimilar)).isEqualTo(similar);
+            assertThat(compressor.decompress(compressedLarge)).isEqualTo(large);
+        }
+    }
+}
