@@ -12,9 +12,14 @@ public final class LiveMetadata {
 
     private LiveMetadata() {}
 
+    /** Returns the field selector for one name. */
+    public static String nameSelector(String name) {
+        return "metadata.name=" + name.replaceAll("[\\\\,=]", "\\\\$0");
+    }
+
     /** Returns the object's metadata; empty if it does not exist. */
     public static Optional<ObjectMeta> of(ApiClient api, Kind<?> kind, @Nullable String namespace, String name) {
-        String selector = "metadata.name=" + name.replaceAll("[\\\\,=]", "\\\\$0");
+        String selector = nameSelector(name);
         String path = kind.path(namespace) + "?fieldSelector=" + URLEncoder.encode(selector, StandardCharsets.UTF_8);
         return api.list(path, PartialObjectMetadata.class).items().stream()
                 .map(PartialObjectMetadata::getMetadata)

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * Holds the objects of a large cache as compressed JSON, and decodes them on use. The most recently stored or decoded
  * ones also stay decoded, because a reconciliation reads each of its objects several times.
  */
-final class CompactStorage<T extends HasMetadata> implements Storage<T>, AutoCloseable {
+final class CompactStorage<T extends HasMetadata> implements Storage<T> {
 
     /** The size below which a cache is not compressed, and the number of compressed objects that stay decoded. */
     static final int DECODED = 100;
@@ -31,8 +31,8 @@ final class CompactStorage<T extends HasMetadata> implements Storage<T>, AutoClo
         this.type = type;
     }
 
-    /** Holds all subsequent objects decoded. */
-    void disable() {
+    @Override
+    public void keepDecoded() {
         disabled = true;
     }
 
@@ -44,14 +44,13 @@ final class CompactStorage<T extends HasMetadata> implements Storage<T>, AutoClo
         Entry entry = new Entry(
                 compressor.compress(CachedJson.withoutManagedFields(json)),
                 object.getMetadata() instanceof ObservedMeta meta ? meta.appliedDigest() : 0);
-        keepDecoded(entry, object);
+        remember(entry, object);
         return entry;
     }
 
-    /** A page of 500 large ConfigMaps would not fit into an operator's heap. */
     @Override
     public long firstPage() {
-        return disabled ? Storage.super.firstPage() : 20;
+        return disabled ? Storage.super.firstPage() : SMALL_PAGE;
     }
 
     @Override
@@ -59,7 +58,7 @@ final class CompactStorage<T extends HasMetadata> implements Storage<T>, AutoClo
         compressor.close();
     }
 
-    private synchronized void keepDecoded(Entry entry, T object) {
+    private synchronized void remember(Entry entry, T object) {
         entry.decoded = object;
         recent.add(entry);
         if (recent.size() > DECODED) {
@@ -83,7 +82,7 @@ final class CompactStorage<T extends HasMetadata> implements Storage<T>, AutoClo
             T object = decoded;
             if (object == null) {
                 object = CachedJson.decode(api, compressor.decompress(compressed), type, appliedDigest);
-                keepDecoded(this, object);
+                remember(this, object);
             }
             return object;
         }

@@ -1,14 +1,17 @@
 package io.davit.operator.runtime.informer;
 
 import io.davit.operator.runtime.api.ApiClient;
+import io.davit.operator.runtime.api.Kind;
 import io.davit.operator.runtime.watch.Key;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.PartialObjectMetadata;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
@@ -85,12 +88,16 @@ public final class InformerFactory implements AutoCloseable {
                 : cache(scope, true, object -> resourceOf.apply(object).stream().allMatch(shards));
     }
 
-    @SuppressWarnings("unchecked")
     private <T extends HasMetadata> InformerCache<T> cache(WatchScope<T> scope, boolean sharded, Predicate<T> filter) {
+        return cache(scope, sharded, filter, new CompactStorage<>(api, scope.kind().type()));
+    }
+
+    @SuppressWarnings("unchecked")
+    private <T extends HasMetadata> InformerCache<T> cache(WatchScope<T> scope, boolean sharded, Predicate<T> filter, Storage<T> storage) {
         return (InformerCache<T>) open.computeIfAbsent(
                 new InformerId(scope, sharded),
                 id -> new InformerCache<>((SharedInformer<T>)
-                        feeds.computeIfAbsent(id, any -> new SharedInformer<>(scope, api, filter))));
+                        feeds.computeIfAbsent(id, any -> new SharedInformer<>(scope, api, filter, storage))));
     }
 
     /** Removes the objects of the shards that this replica no longer caches. */
@@ -119,6 +126,28 @@ public final class InformerFactory implements AutoCloseable {
         InformerCache<T> informerCache = of(scope);
         informerCache.index(index, keys);
         return informerCache;
+    }
+
+    /**
+     * Returns a cache for referenced objects. Most objects of a kind are unrelated to an operator, so it reads them on
+     * demand. Selections of other kinds than Secrets and ConfigMaps, such as pods, are watched in full: they are small,
+     * match many objects, and change often.
+     *
+     * @param byLabels whether the objects are selected by labels instead of by name
+     */
+    public <T extends HasMetadata> RelatedCache<T> related(WatchScope<T> scope, boolean byLabels) {
+        Kind<T> kind = scope.kind();
+        boolean large = kind.apiVersion().equals("v1")
+                && Set.of("secrets", "configmaps").contains(kind.plural());
+        if (byLabels && !large) {
+            return RelatedCache.of(withLabels(scope));
+        }
+        InformerCache<PartialObjectMetadata> metadata =
+                cache(scope.metadataOnly(), false, any -> true, new MetadataStorage());
+        if (byLabels) {
+            metadata.indexLabels();
+        }
+        return new OnDemandCache<>(api, scope, metadata);
     }
 
     /** Returns the cache for a scope, with a label index. */

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 final class SharedInformer<T extends HasMetadata> implements AutoCloseable {
 
     private final WatchScope<T> scope;
-    private final CompactStorage<T> storage;
+    private final Storage<T> storage;
 
     /** One reflector per namespace, or a single one under the empty name for all namespaces. */
     private final Map<String, Reflector<T>> reflectors = new HashMap<>();
@@ -31,9 +31,9 @@ final class SharedInformer<T extends HasMetadata> implements AutoCloseable {
     private final List<Consumer<T>> evictionListeners = new CopyOnWriteArrayList<>();
 
     /** @param filter selects the objects to cache */
-    SharedInformer(WatchScope<T> scope, ApiClient api, Predicate<T> filter) {
+    SharedInformer(WatchScope<T> scope, ApiClient api, Predicate<T> filter, Storage<T> storage) {
         this.scope = scope;
-        this.storage = new CompactStorage<>(api, scope.kind().type());
+        this.storage = storage;
         Set<String> namespaces = scope.namespaces().isEmpty() ? Set.of("") : scope.namespaces();
         namespaces.forEach(namespace -> reflectors.put(
                 namespace,
@@ -96,7 +96,7 @@ final class SharedInformer<T extends HasMetadata> implements AutoCloseable {
     }
 
     void keepDecoded() {
-        storage.disable();
+        storage.keepDecoded();
     }
 
     int size() {

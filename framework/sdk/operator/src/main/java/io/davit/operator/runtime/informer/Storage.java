@@ -7,6 +7,9 @@ import java.util.function.Supplier;
 @FunctionalInterface
 interface Storage<T> {
 
+    /** A page size for objects that may be large: 500 of them would not fit into an operator's heap. */
+    long SMALL_PAGE = 20;
+
     /**
      * Returns what the cache holds for an object. It yields an equal object each time.
      *
@@ -19,6 +22,12 @@ interface Storage<T> {
     default long firstPage() {
         return 500;
     }
+
+    /** Does not compress subsequent objects. */
+    default void keepDecoded() {}
+
+    /** Frees native memory. */
+    default void close() {}
 
     /** Holds the objects themselves. */
     static <T> Storage<T> decoded() {

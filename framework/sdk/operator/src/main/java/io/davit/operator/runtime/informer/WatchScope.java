@@ -1,11 +1,15 @@
 package io.davit.operator.runtime.informer;
 
 import io.davit.operator.runtime.api.Kind;
+import io.davit.operator.runtime.api.LiveMetadata;
+import io.davit.operator.runtime.watch.Key;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.PartialObjectMetadata;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 
 /**
@@ -28,6 +32,16 @@ public record WatchScope<T extends HasMetadata>(
         return new WatchScope<>(kind, "", "", namespaces, "");
     }
 
+    /** Returns the scope of the same objects' metadata. */
+    WatchScope<PartialObjectMetadata> metadataOnly() {
+        return new WatchScope<>(
+                new Kind<>(PartialObjectMetadata.class, kind.apiVersion(), kind.name(), kind.plural(), kind.namespaced()),
+                selector,
+                fields,
+                namespaces,
+                "");
+    }
+
     /** Returns the list path for one namespace, or for all if it is empty. */
     String path(String namespace) {
         List<String> selectors = new ArrayList<>();
@@ -39,6 +53,13 @@ public record WatchScope<T extends HasMetadata>(
         }
         String all = kind.path(namespace.isEmpty() ? null : namespace);
         return selectors.isEmpty() ? all : all + "?" + String.join("&", selectors);
+    }
+
+    /** Returns the path of a list that has only this object, if it is in the scope. */
+    String path(Key object) {
+        String named = LiveMetadata.nameSelector(object.name());
+        return new WatchScope<>(kind, selector, fields.isEmpty() ? named : fields + "," + named, namespaces, manager)
+                .path(Objects.requireNonNullElse(object.namespace(), ""));
     }
 
     @Override

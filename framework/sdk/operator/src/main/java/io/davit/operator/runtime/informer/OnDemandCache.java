@@ -1,0 +1,118 @@
+package io.davit.operator.runtime.informer;
+
+import io.davit.operator.runtime.api.ApiClient;
+import io.davit.operator.runtime.watch.Key;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.PartialObjectMetadata;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Watches the metadata of a kind, and reads an object in full only when a resource references it. The object is kept
+ * until its {@code resourceVersion} changes or no resource references it.
+ */
+final class OnDemandCache<T extends HasMetadata> implements RelatedCache<T> {
+
+    private final ApiClient api;
+    private final WatchScope<T> scope;
+    private final InformerCache<PartialObjectMetadata> metadata;
+    private final Map<Key, Entry> entries = new HashMap<>();
+    private final Map<Key, List<Entry>> references = new HashMap<>();
+
+    OnDemandCache(ApiClient api, WatchScope<T> scope, InformerCache<PartialObjectMetadata> metadata) {
+        this.api = api;
+        this.scope = scope;
+        this.metadata = metadata;
+    }
+
+    @Override
+    public InformerCache<?> watched() {
+        return metadata;
+    }
+
+    @Override
+    public Map<Key, T> named(Key resource, Collection<Key> objects) {
+        return read(
+                resource,
+                objects.stream().flatMap(key -> metadata.get(key).stream()).toList());
+    }
+
+    @Override
+    public List<T> labelled(Key resource, @Nullable String namespace, Map<String, String> labels) {
+        return read(resource, metadata.labelled(namespace, labels)).values().stream()
+                .filter(object -> labelsOf(object).entrySet().containsAll(labels.entrySet()))
+                .toList();
+    }
+
+    @Override
+    public void forget(Key resource) {
+        reference(resource, List.of());
+    }
+
+    /** An object may be newer than its metadata, and then no longer match. The watch will report that change. */
+    private Map<Key, T> read(Key resource, List<PartialObjectMetadata> watched) {
+        List<Entry> referenced = reference(resource, watched);
+        Map<Key, T> found = new LinkedHashMap<>();
+        for (int i = 0; i < watched.size(); i++) {
+            Entry entry = referenced.get(i);
+            entry.read(watched.get(i).getMetadata().getResourceVersion())
+                    .ifPresent(object -> found.put(entry.key, object));
+        }
+        return found;
+    }
+
+    private synchronized List<Entry> reference(Key resource, List<PartialObjectMetadata> objects) {
+        List<Entry> now = objects.stream()
+                .map(object -> entries.computeIfAbsent(Key.of(object), Entry::new))
+                .toList();
+        now.forEach(entry -> entry.referrers++);
+        List<Entry> before = now.isEmpty() ? references.remove(resource) : references.put(resource, now);
+        for (Entry entry : Objects.requireNonNullElse(before, List.<Entry>of())) {
+            if (--entry.referrers == 0) {
+                entries.remove(entry.key);
+            }
+        }
+        return now;
+    }
+
+    private static Map<String, String> labelsOf(HasMetadata object) {
+        return Objects.requireNonNullElse(object.getMetadata().getLabels(), Map.of());
+    }
+
+    private final class Entry {
+
+        private final Key key;
+
+        /** Guarded by the cache. */
+        private int referrers;
+
+        /** The version that the watch had reported when the object was read. */
+        private @Nullable String readAt;
+
+        private @Nullable T object;
+
+        Entry(Key key) {
+            this.key = key;
+        }
+
+        /** Concurrent reconciliations share one request. It is a list, for which the operator already has the permission. */
+        synchronized Optional<T> read(String watchedVersion) {
+            if (object == null
+                    || !(watchedVersion.equals(readAt)
+                            || watchedVersion.equals(object.getMetadata().getResourceVersion()))) {
+                object = api.list(scope.path(key), scope.kind().type()).items().stream()
+                        .findFirst()
+                        .map(found -> api.observed(found, scope.manager()))
+                        .orElse(null);
+                readAt = watchedVersion;
+            }
+            return Optional.ofNullable(object);
+        }
+    }
+}

@@ -1,0 +1,48 @@
+package io.davit.operator.runtime.informer;
+
+import io.davit.operator.runtime.watch.Key;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** The objects of one kind that an operator's resources reference. Each lookup replaces the resource's previous references. */
+public interface RelatedCache<T extends HasMetadata> {
+
+    /** Returns the informer cache that reports changes. Its objects may have only metadata. */
+    InformerCache<?> watched();
+
+    /** Returns those of the named objects that exist. */
+    Map<Key, T> named(Key resource, Collection<Key> objects);
+
+    /** Returns the objects with these labels, sorted by namespace and name. A null namespace means all namespaces. */
+    List<T> labelled(Key resource, @Nullable String namespace, Map<String, String> labels);
+
+    /** Releases the objects that the resource references. */
+    default void forget(Key resource) {}
+
+    /** Returns a view of a cache that holds all objects in full. */
+    static <T extends HasMetadata> RelatedCache<T> of(InformerCache<T> cache) {
+        return new RelatedCache<>() {
+
+            @Override
+            public InformerCache<?> watched() {
+                return cache;
+            }
+
+            @Override
+            public Map<Key, T> named(Key resource, Collection<Key> objects) {
+                Map<Key, T> found = new HashMap<>();
+                objects.forEach(key -> cache.get(key).ifPresent(object -> found.put(key, object)));
+                return found;
+            }
+
+            @Override
+            public List<T> labelled(Key resource, @Nullable String namespace, Map<String, String> labels) {
+                return cache.labelled(namespace, labels);
+            }
+        };
+    }
+}
