@@ -9,6 +9,7 @@ import io.davit.operator.runtime.api.Kind;
 import io.davit.operator.runtime.apply.InvalidResultException;
 import io.davit.operator.runtime.informer.InformerCache;
 import io.davit.operator.runtime.informer.InformerFactory;
+import io.davit.operator.runtime.informer.RelatedCache;
 import io.davit.operator.runtime.informer.WatchScope;
 import io.davit.operator.runtime.watch.Key;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -25,7 +26,17 @@ import org.jspecify.annotations.Nullable;
 /** Resolves the objects that an operator's {@code @Related} methods reference. */
 final class RelatedObjects {
 
-    private record Source(InformerCache<?> watched, ReferenceIndex interests) {}
+    private record Source(RelatedCache<?> objects, ReferenceIndex interests) {
+
+        InformerCache<?> watched() {
+            return objects.watched();
+        }
+
+        void forget(Key resource) {
+            interests.forget(resource);
+            objects.forget(resource);
+        }
+    }
 
     private final Map<String, Source> sources = new LinkedHashMap<>();
 
@@ -37,10 +48,10 @@ final class RelatedObjects {
         });
     }
 
-    private static <T extends HasMetadata> InformerCache<T> watch(
+    private static <T extends HasMetadata> RelatedCache<T> watch(
             Class<T> type, Step step, InformerFactory shared, Set<String> namespaces) {
         WatchScope<T> scope = new WatchScope<>(Kind.of(type), step.related().selector(), "", namespaces, "");
-        return step.method().getReturnType() == Selection.class ? shared.withLabels(scope) : shared.of(scope);
+        return shared.related(scope, step.method().getReturnType() == Selection.class);
     }
 
     Collection<InformerCache<?>> watches() {
@@ -69,7 +80,7 @@ final class RelatedObjects {
         return switch (result) {
             case Optional<?> optional
             when optional.isEmpty() -> {
-                source.interests().forget(resource);
+                source.forget(resource);
                 yield new Found.Objects(List.of());
             }
             case Optional<?> optional -> find(resource, step, optional.get(), method);
@@ -81,7 +92,7 @@ final class RelatedObjects {
                                 || !source.watched().scope().kind().namespaced()
                         ? null
                         : resource.namespace();
-                yield new Found.Objects(source.watched().labelled(namespace, selection.labels()));
+                yield new Found.Objects(source.objects().labelled(resource, namespace, selection.labels()));
             }
             default ->
                 throw new InvalidResultException(
@@ -101,9 +112,10 @@ final class RelatedObjects {
                 .toArray(Key[]::new);
         source.interests().inObject(resource, keys);
         List<HasMetadata> found = new ArrayList<>();
+        Map<Key, ? extends HasMetadata> existing = source.objects().named(resource, List.of(keys));
         List<Key> missing = new ArrayList<>();
         for (Key key : keys) {
-            source.watched().get(key).ifPresentOrElse(found::add, () -> missing.add(key));
+            Optional.ofNullable(existing.get(key)).ifPresentOrElse(found::add, () -> missing.add(key));
         }
         return missing.isEmpty()
                 ? new Found.Objects(found)
@@ -138,7 +150,7 @@ final class RelatedObjects {
     }
 
     void forget(Key resource) {
-        sources.values().forEach(source -> source.interests().forget(resource));
+        sources.values().forEach(source -> source.forget(resource));
     }
 
     /** Calls the listener with each change and the resources that it may concern. */
@@ -148,7 +160,13 @@ final class RelatedObjects {
                         .onChange(change -> source.interests()
                                 .concernedBy(change)
                                 .forEach(resource -> listener.accept(
-                                        resource, Kind.describe(change.object()) + " " + change.verb()))));
+                                        resource, describe(source, change.object()) + " " + change.verb()))));
+    }
+
+    /** The object may have only metadata, which does not tell its kind. */
+    private static String describe(Source source, HasMetadata object) {
+        Key key = Key.of(object);
+        return source.watched().scope().kind().describe(key.namespace(), key.name());
     }
 
     private Source source(Step step) {
