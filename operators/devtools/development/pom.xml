@@ -10,7 +10,7 @@
 
   <artifactId>davit-development</artifactId>
   <name>Davit development</name>
-  <description>An embedded API server for operator development that survives live reloads. Declare it as an optional dependency, so that Spring Boot excludes it from the packaged jar.</description>
+  <description>An embedded cluster for operator development that survives live reloads. Declare it as an optional dependency, so that Spring Boot excludes it from the packaged jar.</description>
 
   <dependencies>
     <dependency>
@@ -23,11 +23,30 @@
     </dependency>
     <dependency>
       <groupId>io.davit</groupId>
+      <artifactId>davit-scheduler</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.davit</groupId>
+      <artifactId>davit-node</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.davit</groupId>
+      <artifactId>davit-console</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.davit</groupId>
       <artifactId>davit-generator</artifactId>
     </dependency>
     <dependency>
       <groupId>io.fabric8</groupId>
       <artifactId>kubernetes-client</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.davit</groupId>
+      <artifactId>davit-model</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>org.springframework.boot</groupId>

@@ -37,7 +37,7 @@ public final class DevelopmentAutoConfiguration {
         Path directory = Objects.requireNonNullElseGet(
                 properties.directory(),
                 () -> BuildDirectory.of(application(beans)).resolve("davit"));
-        return DevelopmentServer.in(directory.toAbsolutePath().normalize(), properties.port(), isReloaded(beans));
+        return DevelopmentServer.in(directory.toAbsolutePath().normalize(), properties, isReloaded(beans));
     }
 
     @Bean

@@ -4,24 +4,31 @@ import io.davit.apiserver.DavitServer;
 import io.davit.apiserver.DavitServerOptions;
 import io.davit.controllers.ControlPlane;
 import io.davit.controllers.certificates.CsrSigningController;
+import io.davit.node.KubeletController;
+import io.davit.node.simulation.SimulatedRuntime;
+import io.davit.node.volumes.LocalVolumeProvisioner;
+import io.davit.operator.runtime.controller.Controller;
 import io.davit.pki.HostNames;
 import io.davit.pki.Keyring;
 import io.davit.pki.Kubeconfig;
+import io.davit.scheduler.Scheduler;
 import io.davit.storage.compaction.CompactionSchedule;
 import io.davit.storage.memory.MemoryStore;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.ConfigBuilder;
 import java.nio.file.Path;
 import java.time.Clock;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * An API server and controllers embedded in the application's JVM.
+ * An API server, controllers, simulated nodes and the console, embedded in the application's JVM.
  *
  * <p>It stops with the application, but survives a live reload: a reload replaces the application's classes and beans,
  * not library classes, so the static state here, including the server and its objects, is kept.
@@ -37,30 +44,44 @@ final class DevelopmentServer {
     private final DavitServer server;
     private final Kubeconfig kubeconfig;
     private final CompletableFuture<ControlPlane> controllers;
+    private final @Nullable DevelopmentConsole console;
     private boolean outlivesApplication;
     private boolean announced;
 
-    private DevelopmentServer(Path directory, int port) {
+    private DevelopmentServer(Path directory, DevelopmentProperties properties) {
         this.directory = directory;
+        List<Controller> selected = controllers(properties.nodes());
         // Persisted for the next run, because generating the kubeconfig's key dominates startup time.
         Keyring keyring = Keyring.in(directory.resolve("pki"), HostNames.ofApiServer("10.0.0.1"), Clock.systemUTC());
         MemoryStore store = MemoryStore.create();
-        this.server = DavitServer.start(
-                DavitServerOptions.of(store, keyring).withPort(port).withServiceAccounts());
+        this.server = DavitServer.start(DavitServerOptions.of(store, keyring)
+                .withPort(properties.port())
+                .withServiceAccounts());
         this.compaction = CompactionSchedule.start(store);
         this.kubeconfig = server.kubeconfig();
         kubeconfig.writeTo(file());
+        this.console = properties.console() ? new DevelopmentConsole(kubeconfig, file(), config()) : null;
         this.controllers = CompletableFuture.supplyAsync(
-                        () -> ControlPlane.start(
-                                config(), CsrSigningController.by(keyring.signer(), ControlPlane.controllers())),
+                        () -> ControlPlane.start(config(), CsrSigningController.by(keyring.signer(), selected)),
                         task -> Thread.ofPlatform().name("start-controllers").start(task))
                 .whenComplete((running, failed) -> {
                     if (failed != null) {
                         LOG.warn(
-                                "The controllers failed to start, so garbage collection and namespace deletion will not run",
+                                "The controllers failed to start, so pods, garbage collection and namespace deletion will not run",
                                 failed);
                     }
                 });
+    }
+
+    private static List<Controller> controllers(int nodes) {
+        List<Controller> all = new ArrayList<>(ControlPlane.controllers());
+        if (nodes > 0) {
+            all.addAll(ControlPlane.workloads());
+            all.add(new Scheduler(Scheduler.DEFAULT));
+            all.add(KubeletController.impersonated(KubeletController.alike(nodes), new SimulatedRuntime()));
+            all.add(new LocalVolumeProvisioner());
+        }
+        return all;
     }
 
     /**
@@ -68,9 +89,9 @@ final class DevelopmentServer {
      *
      * @param reloaded whether live reload is enabled, so that the server must survive the application context
      */
-    static DevelopmentServer in(Path directory, int port, boolean reloaded) {
+    static DevelopmentServer in(Path directory, DevelopmentProperties properties, boolean reloaded) {
         synchronized (RUNNING) {
-            DevelopmentServer running = RUNNING.computeIfAbsent(directory, path -> start(path, port));
+            DevelopmentServer running = RUNNING.computeIfAbsent(directory, path -> start(path, properties));
             running.outlivesApplication = reloaded;
             return running;
         }
@@ -84,7 +105,7 @@ final class DevelopmentServer {
                 .build();
     }
 
-    /** Logs, once, how to connect with kubectl, as soon as the cluster is ready. */
+    /** Logs, once, how to open the console and connect with kubectl, as soon as the cluster is ready. */
     synchronized void announce() {
         if (!announced) {
             announced = true;
@@ -95,8 +116,12 @@ final class DevelopmentServer {
             String incomplete =
                     missing.isEmpty() ? "" : ", but startup is incomplete. Missing: " + String.join(", ", missing);
             System.out.printf(
-                    "%nDavit is %s at %s%s%n%s%n%n",
-                    missing.isEmpty() ? "ready" : "serving", server.url(), incomplete, Kubeconfig.export(file()));
+                    "%nDavit is %s at %s%s%n%s%s%n%n",
+                    missing.isEmpty() ? "ready" : "serving",
+                    server.url(),
+                    incomplete,
+                    console == null ? "" : console.invitation() + System.lineSeparator(),
+                    Kubeconfig.export(file()));
         }
     }
 
@@ -104,6 +129,9 @@ final class DevelopmentServer {
         synchronized (RUNNING) {
             if (!outlivesApplication) {
                 RUNNING.remove(directory);
+                if (console != null) {
+                    console.close();
+                }
                 controllers
                         .thenAccept(ControlPlane::close)
                         .exceptionally(neverStarted -> null)
@@ -122,12 +150,12 @@ final class DevelopmentServer {
      * Starts the server under the library class loader, because threads inherit the context class loader, which a
      * reload replaces.
      */
-    private static DevelopmentServer start(Path directory, int port) {
+    private static DevelopmentServer start(Path directory, DevelopmentProperties properties) {
         Thread current = Thread.currentThread();
         ClassLoader reloaded = current.getContextClassLoader();
         current.setContextClassLoader(DevelopmentServer.class.getClassLoader());
         try {
-            return new DevelopmentServer(directory, port);
+            return new DevelopmentServer(directory, properties);
         } finally {
             current.setContextClassLoader(reloaded);
         }

@@ -3,21 +3,31 @@ package io.davit.development;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.davit.await.Await;
+import io.davit.model.json.Json;
 import io.davit.operator.runtime.boot.OperatorAutoConfiguration;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.apiextensions.v1.CustomResourceDefinition;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.dsl.Resource;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.URI;
 import java.net.URL;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -67,6 +77,69 @@ class DevelopmentAutoConfigurationTest {
             assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(kubeconfig)))
                     .isEqualTo("rw-------");
         });
+    }
+
+    @Test
+    void runsPodsAndExplainsThemInTheConsole(CapturedOutput output) {
+        application.run(context -> {
+            context.getBean(DevelopmentServer.class).announce();
+            KubernetesClient client = context.getBean(KubernetesClient.class);
+            Resource<HasMetadata> deployment = client.resource("""
+                    apiVersion: apps/v1
+                    kind: Deployment
+                    metadata: {name: web}
+                    spec:
+                      selector: {matchLabels: {app: web}}
+                      template:
+                        metadata: {labels: {app: web}}
+                        spec: {containers: [{name: web, image: nginx}]}
+                    """);
+            deployment.create();
+            Await.atMost(Duration.ofMinutes(1)).until(deployment::isReady);
+            String pod =
+                    client.pods().list().getItems().getFirst().getMetadata().getName();
+
+            assertThat(askConsole(output.getOut(), "ask/pod?namespace=default&name=" + pod))
+                    .contains("\"text\"", pod);
+        });
+    }
+
+    /** Signs in as the output describes, and sends a request. */
+    private static String askConsole(String output, String path) throws IOException, InterruptedException {
+        Matcher line = Pattern.compile("console is at (\\S+) \\(sign in with the code (\\S+)\\)")
+                .matcher(output);
+        assertThat(line.find()).isTrue();
+        try (HttpClient browser = HttpClient.newHttpClient()) {
+            HttpResponse<String> session = browser.send(
+                    HttpRequest.newBuilder(URI.create(line.group(1) + "session"))
+                            .header("Davit-Console-Code", line.group(2))
+                            .POST(HttpRequest.BodyPublishers.noBody())
+                            .build(),
+                    HttpResponse.BodyHandlers.ofString());
+            String cookie = session.headers().firstValue("Set-Cookie").orElseThrow();
+            HttpRequest request = HttpRequest.newBuilder(URI.create(line.group(1) + path))
+                    .header("Cookie", cookie.substring(0, cookie.indexOf(';')))
+                    .header(
+                            "Davit-Console-Key",
+                            Json.parse(session.body()).path("key").asString())
+                    .build();
+            return browser.send(request, HttpResponse.BodyHandlers.ofString()).body();
+        }
+    }
+
+    @Test
+    void runsWithoutNodesAndConsoleIfToldTo(CapturedOutput output) {
+        application
+                .withPropertyValues("davit.development.nodes=0", "davit.development.console=false")
+                .run(context -> {
+                    context.getBean(DevelopmentServer.class).announce();
+                    assertThat(output.getOut()).contains("Davit is ready").doesNotContain("The console is at");
+                    assertThat(context.getBean(KubernetesClient.class)
+                                    .nodes()
+                                    .list()
+                                    .getItems())
+                            .isEmpty();
+                });
     }
 
     @Test

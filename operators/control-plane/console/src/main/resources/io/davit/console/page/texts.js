@@ -28,7 +28,7 @@ export const t = {
     title: 'Sign in to Davit',
     hint: 'Run this in a terminal. The code signs you in as the user of your kubeconfig.',
     command: './davit console code',
-    localHint: 'Enter the latest code printed by ./davit console.',
+    localHint: 'Enter the latest code printed in the terminal that started the console.',
     code: 'One-time code',
     submit: 'Sign in',
     other: 'Use a token or a certificate',
