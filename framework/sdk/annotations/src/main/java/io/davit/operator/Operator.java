@@ -51,4 +51,17 @@ public @interface Operator {
      * The objects of a method are then deleted only when those of all methods that take it are gone, with their pods.
      */
     boolean orderedTeardown() default false;
+
+    /**
+     * The field managers of the implementation that this operator replaces, such as {@code greetingreconciler}. The
+     * operator takes over their fields in the status of its resources and in the objects that it adopts, and removes
+     * those that it does not set. {@code kubectl get --show-managed-fields -o yaml} shows the names.
+     */
+    String[] formerFieldManagers() default {};
+
+    /**
+     * The finalizers of the implementation that this operator replaces. The operator treats them as its own: when a
+     * resource is deleted, it runs the {@link Cleanup} method, if any, and removes them.
+     */
+    String[] formerFinalizers() default {};
 }

@@ -6,6 +6,8 @@ import io.fabric8.kubernetes.api.model.Namespaced;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -98,6 +100,20 @@ public record OperatorPlan(
         boolean allNamespaced = desired.kinds().stream().allMatch(OperatorPlan::isNamespaced);
         return !desired.desired().keep()
                 && (!namespaced() || (allNamespaced && !desired.desired().anyNamespace()));
+    }
+
+    /** Returns the field managers of the implementation that this operator replaces. */
+    public Set<String> formerFieldManagers() {
+        return declared(Operator::formerFieldManagers);
+    }
+
+    /** Returns the finalizers of the implementation that this operator replaces. */
+    public Set<String> formerFinalizers() {
+        return declared(Operator::formerFinalizers);
+    }
+
+    private Set<String> declared(Function<Operator, String[]> attribute) {
+        return Set.copyOf(annotation(type).map(attribute).map(List::of).orElse(List.of()));
     }
 
     static Optional<Operator> annotation(Class<?> type) {

@@ -42,6 +42,9 @@ final class OperatorPermissions {
         if (plan.needsFinalizer()) {
             add(Permission.on(resource, "", name() + ", finalizer", "patch"));
         }
+        if (!plan.formerFieldManagers().isEmpty() || !plan.formerFinalizers().isEmpty()) {
+            add(Permission.on(resource, "", name() + ", migration", "patch"));
+        }
         if (CustomResource.class.isAssignableFrom(resource)) {
             add(Permission.on(resource, "/status", name(), "patch"));
         }
@@ -59,6 +62,9 @@ final class OperatorPermissions {
             add(Permission.on(kind, "", name(step), "get", "create", "patch"), desired.anyNamespace());
             if (!desired.keep() || desired.recreate() || desired.once()) {
                 add(Permission.on(kind, "", name(step), "delete"), desired.anyNamespace());
+            } else if (!plan.formerFieldManagers().isEmpty()) {
+                // With OwnerReferencesPermissionEnforcement, removing a former owner reference requires it.
+                add(Permission.on(kind, "", name(step) + ", migration", "delete"), desired.anyNamespace());
             }
         }
     }

@@ -63,7 +63,17 @@ public final class Applier {
         Manifest manifest = manifests.write(desired, key, resource, settings, present, method);
         String memory = kind.plural() + "/" + key;
         if (present == null) {
-            T created = create(kind, manifest, resource, settings, informerCache);
+            T created;
+            try {
+                created = create(kind, manifest, resource, settings, informerCache);
+            } catch (StaleObjectException e) {
+                if (e.isAdoption()
+                        && decidedFrom == null
+                        && informerCache.get(key).isPresent()) {
+                    return apply(desired, key, resource, settings, null, method, informerCache);
+                }
+                throw e;
+            }
             remember(memory, manifest.digest(), digestOf(created), true);
             return new Applied<>(created, Applied.Outcome.CREATED, List.of());
         }
@@ -170,8 +180,10 @@ public final class Applier {
             }
             api.find(kind, key.namespace(), key.name()).ifPresent(found -> {
                 requireUsable(found, resource, settings, informerCache);
-                // The informer sees only labeled objects, so a removed label must be restored.
-                ownership.claim(found, resource, settings, informerCache);
+                // The informer sees only labeled objects, so a missing label must be added.
+                if (ownership.claim(found, resource, settings, informerCache)) {
+                    throw StaleObjectException.adopted(Kind.describe(found));
+                }
             });
             throw new StaleObjectException(kind.describe(key.namespace(), key.name()));
         }

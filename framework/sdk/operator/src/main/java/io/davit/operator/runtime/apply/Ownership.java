@@ -1,5 +1,6 @@
 package io.davit.operator.runtime.apply;
 
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.davit.operator.runtime.api.ApiClient;
@@ -15,14 +16,19 @@ import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
 
 /** Adopts and deletes the dependents of one operator. Neither decision relies on the cache alone. */
 public final class Ownership {
 
     private final ApiClient api;
     private final OwnershipMetadata marks;
+    private final Set<String> formerManagers;
 
-    public Ownership(ApiClient api, OwnershipMetadata marks) {
+    /** @param formerManagers the field managers of the implementation that this operator replaces */
+    public Ownership(ApiClient api, OwnershipMetadata marks, Set<String> formerManagers) {
+        this.formerManagers = formerManagers;
         this.api = api;
         this.marks = marks;
     }
@@ -53,6 +59,7 @@ public final class Ownership {
 
     /**
      * Gives an object that the resource {@linkplain OwnershipMetadata#mayClaim may claim} the label, annotations and owner reference of its part.
+     * An object of a {@link FormerController} has that controller's fields transferred in the same request.
      *
      * @return whether the object was changed
      */
@@ -71,6 +78,9 @@ public final class Ownership {
             confirm(resource);
         }
         String version = object.getMetadata().getResourceVersion();
+        if (marks.isUnclaimed(object)) {
+            transferredFields(object, resource).ifPresent(entries -> metadata.set("managedFields", entries));
+        }
         ObjectNode patch = JsonNodeFactory.instance.objectNode();
         patch.set("metadata", metadata.put("resourceVersion", version));
         try {
@@ -79,6 +89,46 @@ public final class Ownership {
             return !patched.getMetadata().getResourceVersion().equals(version);
         } catch (KubernetesClientException e) {
             throw e.getCode() == 404 || e.getCode() == 409 ? new StaleObjectException(Kind.describe(object)) : e;
+        }
+    }
+
+    /** Cached objects have no managed fields, so this reads them. The patch's precondition rejects a newer version. */
+    private Optional<ArrayNode> transferredFields(HasMetadata object, HasMetadata resource) {
+        ObjectMeta known = object.getMetadata();
+        return api.find(Kind.of(object), known.getNamespace(), known.getName())
+                .map(HasMetadata::getMetadata)
+                .filter(live -> live.getManagedFields() != null)
+                .flatMap(live -> new FieldTransfer(api, marks.operator(), "")
+                        .of(live.getManagedFields(), FormerController.entries(live, resource, formerManagers)));
+    }
+
+    /**
+     * Takes over the status fields of the former field managers, so that the next status write replaces them.
+     *
+     * @throws StaleObjectException if the resource changed meanwhile
+     */
+    public void claimStatus(HasMetadata resource) {
+        if (formerManagers.isEmpty()) {
+            return;
+        }
+        ObjectMeta known = resource.getMetadata();
+        LiveMetadata.of(api, marks.resource(), known.getNamespace(), known.getName())
+                .filter(live -> live.getUid().equals(known.getUid()) && live.getManagedFields() != null)
+                .ifPresent(live -> new FieldTransfer(api, marks.operator(), "status")
+                        .of(live.getManagedFields(), entry -> formerManagers.contains(entry.getManager()))
+                        .ifPresent(entries -> replaceManagedFields(resource, live, entries)));
+    }
+
+    /** The API server ignores managed fields in a request for a subresource, so this patches the resource itself. */
+    private void replaceManagedFields(HasMetadata resource, ObjectMeta live, ArrayNode entries) {
+        ObjectNode patch = JsonNodeFactory.instance.objectNode();
+        patch.putObject("metadata")
+                .put("resourceVersion", live.getResourceVersion())
+                .set("managedFields", entries);
+        try {
+            api.merge(marks.resource(), live, patch, marks.operator());
+        } catch (KubernetesClientException e) {
+            throw e.getCode() == 409 ? new StaleObjectException(Kind.describe(resource)) : e;
         }
     }
 
@@ -93,7 +143,9 @@ public final class Ownership {
                 metadata.withObjectProperty("annotations").put(name, value);
             }
         });
-        if (marks.isOwnedBy(object, resource) ? settings.keep() : settings.isOwned()) {
+        boolean isCollectable = marks.isOwnedBy(object, resource)
+                || (marks.isUnclaimed(object) && FormerController.createdFor(object, resource));
+        if (settings.keep() ? isCollectable : settings.isOwned() && !marks.isOwnedBy(object, resource)) {
             List<OwnerReference> owners = new ArrayList<>(OwnershipMetadata.owners(object));
             owners.removeIf(
                     owner -> owner.getUid().equals(resource.getMetadata().getUid()));

@@ -72,18 +72,28 @@ public record OwnershipMetadata(String operator, Kind<?> resource) {
     }
 
     /**
-     * Returns whether the object belongs to the resource, or is an orphan that the resource may adopt because this
-     * component wants its name.
+     * Returns whether the object belongs to the resource, or the resource may adopt it because this component wants its
+     * name: it is an orphan, or a {@link FormerController} created it for the resource.
      */
     public boolean mayClaim(HasMetadata object, HasMetadata claimant, ComponentSettings part) {
         Optional<Key> known = resourceOf(object);
         if (known.isPresent()) {
             return known.get().equals(Key.of(claimant));
         }
+        if (isUnclaimed(object) && FormerController.createdFor(object, claimant)) {
+            return true;
+        }
         String origin = annotation(object, originAnnotation());
         return (controllerOf(object).isEmpty() || isOwnedBy(object, claimant))
                 && part.name().equals(label(object))
                 && (origin == null || resourceName(origin).equals(Resources.name(claimant)));
+    }
+
+    /** Returns whether this operator has neither created nor adopted the object. A user may have set the label. */
+    boolean isUnclaimed(HasMetadata object) {
+        return annotation(object, originAnnotation()) == null
+                && !isUnowned(object)
+                && (label(object) == null || ownerOf(object).isEmpty());
     }
 
     /** Returns whether the object's controller owner reference points to this instance of the resource. */

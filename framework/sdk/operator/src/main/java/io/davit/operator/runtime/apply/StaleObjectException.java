@@ -8,7 +8,24 @@ public final class StaleObjectException extends RuntimeException {
 
     private static final long serialVersionUID = 1;
 
+    private final boolean adoption;
+
     public StaleObjectException(String object) {
-        super(object + " was modified concurrently");
+        this(object + " was modified concurrently", false);
+    }
+
+    private StaleObjectException(String message, boolean adoption) {
+        super(message);
+        this.adoption = adoption;
+    }
+
+    /** The object was adopted after its method had run without seeing it. */
+    static StaleObjectException adopted(String object) {
+        return new StaleObjectException(object + " was adopted", true);
+    }
+
+    /** Returns whether the reconciliation made progress, so that this does not count as a conflict. */
+    public boolean isAdoption() {
+        return adoption;
     }
 }

@@ -10,6 +10,7 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Predicate;
 
 /** {@code <operator>/finalizer}: keeps a deleted resource until the operator has cleaned up. */
@@ -18,13 +19,16 @@ final class Finalizer {
     private final ApiClient api;
     private final String manager;
     private final String name;
+    private final Set<String> former;
 
-    Finalizer(ApiClient api, String manager) {
-        this(api, manager, manager + "/finalizer");
+    /** @param former the finalizers of an earlier implementation, which count as this one */
+    Finalizer(ApiClient api, String manager, Set<String> former) {
+        this(api, manager, manager + "/finalizer", former);
     }
 
-    private Finalizer(ApiClient api, String manager, String name) {
+    private Finalizer(ApiClient api, String manager, String name, Set<String> former) {
         this.name = name;
+        this.former = former;
         this.api = api;
         this.manager = manager;
     }
@@ -35,12 +39,16 @@ final class Finalizer {
 
     /** Returns {@code <operator>/teardown}, which outlasts this finalizer, so that a finished cleanup is not repeated. */
     Finalizer teardown() {
-        return new Finalizer(api, manager, manager + "/teardown");
+        return new Finalizer(api, manager, manager + "/teardown", Set.of());
     }
 
     boolean isOn(HasMetadata resource) {
         List<String> finalizers = resource.getMetadata().getFinalizers();
-        return finalizers != null && finalizers.contains(name());
+        return finalizers != null && finalizers.stream().anyMatch(this::isOurs);
+    }
+
+    private boolean isOurs(String finalizer) {
+        return finalizer.equals(name()) || former.contains(finalizer);
     }
 
     <P extends HasMetadata> P add(P resource) {
@@ -48,7 +56,7 @@ final class Finalizer {
     }
 
     <P extends HasMetadata> P remove(P resource) {
-        return write(resource, each -> !each.equals(name()), false);
+        return write(resource, each -> !isOurs(each), false);
     }
 
     private <P extends HasMetadata> P write(P resource, Predicate<String> keep, boolean add) {

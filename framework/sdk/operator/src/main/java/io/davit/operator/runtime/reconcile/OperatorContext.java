@@ -66,7 +66,7 @@ record OperatorContext<P extends HasMetadata>(
             ObservationRegistry observations) {
         Kind<P> kind = Kind.of((Class<P>) plan.resource());
         OwnershipMetadata metadata = new OwnershipMetadata(plan.name(), kind);
-        Ownership ownership = new Ownership(api, metadata);
+        Ownership ownership = new Ownership(api, metadata, plan.formerFieldManagers());
         DependentCaches own = new DependentCaches(plan, metadata, informerFactory, namespaces);
         RelatedObjects related = new RelatedObjects(plan, informerFactory, namespaces);
         return new OperatorContext<>(
@@ -81,7 +81,7 @@ record OperatorContext<P extends HasMetadata>(
                 ownership,
                 new Applier(api, metadata, ownership),
                 new PartialApplier(api, plan.name()),
-                new StatusWriter<>(api, kind, plan.name()),
+                new StatusWriter<>(api, kind, plan.name(), ownership::claimStatus),
                 own,
                 related,
                 new OptionalKinds(

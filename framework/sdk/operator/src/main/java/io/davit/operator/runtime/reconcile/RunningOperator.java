@@ -76,7 +76,8 @@ public final class RunningOperator<P extends HasMetadata> implements AutoCloseab
         this.operator = operator;
         this.shards = shared.shards();
         this.backoff = shared.backoff().get();
-        this.finalizer = new Finalizer(operator.api(), operator.plan().name());
+        this.finalizer = new Finalizer(
+                operator.api(), operator.plan().name(), operator.plan().formerFinalizers());
         this.finalization = new Finalization<>(operator, finalizer);
         this.meters = new QueueMeters(operator.plan().name(), shared.telemetry());
         this.loop = new WorkQueue<>(operator.plan().name(), shared.turns(), meters, this::process);
@@ -356,7 +357,7 @@ public final class RunningOperator<P extends HasMetadata> implements AutoCloseab
             }
             finish(key, resource, done, trigger, began);
         } catch (StaleObjectException e) {
-            if (conflicts.merge(key, 1, Integer::sum) > MOST_CONFLICTS) {
+            if (!e.isAdoption() && conflicts.merge(key, 1, Integer::sum) > MOST_CONFLICTS) {
                 failed(key, e);
             } else {
                 LOG.debug("{}: {}", key, e.getMessage());

@@ -39,9 +39,16 @@ public final class StatusWriter<P extends HasMetadata> {
     private final Kind<P> kind;
     private final String manager;
     private final UndeclaredFields undeclared;
+    private final Consumer<? super P> beforeWrite;
     private volatile boolean storesConditions;
 
     public StatusWriter(ApiClient api, Kind<P> kind, String manager) {
+        this(api, kind, manager, resource -> {});
+    }
+
+    /** @param beforeWrite called with a resource whose status is about to be written */
+    public StatusWriter(ApiClient api, Kind<P> kind, String manager, Consumer<? super P> beforeWrite) {
+        this.beforeWrite = beforeWrite;
         this.api = api;
         this.kind = kind;
         this.manager = manager;
@@ -146,6 +153,7 @@ public final class StatusWriter<P extends HasMetadata> {
             if (comparable(wanted, reported).equals(comparable(present, reported))) {
                 return Optional.empty();
             }
+            beforeWrite.accept(resource);
             try {
                 P answer = api.applyStatus(kind, body(resource, wanted), manager);
                 storesConditions = !conditions(present(answer)).isEmpty();

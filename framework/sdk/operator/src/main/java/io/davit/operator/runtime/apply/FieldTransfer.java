@@ -1,0 +1,100 @@
+package io.davit.operator.runtime.apply;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.davit.operator.runtime.api.ApiClient;
+import io.fabric8.kubernetes.api.model.ManagedFieldsEntry;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/**
+ * Rewrites managed fields so that an operator appears to have applied what other field managers wrote. No value
+ * changes. The operator's next apply then removes the fields that it omits, which a co-owner would otherwise keep
+ * forever. {@code kubectl apply --server-side} migrates from client-side apply in the same way.
+ *
+ * @param subresource the subresource whose entries are transferred, or empty for the object itself
+ * @see <a href="https://kubernetes.io/docs/reference/using-api/server-side-apply/#transferring-ownership">Transferring ownership</a>
+ */
+record FieldTransfer(ApiClient api, String operator, String subresource) {
+
+    /** A record of a past restart, not desired state. Removing it would restart the pods again. */
+    private static final List<String> RESTARTED_AT =
+            List.of("f:spec", "f:template", "f:metadata", "f:annotations", "f:kubectl.kubernetes.io/restartedAt");
+
+    /** Returns the new managed fields, or empty if no entry is selected. */
+    Optional<ArrayNode> of(List<ManagedFieldsEntry> entries, Predicate<ManagedFieldsEntry> former) {
+        List<ManagedFieldsEntry> candidates = entries.stream()
+                .filter(entry -> subresource.equals(Objects.requireNonNullElse(entry.getSubresource(), "")))
+                .filter(entry -> entry.getFieldsV1() != null)
+                .filter(entry -> isOurs(entry) || (!operator.equals(entry.getManager()) && former.test(entry)))
+                .toList();
+        // Field paths depend on the API version, and an Apply manager has only one entry.
+        return candidates.stream()
+                .max(Comparator.comparing(this::isOurs)
+                        .thenComparing(entry -> Objects.requireNonNullElse(entry.getTime(), "")))
+                .map(latest -> candidates.stream()
+                        .filter(entry -> Objects.equals(entry.getApiVersion(), latest.getApiVersion()))
+                        .toList())
+                .filter(merged -> !merged.stream().allMatch(this::isOurs))
+                .map(merged -> rewritten(entries, merged));
+    }
+
+    private boolean isOurs(ManagedFieldsEntry entry) {
+        return operator.equals(entry.getManager()) && "Apply".equals(entry.getOperation());
+    }
+
+    private ArrayNode rewritten(List<ManagedFieldsEntry> entries, List<ManagedFieldsEntry> merged) {
+        ArrayNode result = JsonNodeFactory.instance.arrayNode();
+        ObjectNode fields = JsonNodeFactory.instance.objectNode();
+        for (ManagedFieldsEntry entry : entries) {
+            ObjectNode tree = (ObjectNode) api.valueTree(entry);
+            if (!merged.contains(entry)) {
+                result.add(tree);
+                continue;
+            }
+            ObjectNode owned = (ObjectNode) tree.required("fieldsV1");
+            if (!isOurs(entry) && remove(owned, RESTARTED_AT)) {
+                ObjectNode remaining = tree.putObject("fieldsV1");
+                for (String name : RESTARTED_AT) {
+                    remaining = remaining.putObject(name);
+                }
+                result.add(tree);
+            }
+            addAll(fields, owned);
+        }
+        ObjectNode ours = (ObjectNode) api.valueTree(merged.getFirst());
+        ours.put("manager", operator).put("operation", "Apply").set("fieldsV1", fields);
+        return result.add(ours);
+    }
+
+    /** Removes a path from a {@code FieldsV1} set, and returns whether it was a member. */
+    private static boolean remove(ObjectNode set, List<String> path) {
+        if (!(set.get(path.getFirst()) instanceof ObjectNode child)
+                || (path.size() > 1 && !remove(child, path.subList(1, path.size())))) {
+            return false;
+        }
+        if (child.isEmpty()) {
+            set.remove(path.getFirst());
+        }
+        return true;
+    }
+
+    /** Forms the union of two {@code FieldsV1} sets, in which a member is either empty or has the child {@code "."}. */
+    private static void addAll(ObjectNode set, JsonNode other) {
+        other.properties().forEach(field -> {
+            if (set.get(field.getKey()) instanceof ObjectNode known) {
+                if (known.isEmpty() != field.getValue().isEmpty()) {
+                    known.putObject(".");
+                }
+                addAll(known, field.getValue());
+            } else {
+                set.set(field.getKey(), field.getValue());
+            }
+        });
+    }
+}

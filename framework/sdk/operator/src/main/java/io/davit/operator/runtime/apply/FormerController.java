@@ -1,0 +1,85 @@
+package io.davit.operator.runtime.apply;
+
+import io.davit.operator.runtime.api.Kind;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.ManagedFieldsEntry;
+import io.fabric8.kubernetes.api.model.ObjectMeta;
+import io.fabric8.kubernetes.api.model.OwnerReference;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** Recognizes the objects and fields that an earlier implementation of an operator wrote for a resource. */
+final class FormerController {
+
+    /** java-operator-sdk sets these annotations on a dependent resource that has no owner reference. */
+    private static final String PRIMARY_NAME = "io.javaoperatorsdk/primary-name";
+
+    private static final String PRIMARY_NAMESPACE = "io.javaoperatorsdk/primary-namespace";
+    private static final String PRIMARY_TYPE = "io.javaoperatorsdk/primary-type";
+
+    /** Default field managers of the fabric8 client, which unrelated programs share. */
+    private static final Set<String> SHARED_NAMES = Set.of("fabric8", "fabric8-kubernetes-client");
+
+    private FormerController() {}
+
+    /** Returns whether the object's metadata names this resource, and no other, as its owner. */
+    static boolean createdFor(HasMetadata object, HasMetadata resource) {
+        List<OwnerReference> owners = OwnershipMetadata.owners(object);
+        return owners.isEmpty()
+                ? isAnnotatedWith(object, resource)
+                : owners.stream()
+                        .allMatch(owner ->
+                                owner.getUid().equals(resource.getMetadata().getUid()));
+    }
+
+    private static boolean isAnnotatedWith(HasMetadata object, HasMetadata resource) {
+        Kind<?> kind = Kind.of(resource);
+        String group = kind.apiVersion().substring(0, kind.apiVersion().indexOf('/') + 1);
+        String type = OwnershipMetadata.annotation(object, PRIMARY_TYPE);
+        return type != null
+                && type.replaceFirst("[^/]+/([^/]+)$", "$1").equals(group + kind.name())
+                && resource.getMetadata().getName().equals(OwnershipMetadata.annotation(object, PRIMARY_NAME))
+                && Objects.equals(
+                        resource.getMetadata().getNamespace(), OwnershipMetadata.annotation(object, PRIMARY_NAMESPACE));
+    }
+
+    /**
+     * Selects the former controller's entries in an object's managed fields: the one that set the reference to the
+     * resource, others with the same name, and those of the declared field managers.
+     */
+    static Predicate<ManagedFieldsEntry> entries(ObjectMeta object, HasMetadata resource, Set<String> declared) {
+        Predicate<ManagedFieldsEntry> setReference =
+                entry -> ownsReference(entry, resource) && !isSomeoneElse(entry.getManager(), object);
+        Set<String> names = object.getManagedFields().stream()
+                .filter(setReference)
+                .map(ManagedFieldsEntry::getManager)
+                .filter(name -> !SHARED_NAMES.contains(name))
+                .collect(Collectors.toSet());
+        return setReference.or(entry -> names.contains(entry.getManager()) || declared.contains(entry.getManager()));
+    }
+
+    /** Users, Kubernetes' own controllers and other Davit operators are still active, so their fields stay theirs. */
+    private static boolean isSomeoneElse(@Nullable String manager, ObjectMeta object) {
+        return manager == null
+                || manager.startsWith("kubectl")
+                || manager.startsWith("kube-")
+                || manager.equals("before-first-apply")
+                || (object.getLabels() != null && object.getLabels().containsKey(manager + "/part"));
+    }
+
+    private static boolean ownsReference(ManagedFieldsEntry entry, HasMetadata resource) {
+        if (entry.getFieldsV1() == null
+                || !(entry.getFieldsV1().getAdditionalProperties().get("f:metadata") instanceof Map<?, ?> metadata)) {
+            return false;
+        }
+        String item = "k:{\"uid\":\"%s\"}".formatted(resource.getMetadata().getUid());
+        return (metadata.get("f:ownerReferences") instanceof Map<?, ?> owners && owners.containsKey(item))
+                || (metadata.get("f:annotations") instanceof Map<?, ?> annotations
+                        && annotations.containsKey("f:" + PRIMARY_NAME));
+    }
+}
