@@ -1,5 +1,6 @@
 package io.davit.test;
 
+import io.davit.generator.josdk.Reconcilers;
 import io.davit.operator.Conversion;
 import io.davit.operator.Operator;
 import io.davit.operator.Webhook;
@@ -55,6 +56,9 @@ record OperatedKinds(
                     .forEach(step -> addTo(others, step.method().getParameterTypes()[0]));
         }
         typeArguments(bean, Reconciler.class).forEach(kind -> addTo(own, kind));
+        Reconcilers.dependentsOf(bean)
+                .filter(Reconcilers.Dependent::isTyped)
+                .forEach(dependent -> addTo(others, dependent.kind()));
         typeArguments(bean, Conversion.class).forEach(kind -> {
             addTo(own, kind);
             addTo(converted, kind);

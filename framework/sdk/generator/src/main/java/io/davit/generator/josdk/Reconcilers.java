@@ -2,6 +2,8 @@ package io.davit.generator.josdk;
 
 import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.type.TypeFactory;
+import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Modifier;
@@ -19,6 +21,7 @@ public final class Reconcilers {
     private static final String CREATOR = LIBRARY + "processing.dependent.Creator";
     private static final String UPDATER = LIBRARY + "processing.dependent.Updater";
     private static final String DELETER = LIBRARY + "api.reconciler.dependent.Deleter";
+    private static final String CRD_PRESENT = LIBRARY + "processing.dependent.workflow.CRDPresentActivationCondition";
 
     private Reconcilers() {}
 
@@ -28,7 +31,15 @@ public final class Reconcilers {
      * @param name the name of the dependent resource class
      * @param kind the type that it manages, which may be external to the cluster
      */
-    public record Dependent(String name, Class<?> kind, boolean creates, boolean updates, boolean deletes) {}
+    public record Dependent(String name, Class<?> kind, boolean creates, boolean updates, boolean deletes) {
+
+        /** Returns whether the class identifies a Kubernetes kind, unlike an external or a generic resource. */
+        public boolean isTyped() {
+            return HasMetadata.class.isAssignableFrom(kind)
+                    && kind != GenericKubernetesResource.class
+                    && !Modifier.isAbstract(kind.getModifiers());
+        }
+    }
 
     /** Returns the kind that a class reconciles, or empty if it is not a reconciler or is a generic one. */
     public static Optional<Class<?>> resourceOf(Class<?> type) {
@@ -37,10 +48,21 @@ public final class Reconcilers {
                 .filter(kind -> !Modifier.isAbstract(type.getModifiers()) && !Modifier.isAbstract(kind.getModifiers()));
     }
 
-    public static Stream<Dependent> dependentsOf(Class<?> reconciler) {
+    /** Returns whether the reconciler's workflow activates a dependent resource only if its CRD exists. */
+    public static boolean looksUpCrds(Class<?> reconciler) {
+        return declarations(reconciler)
+                .anyMatch(dependent -> as((Class<?>) value(dependent, "activationCondition"), CRD_PRESENT)
+                        .isPresent());
+    }
+
+    private static Stream<Annotation> declarations(Class<?> reconciler) {
         return Arrays.stream(reconciler.getAnnotations())
                 .filter(each -> each.annotationType().getName().equals(WORKFLOW))
-                .flatMap(workflow -> Arrays.stream((Annotation[]) value(workflow, "dependents")))
+                .flatMap(workflow -> Arrays.stream((Annotation[]) value(workflow, "dependents")));
+    }
+
+    public static Stream<Dependent> dependentsOf(Class<?> reconciler) {
+        return declarations(reconciler)
                 .map(dependent -> (Class<?>) value(dependent, "type"))
                 .flatMap(type -> as(type, DEPENDENT).stream().map(as -> dependent(type, argument(as, 0))));
     }

@@ -2,7 +2,8 @@ package io.davit.generator.rbac;
 
 import io.davit.generator.josdk.Reconcilers;
 import io.davit.generator.josdk.Reconcilers.Dependent;
-import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.Event;
+import io.fabric8.kubernetes.api.model.apiextensions.v1.CustomResourceDefinition;
 import io.fabric8.kubernetes.client.CustomResource;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,11 +22,17 @@ final class ReconcilerPermissions {
         Stream<Permission> status = CustomResource.class.isAssignableFrom(resource)
                 ? Stream.of(Permission.on(resource, "/status", name, "patch"))
                 : Stream.empty();
+        Stream<Permission> crds = Reconcilers.looksUpCrds(reconciler)
+                ? Stream.of(Permission.on(CustomResourceDefinition.class, "", name + ", activation condition", "get"))
+                : Stream.empty();
         return Stream.of(
                         Stream.of(Permission.on(resource, "", name, "get", "list", "watch", "patch")),
                         status,
+                        crds,
+                        // The runtime reports an unreadable resource in an Event.
+                        Stream.of(Permission.on(Event.class, "", name, "create", "patch")),
                         Reconcilers.dependentsOf(reconciler)
-                                .filter(dependent -> HasMetadata.class.isAssignableFrom(dependent.kind()))
+                                .filter(Dependent::isTyped)
                                 .map(dependent -> Permission.on(
                                         dependent.kind(), "", name + ", " + dependent.name(), verbs(dependent))))
                 .flatMap(each -> each);

@@ -21,8 +21,11 @@ import io.javaoperatorsdk.operator.api.reconciler.Reconciler;
 import io.javaoperatorsdk.operator.api.reconciler.UpdateControl;
 import io.javaoperatorsdk.operator.api.reconciler.Workflow;
 import io.javaoperatorsdk.operator.api.reconciler.dependent.Dependent;
+import io.javaoperatorsdk.operator.processing.GroupVersionKind;
 import io.javaoperatorsdk.operator.processing.dependent.kubernetes.CRUDKubernetesDependentResource;
+import io.javaoperatorsdk.operator.processing.dependent.kubernetes.GenericKubernetesDependentResource;
 import io.javaoperatorsdk.operator.processing.dependent.kubernetes.KubernetesDependentResource;
+import io.javaoperatorsdk.operator.processing.dependent.workflow.CRDPresentActivationCondition;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -114,7 +117,27 @@ class RbacGeneratorTest {
         assertThat(verbs(Plain.class))
                 .containsExactly(
                         "configmaps [get, list, watch, create, update, patch, delete]",
+                        "events [create, patch]",
                         "deployments [get, list, watch]",
+                        "webpages [get, list, watch, patch]",
+                        "webpages/status [patch]");
+    }
+
+    static class Monitor extends GenericKubernetesDependentResource<WebPage> {
+        Monitor() {
+            super(new GroupVersionKind("monitoring.coreos.com", "v1", "ServiceMonitor"));
+        }
+    }
+
+    @Workflow(dependents = @Dependent(type = Monitor.class, activationCondition = CRDPresentActivationCondition.class))
+    static class Monitored extends Plain {}
+
+    @Test
+    void anOptionalGenericDependentNeedsOnlyItsCrdLookedUp() {
+        assertThat(verbs(Monitored.class))
+                .containsExactlyInAnyOrder(
+                        "customresourcedefinitions [get]",
+                        "events [create, patch]",
                         "webpages [get, list, watch, patch]",
                         "webpages/status [patch]");
     }
@@ -131,7 +154,7 @@ class RbacGeneratorTest {
     @Test
     void reconcilersOfAnyKindNeedNothingBeforeTheyHaveOne() {
         assertThat(verbs(Any.class)).isEmpty();
-        assertThat(verbs(Pods.class)).containsExactly("pods [get, list, watch, patch]");
+        assertThat(verbs(Pods.class)).containsExactly("events [create, patch]", "pods [get, list, watch, patch]");
     }
 
     @Test

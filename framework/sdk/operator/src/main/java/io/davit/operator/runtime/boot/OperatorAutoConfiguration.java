@@ -10,6 +10,7 @@ import io.davit.operator.runtime.api.KubernetesJson;
 import io.davit.operator.runtime.cluster.OperatorBeans;
 import io.davit.operator.runtime.connection.Connections;
 import io.davit.operator.runtime.controller.Controller;
+import io.davit.operator.runtime.controller.ControllerSource;
 import io.davit.operator.runtime.metrics.ApiMetrics;
 import io.davit.operator.runtime.metrics.Telemetry;
 import io.davit.operator.runtime.schedule.OperatorClock;
@@ -27,9 +28,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.springframework.aop.support.AopUtils;
-import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.actuate.autoconfigure.endpoint.condition.ConditionalOnAvailableEndpoint;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
@@ -125,8 +127,9 @@ public final class OperatorAutoConfiguration {
 
     @Bean
     Operators operators(
-            ListableBeanFactory beans,
+            ConfigurableListableBeanFactory beans,
             ObjectProvider<Controller> controllers,
+            ObjectProvider<ControllerSource> sources,
             ObjectProvider<Reconciler<?>> reconcilers,
             ObjectProvider<ObservationRegistry> observations,
             ObjectProvider<MeterRegistry> meters,
@@ -148,8 +151,12 @@ public final class OperatorAutoConfiguration {
                         meters.getIfAvailable(CompositeMeterRegistry::new)),
                 new OperatorBeans(
                         operators,
-                        controllers.orderedStream().toList(),
-                        reconcilers.orderedStream().toList()),
+                        Stream.concat(
+                                        controllers.orderedStream(),
+                                        sources.orderedStream().flatMap(ControllerSource::controllers))
+                                .toList(),
+                        reconcilers.orderedStream().toList(),
+                        new AutowiredDependents(beans)),
                 environment.getProperty("spring.application.name", "operator"));
         return new Operators(factory.clusters(config), clock, readiness::operatorsStarted);
     }

@@ -5,6 +5,7 @@ import io.davit.operator.runtime.api.KubernetesJson;
 import io.davit.operator.runtime.api.Placeholders;
 import io.davit.operator.runtime.api.Unreadable;
 import io.davit.operator.runtime.event.EventRecorder;
+import io.davit.operator.runtime.metrics.Telemetry;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.javaoperatorsdk.operator.Operator;
@@ -27,12 +28,13 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.core.ResolvableType;
 
 /**
- * Runs java-operator-sdk {@code Reconciler} beans with that library, using the same client, namespaces, retry backoff
- * and leader election as the annotated operators.
+ * Runs java-operator-sdk {@code Reconciler} beans with that library, using the same client, namespaces, retry backoff,
+ * metrics and leader election as the annotated operators.
  */
 final class JosdkReconcilers implements AutoCloseable {
 
     private final Gate gate;
+    private final JosdkMetrics metrics;
     private final @Nullable Operator sdk;
 
     JosdkReconcilers(
@@ -40,7 +42,10 @@ final class JosdkReconcilers implements AutoCloseable {
             KubernetesJson json,
             EventRecorder events,
             Settings settings,
-            Collection<Reconciler<?>> reconcilers) {
+            Telemetry telemetry,
+            OperatorBeans beans) {
+        Collection<Reconciler<?>> reconcilers = beans.reconcilers();
+        this.metrics = new JosdkMetrics(telemetry);
         this.gate = new Gate(settings.workers());
         Set<Class<?>> primaries = reconcilers.stream()
                 .map(reconciler -> ResolvableType.forClass(Reconciler.class, reconciler.getClass())
@@ -52,6 +57,8 @@ final class JosdkReconcilers implements AutoCloseable {
                 : new Operator(overrider -> overrider
                         .withKubernetesClient(ClientVariant.of(client, Placeholders.serialization(json, primaries)))
                         .withResourceCloner(new ReadableOnly(json, events))
+                        .withMetrics(metrics)
+                        .withDependentResourceFactory(beans.dependents())
                         .withCloseClientOnStop(false)
                         .checkingCRDAndValidateLocalModel(false)
                         .withCacheSyncTimeout(settings.startTimeout())
@@ -114,6 +121,7 @@ final class JosdkReconcilers implements AutoCloseable {
             sdk.stop();
         }
         gate.shutdown();
+        metrics.close();
     }
 
     /**

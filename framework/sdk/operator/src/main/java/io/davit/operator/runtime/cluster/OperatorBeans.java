@@ -3,6 +3,7 @@ package io.davit.operator.runtime.cluster;
 import io.davit.operator.plan.OperatorPlan;
 import io.davit.operator.runtime.controller.Controller;
 import io.javaoperatorsdk.operator.api.reconciler.Reconciler;
+import io.javaoperatorsdk.operator.api.reconciler.dependent.DependentResourceFactory;
 import java.util.Collection;
 import java.util.Map;
 
@@ -12,11 +13,20 @@ import java.util.Map;
  * @param operators the {@code @Operator} beans by their plans
  * @param controllers the key-based controllers
  * @param reconcilers the java-operator-sdk reconcilers
+ * @param dependents creates the dependent resources of their workflows
  */
 public record OperatorBeans(
         Map<OperatorPlan, Object> operators,
         Collection<Controller> controllers,
-        Collection<Reconciler<?>> reconcilers) {
+        Collection<Reconciler<?>> reconcilers,
+        DependentResourceFactory<?, ?> dependents) {
+
+    public OperatorBeans(
+            Map<OperatorPlan, Object> operators,
+            Collection<Controller> controllers,
+            Collection<Reconciler<?>> reconcilers) {
+        this(operators, controllers, reconcilers, DependentResourceFactory.DEFAULT);
+    }
 
     public boolean isEmpty() {
         return operators.isEmpty() && controllers.isEmpty() && reconcilers.isEmpty();

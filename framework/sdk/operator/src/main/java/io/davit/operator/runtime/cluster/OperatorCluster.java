@@ -84,7 +84,7 @@ public final class OperatorCluster implements AutoCloseable {
         this.informerFactory = sharding == null ? new InformerFactory(api) : new InformerFactory(api, shards::isCached);
         Settings.Retry retry = settings.retry();
         EventRecorder events = new EventRecorder(api, clock);
-        this.plain = new JosdkReconcilers(leading, json, events, settings, beans.reconcilers());
+        this.plain = new JosdkReconcilers(leading, json, events, settings, telemetry, beans);
         SharedRuntime shared = new SharedRuntime(
                 api,
                 asLeader,

@@ -1,0 +1,124 @@
+package io.davit.operator.runtime.cluster;
+
+import io.davit.operator.runtime.metrics.QueueMeters;
+import io.davit.operator.runtime.metrics.Telemetry;
+import io.davit.operator.runtime.watch.Key;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.javaoperatorsdk.operator.api.monitoring.Metrics;
+import io.javaoperatorsdk.operator.api.reconciler.Constants;
+import io.javaoperatorsdk.operator.api.reconciler.RetryInfo;
+import io.javaoperatorsdk.operator.processing.Controller;
+import io.javaoperatorsdk.operator.processing.event.ResourceID;
+import io.micrometer.observation.Observation;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
+
+/** Publishes the metrics and observations of an annotated operator for each java-operator-sdk reconciler. */
+final class JosdkMetrics implements Metrics, AutoCloseable {
+
+    private final Telemetry telemetry;
+    private final Map<String, QueueState> queues = new ConcurrentHashMap<>();
+
+    JosdkMetrics(Telemetry telemetry) {
+        this.telemetry = telemetry;
+    }
+
+    @Override
+    public void controllerRegistered(Controller<? extends HasMetadata> controller) {
+        var _ = queue(controller.getConfiguration().getName());
+    }
+
+    @Override
+    public void reconciliationSubmitted(HasMetadata resource, @Nullable RetryInfo retry, Map<String, Object> metadata) {
+        QueueState queue = queue(metadata);
+        queue.queued.put(Key.of(resource), System.nanoTime());
+        queue.meters.added();
+    }
+
+    @Override
+    public void reconciliationStarted(HasMetadata resource, Map<String, Object> metadata) {
+        QueueState queue = queue(metadata);
+        long now = System.nanoTime();
+        Long added = queue.queued.remove(Key.of(resource));
+        if (added != null) {
+            queue.meters.waited(now - added);
+        }
+        queue.started.put(Thread.currentThread(), now);
+    }
+
+    @Override
+    public void reconciliationFailed(
+            HasMetadata resource, @Nullable RetryInfo retry, Exception failure, Map<String, Object> metadata) {
+        queue(metadata).meters.retried();
+    }
+
+    /** Also called, without a start, if the resource was deleted while it was queued. */
+    @Override
+    public void reconciliationFinished(
+            @Nullable HasMetadata resource, @Nullable RetryInfo retry, Map<String, Object> metadata) {
+        QueueState queue = queue(metadata);
+        Long began = queue.started.remove(Thread.currentThread());
+        if (began != null) {
+            queue.meters.worked(System.nanoTime() - began);
+        }
+    }
+
+    @Override
+    public void cleanupDone(ResourceID resource, Map<String, Object> metadata) {
+        queue(metadata).queued.remove(key(resource));
+    }
+
+    @Override
+    public <T> T timeControllerExecution(ControllerExecution<T> execution) throws Exception {
+        return Observation.createNotStarted("controller.runtime.reconcile.time", telemetry.observations())
+                .contextualName(execution.controllerName() + " " + execution.name())
+                .lowCardinalityKeyValue("controller", execution.controllerName())
+                .highCardinalityKeyValue("resource", key(execution.resourceID()).toString())
+                .observeChecked(execution::execute);
+    }
+
+    @Override
+    public void close() {
+        queues.values().forEach(queue -> queue.meters.close());
+    }
+
+    private QueueState queue(Map<String, Object> metadata) {
+        return queue(String.valueOf(metadata.get(Constants.CONTROLLER_NAME)));
+    }
+
+    private QueueState queue(String controller) {
+        return queues.computeIfAbsent(controller, name -> {
+            QueueState queue = new QueueState(new QueueMeters(name, telemetry));
+            queue.meters.show(queue);
+            return queue;
+        });
+    }
+
+    private static Key key(ResourceID resource) {
+        return new Key(resource.getNamespace().orElse(null), resource.getName());
+    }
+
+    private static final class QueueState implements QueueMeters.Queue {
+
+        private final QueueMeters meters;
+        private final Map<Key, Long> queued = new ConcurrentHashMap<>();
+
+        /** By thread, because a resource's next reconciliation may start before the end of the last is reported. */
+        private final Map<Thread, Long> started = new ConcurrentHashMap<>();
+
+        QueueState(QueueMeters meters) {
+            this.meters = meters;
+        }
+
+        @Override
+        public int waiting() {
+            return queued.size();
+        }
+
+        @Override
+        public long[] running() {
+            return started.values().stream().mapToLong(Long::longValue).toArray();
+        }
+    }
+}

@@ -1,0 +1,6 @@
+package org.example.site;
+
+import org.springframework.boot.autoconfigure.SpringBootApplication;
+
+@SpringBootApplication
+class SitesApplication {}
