@@ -94,6 +94,19 @@ class HouseTest {
             .because("a backup is restored into an API server of its own; the operator itself runs on any cluster");
 
     @ArchTest
+    static final ArchRule bundledOperatorsUseOnlyPublicApi = noClasses()
+            .that()
+            .resideInAnyPackage(
+                    Room.BACKUP.packages(),
+                    Room.ETCD_SNAPSHOT.packages(),
+                    Room.COPIES.packages(),
+                    Room.REPOSITORY.packages())
+            .should()
+            .dependOnClassesThat()
+            .resideInAnyPackage(Room.OPERATOR.packages(), "io.davit.operator.plan..")
+            .because("what Davit's own operators need, users' operators need too");
+
+    @ArchTest
     static final ArchRule serverSpeaksJackson3 = noClasses()
             .that()
             .resideOutsideOfPackages(outsideOf(Room.TEST, Room.DEVELOPMENT, Room.KINDS_GENERATOR))

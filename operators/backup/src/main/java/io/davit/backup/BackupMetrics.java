@@ -3,7 +3,8 @@ package io.davit.backup;
 import io.davit.crds.backup.Backup;
 import io.davit.crds.backup.BackupRun;
 import io.davit.model.cron.CronSchedule;
-import io.davit.operator.runtime.watch.Key;
+import io.fabric8.kubernetes.api.model.ObjectMeta;
+import io.fabric8.kubernetes.client.informers.cache.Cache;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.DistributionSummary;
 import io.micrometer.core.instrument.Gauge;
@@ -34,7 +35,7 @@ final class BackupMetrics {
 
     private final MeterRegistry registry;
     private final InstantSource clock;
-    private final Map<Key, Shown> backups = new ConcurrentHashMap<>();
+    private final Map<String, Shown> backups = new ConcurrentHashMap<>();
 
     BackupMetrics(MeterRegistry registry, InstantSource clock) {
         this.registry = registry;
@@ -65,8 +66,8 @@ final class BackupMetrics {
                 status.lastVerifiedTime() == null ? created : status.lastVerifiedTime(),
                 interval(backup, now).orElse(null),
                 status.missedRuns());
-        Key key = Key.of(backup);
-        backups.computeIfAbsent(key, any -> register(key, new Shown(seen))).seen = seen;
+        String key = Cache.metaNamespaceKeyFunc(backup);
+        backups.computeIfAbsent(key, any -> register(backup.getMetadata(), new Shown(seen))).seen = seen;
     }
 
     private static Optional<Duration> interval(Backup backup, Instant now) {
@@ -75,8 +76,8 @@ final class BackupMetrics {
                 times.after(now).flatMap(next -> times.after(next).map(after -> Duration.between(next, after))));
     }
 
-    private Shown register(Key key, Shown shown) {
-        Tags tags = tags(key.namespace(), key.name());
+    private Shown register(ObjectMeta backup, Shown shown) {
+        Tags tags = tags(backup.getNamespace(), backup.getName());
         // Register the counters at zero: Prometheus detects no increase in a counter that starts at 1.
         RESULTS.forEach(result -> runs(tags, result));
         gauge(

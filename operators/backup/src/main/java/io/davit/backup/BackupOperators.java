@@ -4,24 +4,19 @@ import io.davit.backup.git.GitLocations;
 import io.davit.copies.command.DataMover;
 import io.davit.copies.location.DefaultLocation;
 import io.davit.copies.location.LocationResolver;
-import io.davit.operator.plan.OperatorPlan;
-import io.davit.operator.runtime.api.ApiClient;
-import io.davit.operator.runtime.api.KubernetesJson;
-import io.davit.operator.runtime.event.EventRecorder;
-import io.davit.operator.runtime.schedule.OperatorClock;
+import io.davit.operator.Events;
+import io.davit.operator.client.ClusterClient;
 import io.davit.repository.blobstore.BlobStore;
 import io.davit.repository.blobstore.FileBlobStore;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.util.Map;
+import java.time.Clock;
+import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.function.Function;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** The backup and restore controllers, wired with their shared components. */
 public record BackupOperators(
@@ -30,38 +25,39 @@ public record BackupOperators(
         RestoreController restores,
         BackupLocationController locations) {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
-
     /**
      * Creates the controllers for one cluster.
      *
      * @param client a client with full permissions
+     * @param api a client with the same connection
      * @param home the default backup location
      * @param most the maximum number of concurrent runs
      */
     public static BackupOperators of(
             KubernetesClient client,
-            KubernetesJson json,
+            ClusterClient api,
+            Events events,
             DefaultLocation home,
             int most,
-            OperatorClock clock,
+            Clock clock,
             MeterRegistry registry) {
-        return of(client, json, home, DataMover.DEFAULT, most, clock, registry);
+        return of(client, api, events, home, DataMover.DEFAULT, most, clock, registry);
     }
 
     /** Creates the controllers with custom data mover settings. */
     public static BackupOperators of(
             KubernetesClient client,
-            KubernetesJson json,
+            ClusterClient api,
+            Events events,
             DefaultLocation home,
             DataMover mover,
             int most,
-            OperatorClock clock,
+            Clock clock,
             MeterRegistry registry) {
-        ApiClient api = new ApiClient(client, json, PATIENCE);
         return of(
                 client,
                 api,
+                events,
                 new ClusterBackupEngine(client, api, clock, mover),
                 home,
                 FileBlobStore::new,
@@ -72,16 +68,16 @@ public record BackupOperators(
 
     static BackupOperators of(
             KubernetesClient client,
-            ApiClient api,
+            ClusterClient api,
+            Events events,
             BackupEngine backupEngine,
             DefaultLocation home,
             Function<Path, BlobStore> directories,
             int most,
-            OperatorClock clock,
+            Clock clock,
             MeterRegistry registry) {
         String namespace = Objects.requireNonNullElse(client.getNamespace(), "default");
-        LocationResolver locations =
-                new LocationResolver(api, new EventRecorder(api, clock), home, namespace, directories, clock);
+        LocationResolver locations = new LocationResolver(api, events, home, namespace, directories, clock);
         GitLocations git = new GitLocations(locations, clock);
         LocationGarbageCollector garbage =
                 new LocationGarbageCollector(api, namespace, UUID.randomUUID().toString(), clock);
@@ -98,9 +94,8 @@ public record BackupOperators(
                 new BackupLocationController(locations, git));
     }
 
-    /** Returns the controllers, keyed by their operator plans. */
-    public Map<OperatorPlan, Object> plans() {
-        return Stream.of(backups, runs, restores, locations)
-                .collect(Collectors.toMap(operator -> OperatorPlan.of(operator.getClass()), Function.identity()));
+    /** Returns the annotated operators. */
+    public List<Object> all() {
+        return List.of(backups, runs, restores, locations);
     }
 }

@@ -14,8 +14,7 @@ import io.davit.crds.backup.Backup.ConcurrencyPolicy;
 import io.davit.crds.backup.BackupRun;
 import io.davit.crds.backup.Failure;
 import io.davit.operator.Waiting;
-import io.davit.operator.runtime.api.ApiClient;
-import io.davit.operator.runtime.api.Kind;
+import io.davit.operator.client.ClusterClient;
 import io.davit.repository.Repository;
 import io.davit.repository.error.RepositoryException;
 import io.davit.repository.error.RepositoryException.Reason;
@@ -29,7 +28,6 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -46,10 +44,8 @@ final class BackupTask {
 
     private static final Logger LOG = LoggerFactory.getLogger(BackupTask.class);
     private static final String QUEUED = "waiting for other runs";
-    private static final Kind<Backup> BACKUPS = Kind.of(Backup.class);
-    private static final Kind<BackupRun> RUNS = Kind.of(BackupRun.class);
 
-    private final ApiClient api;
+    private final ClusterClient api;
     private final LocationResolver locations;
     private final GitLocations git;
     private final BackupEngine backupEngine;
@@ -67,7 +63,7 @@ final class BackupTask {
      * @param most the maximum number of concurrent runs
      */
     BackupTask(
-            ApiClient api,
+            ClusterClient api,
             LocationResolver locations,
             GitLocations git,
             BackupEngine backupEngine,
@@ -167,7 +163,7 @@ final class BackupTask {
     private Backup backup(BackupRun run) {
         String namespace = run.getMetadata().getNamespace();
         String name = run.getSpec().backupRef().getName();
-        return api.get(BACKUPS, namespace, name)
+        return api.get(Backup.class, namespace, name)
                 .orElseThrow(() -> new Waiting("Missing", "Backup %s/%s does not exist".formatted(namespace, name)));
     }
 
@@ -175,7 +171,7 @@ final class BackupTask {
     private void endOthers(BackupRun run, Backup backup) {
         Instant time = run.getSpec().scheduledTime();
         if (time != null && backup.getSpec().concurrencyPolicy() == ConcurrencyPolicy.Replace) {
-            api.list(RUNS, Set.of(run.getMetadata().getNamespace()))
+            api.list(BackupRun.class, run.getMetadata().getNamespace())
                     .filter(other ->
                             other.getSpec().backupRef().equals(run.getSpec().backupRef())
                                     && other.getSpec().scheduledTime() != null

@@ -10,7 +10,7 @@ import io.davit.copies.command.ExecPods;
 import io.davit.crds.backup.Backup;
 import io.davit.crds.backup.Restore;
 import io.davit.operator.RbacRule;
-import io.davit.operator.runtime.api.ApiClient;
+import io.davit.operator.client.ClusterClient;
 import io.davit.repository.run.RunReader;
 import io.davit.repository.run.RunWriter;
 import io.davit.repository.run.Verification;
@@ -35,12 +35,12 @@ import org.slf4j.LoggerFactory;
         resources = {"volumesnapshots", "volumesnapshotcontents"},
         verbs = {"create", "patch", "delete"},
         allNamespaces = true)
-record ClusterBackupEngine(KubernetesClient client, ApiClient api, Clock clock, DataMover mover)
+record ClusterBackupEngine(KubernetesClient client, ClusterClient api, Clock clock, DataMover mover)
         implements BackupEngine {
 
     private static final Logger LOG = LoggerFactory.getLogger(ClusterBackupEngine.class);
 
-    ClusterBackupEngine(KubernetesClient client, ApiClient api, Clock clock) {
+    ClusterBackupEngine(KubernetesClient client, ClusterClient api, Clock clock) {
         this(client, api, clock, DataMover.DEFAULT);
     }
 

@@ -2,8 +2,7 @@ package io.davit.backup;
 
 import io.davit.crds.backup.Backup;
 import io.davit.operator.RbacRule;
-import io.davit.operator.runtime.api.ApiClient;
-import io.davit.operator.runtime.api.Kind;
+import io.davit.operator.client.ClusterClient;
 import io.davit.repository.Repository;
 import io.fabric8.kubernetes.api.model.LocalObjectReference;
 import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
@@ -27,12 +26,10 @@ import org.slf4j.LoggerFactory;
 final class LocationGarbageCollector {
 
     private static final Logger LOG = LoggerFactory.getLogger(LocationGarbageCollector.class);
-    private static final Kind<Lease> LEASES = Kind.of(Lease.class);
     private static final Duration PAUSE = Duration.ofHours(1);
     private static final Duration SKEW = Duration.ofMinutes(1);
-    private static final String JSON = "application/json";
 
-    private final ApiClient api;
+    private final ClusterClient api;
     private final String home;
     private final String identity;
     private final InstantSource clock;
@@ -41,7 +38,7 @@ final class LocationGarbageCollector {
      * @param home the operator's namespace, which holds the Lease of the default location
      * @param identity unique to each operator instance
      */
-    LocationGarbageCollector(ApiClient api, String home, String identity, InstantSource clock) {
+    LocationGarbageCollector(ClusterClient api, String home, String identity, InstantSource clock) {
         this.api = api;
         this.home = home;
         this.identity = identity;
@@ -61,7 +58,7 @@ final class LocationGarbageCollector {
     /** Acquires the Lease, unless it was acquired within the last hour. */
     private boolean acquire(String namespace, String name) {
         Instant now = clock.instant();
-        Optional<Lease> held = api.get(LEASES, namespace, name);
+        Optional<Lease> held = api.get(Lease.class, namespace, name);
         if (held.filter(lease -> isFresh(lease, now)).isPresent()) {
             return false;
         }
@@ -79,11 +76,11 @@ final class LocationGarbageCollector {
                 .endSpec()
                 .build();
         try {
-            api.tell(
-                    held.isPresent() ? "PUT" : "POST",
-                    held.isPresent() ? LEASES.path(namespace, name) : LEASES.path(namespace),
-                    JSON,
-                    lease);
+            if (held.isPresent()) {
+                api.update(lease);
+            } else {
+                api.create(lease);
+            }
             return true;
         } catch (KubernetesClientException e) {
             if (e.getCode() == 409) {

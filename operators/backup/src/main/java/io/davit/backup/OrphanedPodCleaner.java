@@ -4,13 +4,10 @@ import io.davit.copies.FailureCause;
 import io.davit.copies.command.ExecPods;
 import io.davit.crds.backup.BackupRun;
 import io.davit.crds.backup.Restore;
-import io.davit.operator.runtime.api.ApiClient;
-import io.davit.operator.runtime.api.Kind;
-import io.davit.operator.runtime.api.KubernetesJson;
+import io.davit.operator.client.ClusterClient;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
-import java.time.Duration;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -26,13 +23,13 @@ public final class OrphanedPodCleaner implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(OrphanedPodCleaner.class);
 
     private final KubernetesClient client;
-    private final ApiClient api;
+    private final ClusterClient api;
     private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(
             Thread.ofVirtual().name("leftover-pods").factory());
 
-    public OrphanedPodCleaner(KubernetesClient client, KubernetesJson json) {
+    public OrphanedPodCleaner(KubernetesClient client, ClusterClient api) {
         this.client = client;
-        this.api = new ApiClient(client, json, Duration.ofSeconds(30));
+        this.api = api;
     }
 
     /** Starts deleting leftover pods every minute until closed. */
@@ -67,11 +64,11 @@ public final class OrphanedPodCleaner implements AutoCloseable {
     private boolean hasEnded(ExecPods.Requester requester) {
         return switch (requester.kind()) {
             case "BackupRun" ->
-                api.get(Kind.of(BackupRun.class), requester.namespace(), requester.name())
+                api.get(BackupRun.class, requester.namespace(), requester.name())
                         .map(RunStatus::hasEnded)
                         .orElse(true);
             case "Restore" ->
-                api.get(Kind.of(Restore.class), requester.namespace(), requester.name())
+                api.get(Restore.class, requester.namespace(), requester.name())
                         .map(RestoreTask::hasEnded)
                         .orElse(true);
             default -> false;

@@ -9,8 +9,7 @@ import io.davit.copies.retention.RunOwnership;
 import io.davit.crds.backup.Backup;
 import io.davit.crds.backup.BackupRun;
 import io.davit.crds.backup.Restore;
-import io.davit.operator.runtime.api.ApiClient;
-import io.davit.operator.runtime.api.Kind;
+import io.davit.operator.client.ClusterClient;
 import io.davit.repository.Repository;
 import io.davit.repository.run.Run;
 import io.davit.repository.run.RunId;
@@ -31,19 +30,17 @@ import org.slf4j.LoggerFactory;
 final class RetentionTask {
 
     private static final Logger LOG = LoggerFactory.getLogger(RetentionTask.class);
-    private static final Kind<BackupRun> RUNS = Kind.of(BackupRun.class);
-    private static final Kind<Restore> RESTORES = Kind.of(Restore.class);
 
     private static final Duration DAY = Duration.ofDays(1);
 
-    private final ApiClient api;
+    private final ClusterClient api;
     private final LocationResolver locations;
     private final GitLocations git;
     private final LocationGarbageCollector garbage;
     private final InstantSource clock;
 
     RetentionTask(
-            ApiClient api,
+            ClusterClient api,
             LocationResolver locations,
             GitLocations git,
             LocationGarbageCollector garbage,
@@ -67,7 +64,7 @@ final class RetentionTask {
     }
 
     private List<BackupRun> runs(Backup backup) {
-        return api.list(RUNS, Set.of(backup.getMetadata().getNamespace()))
+        return api.list(BackupRun.class, backup.getMetadata().getNamespace())
                 .filter(run -> run.getSpec()
                         .backupRef()
                         .getName()
@@ -124,7 +121,7 @@ final class RetentionTask {
         if (copies.isEmpty()) {
             return copies;
         }
-        Set<RunId> restored = api.list(RESTORES, Set.of())
+        Set<RunId> restored = api.list(Restore.class, null)
                 .filter(restore -> !RestoreTask.hasEnded(restore))
                 .map(RestoreTask::chosen)
                 .flatMap(Optional::stream)

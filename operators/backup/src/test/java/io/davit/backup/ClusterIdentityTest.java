@@ -4,8 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.davit.copies.location.ClusterIdentity;
 import io.davit.model.json.Json;
-import io.davit.operator.runtime.api.ApiClient;
-import io.davit.operator.runtime.api.KubernetesJson;
+import io.davit.operator.client.ClusterClient;
 import io.davit.repository.run.Origin;
 import io.davit.repository.run.Run;
 import io.davit.repository.run.RunId;
@@ -32,7 +31,7 @@ class ClusterIdentityTest {
     @Test
     void aClusterThatIsBehindItsOwnRunsGetsANewIdOnce() {
         try (TestServer server = new TestServer()) {
-            ApiClient api = new ApiClient(server.admin(), new KubernetesJson(), Duration.ofSeconds(30));
+            ClusterClient api = ClusterClient.of(server.admin(), Duration.ofSeconds(30));
             ClusterIdentity identity = new ClusterIdentity(api, "default");
             String uid = server.admin()
                     .namespaces()

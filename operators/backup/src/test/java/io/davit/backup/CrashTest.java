@@ -8,7 +8,8 @@ import io.davit.copies.location.DefaultLocation;
 import io.davit.crds.backup.Backup;
 import io.davit.crds.backup.BackupRun;
 import io.davit.crds.backup.Restore;
-import io.davit.operator.runtime.api.ApiClient;
+import io.davit.operator.client.ClusterClient;
+import io.davit.operator.plan.OperatorPlan;
 import io.davit.operator.runtime.api.ClientVariant;
 import io.davit.operator.runtime.api.KubernetesJson;
 import io.davit.operator.runtime.cluster.ControllerTokens;
@@ -198,7 +199,8 @@ class CrashTest {
         KubernetesClient client = ClientVariant.of(server.client("admin"), "crash", new MortalRequests(life));
         BackupOperators operators = BackupOperators.of(
                 client,
-                new ApiClient(client, json, patience),
+                ClusterClient.of(client, patience),
+                (_, _, _, _) -> {},
                 backupEngine,
                 new DefaultLocation(folder, folder.resolve("key")),
                 directory -> new MortalPlace(new FileBlobStore(directory), life),
@@ -221,7 +223,11 @@ class CrashTest {
                 settings,
                 clock,
                 Telemetry.none(),
-                new OperatorBeans(operators.plans(), List.of(), List.of()));
+                new OperatorBeans(
+                        operators.all().stream()
+                                .collect(Collectors.toMap(each -> OperatorPlan.of(each.getClass()), each -> each)),
+                        List.of(),
+                        List.of()));
     }
 
     private static Collection<BackupRun> runs() {

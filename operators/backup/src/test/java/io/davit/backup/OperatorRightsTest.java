@@ -5,11 +5,15 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.davit.copies.AccessChecker;
 import io.davit.copies.location.DefaultLocation;
+import io.davit.operator.client.ClusterClient;
+import io.davit.operator.plan.OperatorPlan;
+import io.davit.operator.runtime.api.ApiClient;
 import io.davit.operator.runtime.api.KubernetesJson;
 import io.davit.operator.runtime.cluster.ControllerTokens;
 import io.davit.operator.runtime.cluster.OperatorBeans;
 import io.davit.operator.runtime.cluster.OperatorCluster;
 import io.davit.operator.runtime.cluster.Settings;
+import io.davit.operator.runtime.event.EventRecorder;
 import io.davit.operator.runtime.metrics.Telemetry;
 import io.davit.operator.runtime.schedule.OperatorClock;
 import io.fabric8.kubernetes.api.model.ConfigMap;
@@ -27,6 +31,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
@@ -105,7 +110,13 @@ class OperatorRightsTest {
     private static OperatorCluster operator(KubernetesClient client, OperatorClock clock) {
         KubernetesJson json = new KubernetesJson();
         BackupOperators operators = BackupOperators.of(
-                client, json, new DefaultLocation(folder, folder.resolve("key")), 1, clock, new SimpleMeterRegistry());
+                client,
+                ClusterClient.of(client),
+                new EventRecorder(new ApiClient(client, json, Duration.ofSeconds(30)), clock).from("davit-backup"),
+                new DefaultLocation(folder, folder.resolve("key")),
+                1,
+                clock,
+                new SimpleMeterRegistry());
         Settings settings = new Settings(
                 Set.of(),
                 4,
@@ -122,7 +133,11 @@ class OperatorRightsTest {
                 settings,
                 clock,
                 Telemetry.none(),
-                new OperatorBeans(operators.plans(), List.of(), List.of()));
+                new OperatorBeans(
+                        operators.all().stream()
+                                .collect(Collectors.toMap(each -> OperatorPlan.of(each.getClass()), each -> each)),
+                        List.of(),
+                        List.of()));
     }
 
     /** Waits until an object in {@code default} has such a condition, and returns its message. */

@@ -2,7 +2,7 @@ package io.davit.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.davit.operator.runtime.api.KubernetesJson;
+import io.davit.operator.client.ClusterClient;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -12,7 +12,8 @@ class OrphanedPodCleanerTest {
     @Test
     void deletesOnlyThePodsOfResourcesThatAreGone() {
         try (TestServer server = new TestServer();
-                OrphanedPodCleaner leftovers = new OrphanedPodCleaner(server.admin(), new KubernetesJson())) {
+                OrphanedPodCleaner leftovers =
+                        new OrphanedPodCleaner(server.admin(), ClusterClient.of(server.admin()))) {
             KubernetesClient client = server.admin();
             server.create(client, """
                     apiVersion: davit.io/v1

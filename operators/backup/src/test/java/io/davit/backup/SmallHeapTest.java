@@ -3,7 +3,7 @@ package io.davit.backup;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.davit.crds.backup.Restore;
-import io.davit.operator.runtime.api.ApiClient;
+import io.davit.operator.client.ClusterClient;
 import io.davit.operator.runtime.api.KubernetesJson;
 import io.davit.operator.runtime.connection.Connections;
 import io.davit.repository.Repository;
@@ -93,7 +93,7 @@ final class SmallHeapTest {
                             KeyEncryptionKey.of(KeyEncryptionKey.random()),
                             Clock.systemUTC())) {
                 BackupEngine backupEngine = new ClusterBackupEngine(
-                        client, new ApiClient(client, json, Duration.ofMinutes(1)), Clock.systemUTC());
+                        client, ClusterClient.of(client, Duration.ofMinutes(1)), Clock.systemUTC());
                 try (RunWriter writer = repository.begin(id)) {
                     writer.commit(backupEngine
                             .capture(BackupFixtures.of(BackupFixtures.namespace("default")), writer, _ -> {})

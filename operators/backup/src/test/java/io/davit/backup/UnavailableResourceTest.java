@@ -9,7 +9,7 @@ import io.davit.backup.restore.ClusterRestorer;
 import io.davit.backup.verification.BackupVerifier;
 import io.davit.crds.backup.BackupRun;
 import io.davit.crds.backup.Restore;
-import io.davit.operator.runtime.api.ApiClient;
+import io.davit.operator.client.ClusterClient;
 import io.davit.operator.runtime.api.KubernetesJson;
 import io.davit.repository.run.Run;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -48,7 +48,7 @@ class UnavailableResourceTest {
             KubernetesClient client = server.admin();
             client.getConfiguration().setRequestRetryBackoffLimit(4);
             client.getConfiguration().setRequestRetryBackoffInterval(5);
-            ApiClient api = new ApiClient(client, json, Duration.ofSeconds(10));
+            ClusterClient api = ClusterClient.of(client, Duration.ofSeconds(10));
             client.resource(CRD.formatted("{strategy: None}")).serverSideApply();
             await().until(() -> canList(api));
             server.create(client, """
@@ -132,7 +132,7 @@ class UnavailableResourceTest {
                 """.formatted(dryRun), Restore.class);
     }
 
-    private static InMemoryRun backUp(KubernetesClient client, ApiClient api) {
+    private static InMemoryRun backUp(KubernetesClient client, ClusterClient api) {
         InMemoryRun run = new InMemoryRun();
         run.commit(new Capture(client, api)
                 .copy(BackupFixtures.of(BackupFixtures.namespace("default")), run, any -> {})
@@ -140,9 +140,9 @@ class UnavailableResourceTest {
         return run;
     }
 
-    private static boolean canList(ApiClient api) {
+    private static boolean canList(ClusterClient api) {
         try {
-            api.readBytes(BOATS, "application/json");
+            api.readBytes(BOATS);
             return true;
         } catch (KubernetesClientException e) {
             return false;

@@ -14,7 +14,7 @@ import io.davit.copies.command.PodUser;
 import io.davit.copies.command.RunningCommand;
 import io.davit.crds.backup.Backup;
 import io.davit.crds.backup.Restore;
-import io.davit.operator.runtime.api.ApiClient;
+import io.davit.operator.client.ClusterClient;
 import io.davit.operator.runtime.api.KubernetesJson;
 import io.davit.test.OperatorTest;
 import io.davit.test.TestCluster;
@@ -64,13 +64,13 @@ class VolumeFilesTest {
 
     private TestCluster cluster;
     private KubernetesClient client;
-    private ApiClient api;
+    private ClusterClient api;
     private String namespace;
 
     @BeforeEach
     void connect(TestCluster cluster, KubernetesClient client) {
         this.client = client;
-        api = new ApiClient(client, new KubernetesJson(), TIMEOUT);
+        api = ClusterClient.of(client, TIMEOUT);
         namespace = client.resource(new NamespaceBuilder()
                         .withNewMetadata()
                         .withGenerateName("files-")

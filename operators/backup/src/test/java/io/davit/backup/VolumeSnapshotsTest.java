@@ -12,7 +12,7 @@ import io.davit.backup.restore.ClusterRestorer;
 import io.davit.crds.backup.Backup;
 import io.davit.crds.backup.Restore;
 import io.davit.crds.backup.Restore.ConflictPolicy;
-import io.davit.operator.runtime.api.ApiClient;
+import io.davit.operator.client.ClusterClient;
 import io.davit.operator.runtime.api.KubernetesJson;
 import io.davit.operator.runtime.connection.Connections;
 import io.davit.repository.run.RunId;
@@ -41,7 +41,7 @@ class VolumeSnapshotsTest {
     @RegisterExtension
     static final DavitExtension davit = DavitExtension.builder().build();
 
-    private static void define(ApiClient api, String kind, String scope) {
+    private static void define(ClusterClient api, String kind, String scope) {
         String plural = kind.toLowerCase(java.util.Locale.ROOT) + (kind.endsWith("s") ? "es" : "s");
         send(api, "POST", "/apis/apiextensions.k8s.io/v1/customresourcedefinitions", JSON, """
                 {"metadata":{"name":"%1$s.snapshot.storage.k8s.io","annotations":{"api-approved.kubernetes.io":"unapproved, a test"}},
@@ -51,16 +51,16 @@ class VolumeSnapshotsTest {
                         plural, kind, scope));
     }
 
-    private static JsonNode send(ApiClient api, String method, String url, String type, String body) {
+    private static JsonNode send(ClusterClient api, String method, String url, String type, String body) {
         return api.send(method, url, type, ObjectJson.readAny(body), JsonNode.class);
     }
 
-    private static JsonNode read(ApiClient api, String url) {
-        return api.read(url, JSON, JsonNode.class);
+    private static JsonNode read(ClusterClient api, String url) {
+        return api.read(url, JsonNode.class);
     }
 
     /** Makes the first snapshot that is asked for. */
-    private static void serve(ApiClient api) {
+    private static void serve(ClusterClient api) {
         for (int i = 0; i < 600; i++) {
             JsonNode asked = read(api, GROUP + "/volumesnapshots").path("items").path(0);
             if (!asked.isMissingNode()) {
@@ -97,7 +97,7 @@ class VolumeSnapshotsTest {
     }
 
     /** The run is never completed. */
-    private static void leaveAfterACrash(ApiClient api, Capture capture, Backup backup) {
+    private static void leaveAfterACrash(ClusterClient api, Capture capture, Backup backup) {
         CompletableFuture<Void> driver = CompletableFuture.runAsync(() -> serve(api));
         InMemoryRun lost = new InMemoryRun();
         capture.copy(backup, lost, any -> {});
@@ -118,7 +118,7 @@ class VolumeSnapshotsTest {
         KubernetesJson json = new KubernetesJson();
         try (KubernetesClient client =
                 Connections.to(davit.running().config("admin"), json).build()) {
-            ApiClient api = new ApiClient(client, json, Duration.ofMinutes(1));
+            ClusterClient api = ClusterClient.of(client, Duration.ofMinutes(1));
             define(api, "VolumeSnapshot", "Namespaced");
             define(api, "VolumeSnapshotContent", "Cluster");
             define(api, "VolumeSnapshotClass", "Cluster");

@@ -13,10 +13,10 @@ import io.davit.etcd.copy.SnapshotSeries;
 import io.davit.etcd.member.EtcdException;
 import io.davit.etcd.member.EtcdException.Reason;
 import io.davit.etcd.member.MemberClient;
-import io.davit.operator.runtime.watch.Key;
 import io.davit.repository.Repository;
 import io.davit.repository.error.RepositoryException;
 import io.davit.repository.run.Run;
+import io.fabric8.kubernetes.client.informers.cache.Cache;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -50,7 +50,7 @@ final class DeltaRecorder {
     private final LocationResolver locations;
     private final EtcdMetrics meters;
     private final InstantSource clock;
-    private final Map<Key, Settings> current = new ConcurrentHashMap<>();
+    private final Map<String, Settings> current = new ConcurrentHashMap<>();
 
     DeltaRecorder(EtcdClientFactory factory, LocationResolver locations, EtcdMetrics meters, InstantSource clock) {
         this.factory = factory;
@@ -77,7 +77,7 @@ final class DeltaRecorder {
 
     /** Stops the schedule's running recording if its settings differ. */
     void configure(EtcdSnapshotSchedule schedule, Settings settings) {
-        current.put(Key.of(schedule), settings);
+        current.put(Cache.metaNamespaceKeyFunc(schedule), settings);
     }
 
     /** Records until the settings change or a new snapshot is needed. Any other cause of termination is thrown. */
@@ -169,7 +169,7 @@ final class DeltaRecorder {
                 told = System.nanoTime();
                 progress.accept(now);
             }
-            if (!settings.equals(current.get(Key.of(schedule)))) {
+            if (!settings.equals(current.get(Cache.metaNamespaceKeyFunc(schedule)))) {
                 return now;
             }
             if (!clock.instant().isBefore(looked.plus(LOOK))) {

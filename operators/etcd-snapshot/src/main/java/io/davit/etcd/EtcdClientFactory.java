@@ -7,8 +7,7 @@ import io.davit.etcd.member.EtcdTls;
 import io.davit.etcd.member.EtcdUser;
 import io.davit.etcd.member.MemberClient;
 import io.davit.operator.Waiting;
-import io.davit.operator.runtime.api.ApiClient;
-import io.davit.operator.runtime.api.Kind;
+import io.davit.operator.client.ClusterClient;
 import io.fabric8.kubernetes.api.model.LocalObjectReference;
 import io.fabric8.kubernetes.api.model.Secret;
 import java.nio.charset.StandardCharsets;
@@ -24,11 +23,9 @@ import org.jspecify.annotations.Nullable;
 /** Creates clients for the members of etcd clusters, with the required certificates and credentials. */
 final class EtcdClientFactory {
 
-    private static final Kind<Secret> SECRETS = Kind.of(Secret.class);
+    private final ClusterClient api;
 
-    private final ApiClient api;
-
-    EtcdClientFactory(ApiClient api) {
+    EtcdClientFactory(ClusterClient api) {
         this.api = api;
     }
 
@@ -84,7 +81,7 @@ final class EtcdClientFactory {
             return Map.of();
         }
         String name = reference.getName();
-        Map<String, String> data = api.get(SECRETS, namespace, name)
+        Map<String, String> data = api.get(Secret.class, namespace, name)
                 .map(secret -> Objects.requireNonNullElse(secret.getData(), Map.<String, String>of()))
                 .orElseThrow(() -> new Waiting("Missing", "Secret %s/%s does not exist".formatted(namespace, name)));
         if (data.containsKey("username") != data.containsKey("password")) {

@@ -2,8 +2,9 @@ package io.davit.etcd;
 
 import io.davit.crds.etcd.EtcdSnapshot;
 import io.davit.crds.etcd.EtcdSnapshotSchedule;
-import io.davit.operator.runtime.watch.Key;
 import io.fabric8.kubernetes.api.model.LocalObjectReference;
+import io.fabric8.kubernetes.api.model.ObjectMeta;
+import io.fabric8.kubernetes.client.informers.cache.Cache;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -31,7 +32,7 @@ final class EtcdMetrics {
 
     private final MeterRegistry registry;
     private final InstantSource clock;
-    private final Map<Key, Shown> schedules = new ConcurrentHashMap<>();
+    private final Map<String, Shown> schedules = new ConcurrentHashMap<>();
 
     EtcdMetrics(MeterRegistry registry, InstantSource clock) {
         this.registry = registry;
@@ -69,12 +70,12 @@ final class EtcdMetrics {
     }
 
     private Shown shown(EtcdSnapshotSchedule schedule) {
-        return schedules.computeIfAbsent(Key.of(schedule), this::register);
+        return schedules.computeIfAbsent(Cache.metaNamespaceKeyFunc(schedule), _ -> register(schedule.getMetadata()));
     }
 
-    private Shown register(Key key) {
+    private Shown register(ObjectMeta schedule) {
         Shown shown = new Shown();
-        Tags tags = tags(key.namespace(), key.name());
+        Tags tags = tags(schedule.getNamespace(), schedule.getName());
         // Register the counters at zero, because Prometheus sees no increase in a counter that starts at 1.
         RESULTS.forEach(result -> snapshots(tags, result));
         age("verified.age", "Time since the newest verified snapshot started", tags, shown, each -> each.verified);

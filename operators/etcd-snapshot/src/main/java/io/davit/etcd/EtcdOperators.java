@@ -4,22 +4,16 @@ import io.davit.copies.command.DataMover;
 import io.davit.copies.location.DefaultLocation;
 import io.davit.copies.location.LocationResolver;
 import io.davit.etcd.copy.EmbeddedStoreSource;
-import io.davit.operator.plan.OperatorPlan;
-import io.davit.operator.runtime.api.ApiClient;
-import io.davit.operator.runtime.api.KubernetesJson;
-import io.davit.operator.runtime.event.EventRecorder;
-import io.davit.operator.runtime.schedule.OperatorClock;
+import io.davit.operator.Events;
+import io.davit.operator.client.ClusterClient;
 import io.davit.repository.blobstore.FileBlobStore;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.util.Map;
+import java.time.Clock;
+import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.Semaphore;
-import java.util.function.Function;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The etcd controllers, wired with their shared components. */
@@ -30,8 +24,6 @@ public record EtcdOperators(
         EtcdRestoreController restores,
         LocationStatusController locations) {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
-
     /**
      * Creates the controllers for one cluster.
      *
@@ -41,29 +33,30 @@ public record EtcdOperators(
      */
     public static EtcdOperators of(
             KubernetesClient client,
-            KubernetesJson json,
+            ClusterClient api,
+            Events events,
             DefaultLocation home,
             @Nullable EmbeddedStoreSource store,
             Path scratch,
-            OperatorClock clock,
+            Clock clock,
             MeterRegistry registry) {
-        return of(client, json, home, DataMover.DEFAULT, store, scratch, clock, registry);
+        return of(client, api, events, home, DataMover.DEFAULT, store, scratch, clock, registry);
     }
 
     /** Creates the controllers with custom settings for the pods that write to PVCs. */
     public static EtcdOperators of(
             KubernetesClient client,
-            KubernetesJson json,
+            ClusterClient api,
+            Events events,
             DefaultLocation home,
             DataMover mover,
             @Nullable EmbeddedStoreSource store,
             Path scratch,
-            OperatorClock clock,
+            Clock clock,
             MeterRegistry registry) {
-        ApiClient api = new ApiClient(client, json, PATIENCE);
         LocationResolver locations = new LocationResolver(
                 api,
-                new EventRecorder(api, clock),
+                events,
                 home,
                 Objects.requireNonNullElse(client.getNamespace(), "default"),
                 FileBlobStore::new,
@@ -81,14 +74,13 @@ public record EtcdOperators(
                 new EtcdRestoreController(
                         new QuorumRecovery(client, mover, locations, scratch, turn, clock),
                         new MemberReplacement(client, mover, factory),
-                        new RestoreHistory(locations, json),
+                        new RestoreHistory(locations),
                         clock),
-                new LocationStatusController(locations));
+                new LocationStatusController(locations, clock));
     }
 
     /** Returns the operators for a process in which the backup operator reports the status of BackupLocations. */
-    public Map<OperatorPlan, Object> plans() {
-        return Stream.of(snapshots, schedules, maintenances, restores)
-                .collect(Collectors.toMap(operator -> OperatorPlan.of(operator.getClass()), Function.identity()));
+    public List<Object> all() {
+        return List.of(snapshots, schedules, maintenances, restores);
     }
 }

@@ -2,28 +2,23 @@ package io.davit.etcd;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.davit.copies.FailureCause;
 import io.davit.copies.location.LocationResolver;
 import io.davit.crds.backup.BackupLocation;
 import io.davit.operator.RbacRule;
 import io.davit.operator.Waiting;
-import io.davit.operator.runtime.api.ApiClient;
-import io.davit.operator.runtime.api.Kind;
-import io.davit.operator.runtime.api.ObservedMeta;
-import io.davit.operator.runtime.controller.Cluster;
-import io.davit.operator.runtime.controller.Controller;
-import io.davit.operator.runtime.status.Problem;
-import io.davit.operator.runtime.status.StatusWriter;
-import io.davit.operator.runtime.watch.Key;
+import io.davit.operator.client.ClusterClient;
+import io.davit.operator.client.ResourceController;
+import io.davit.operator.client.StandardStatus;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.List;
+import java.time.InstantSource;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reports the status of the BackupLocations that no backup operator reports on.
@@ -37,9 +32,8 @@ import java.util.concurrent.ConcurrentHashMap;
         resources = "backuplocations",
         verbs = {"get", "list", "watch"})
 @RbacRule(apiGroups = "davit.io", resources = "backuplocations/status", verbs = "patch")
-public final class LocationStatusController implements Controller {
+public final class LocationStatusController implements ResourceController {
 
-    private static final Kind<BackupLocation> KIND = Kind.of(BackupLocation.class);
     private static final String MANAGER = "davit-etcd-snapshot";
     private static final String BACKUP_MANAGER = "backuplocations.davit.io";
 
@@ -50,8 +44,11 @@ public final class LocationStatusController implements Controller {
     private static final Duration RETRY_INTERVAL = Duration.ofSeconds(30);
 
     private final LocationResolver locations;
+    private final InstantSource clock;
+    private final Map<String, NextCheck> checks = new ConcurrentHashMap<>();
 
-    LocationStatusController(LocationResolver locations) {
+    LocationStatusController(LocationResolver locations, InstantSource clock) {
+        this.clock = clock;
         this.locations = locations;
     }
 
@@ -73,53 +70,52 @@ public final class LocationStatusController implements Controller {
     }
 
     @Override
-    public Reconcile start(Cluster cluster) {
-        cluster.watch(BackupLocation.class, Key::of);
-        Map<Key, NextCheck> checks = new ConcurrentHashMap<>();
-        ApiClient api = cluster.api();
-        return key -> {
-            // Not from the informer cache, which drops managed fields.
-            Optional<BackupLocation> found = api.get(KIND, key.namespace(), key.name());
-            if (found.isEmpty() || isReportedByBackupOperator(api, found.get())) {
-                checks.remove(key);
-                found.ifPresent(location -> release(api, location, MANAGER));
-                return Next.change();
-            }
-            ObjectMeta meta = found.get().getMetadata();
-            NextCheck next = checks.get(key);
-            if (next == null || !next.isFor(meta)) {
-                next = NextCheck.of(meta, cluster.now().plus(GRACE_PERIOD));
-            } else if (!cluster.now().isBefore(next.time())) {
-                boolean ready = check(cluster, release(api, found.get(), BACKUP_MANAGER));
-                next = NextCheck.of(meta, cluster.now().plus(ready ? INTERVAL : RETRY_INTERVAL));
-            }
-            checks.put(key, next);
-            return Next.after(Duration.between(cluster.now(), next.time()));
-        };
+    public Class<BackupLocation> kind() {
+        return BackupLocation.class;
     }
 
-    private boolean check(Cluster cluster, BackupLocation location) {
+    @Override
+    public Optional<Duration> reconcile(ClusterClient api, @Nullable String namespace, String name) {
+        String key = namespace + "/" + name;
+        Optional<BackupLocation> found = api.get(BackupLocation.class, namespace, name);
+        if (found.isEmpty() || isReportedByBackupOperator(api, found.get())) {
+            checks.remove(key);
+            found.ifPresent(location -> release(api, location, MANAGER));
+            return Optional.empty();
+        }
+        ObjectMeta meta = found.get().getMetadata();
+        NextCheck next = checks.get(key);
+        if (next == null || !next.isFor(meta)) {
+            next = NextCheck.of(meta, clock.instant().plus(GRACE_PERIOD));
+        } else if (!clock.instant().isBefore(next.time())) {
+            boolean ready = check(api, release(api, found.get(), BACKUP_MANAGER));
+            next = NextCheck.of(meta, clock.instant().plus(ready ? INTERVAL : RETRY_INTERVAL));
+        }
+        checks.put(key, next);
+        return Optional.of(Duration.between(clock.instant(), next.time()));
+    }
+
+    private boolean check(ClusterClient api, BackupLocation location) {
         BackupLocation.Status status = null;
-        List<Problem> problems = List.of();
+        Waiting unready = null;
         try {
             status = locations.check(location);
         } catch (RuntimeException e) {
-            Waiting waiting = FailureCause.of(e).retry(location);
-            problems = List.of(
-                    new Problem(null, Problem.Severity.WAITING, waiting.reason(), FailureCause.describe(waiting)));
+            unready = FailureCause.of(e).retry(location);
         }
-        new StatusWriter<>(cluster.api(), KIND, MANAGER).write(location, status, List.of(), problems, cluster.now());
-        return problems.isEmpty();
+        api.reportStatus(location, status, unready, MANAGER, clock.instant());
+        return unready == null;
     }
 
-    private static boolean isReportedByBackupOperator(ApiClient api, BackupLocation location) {
-        return location.getMetadata() instanceof ObservedMeta meta
-                && Objects.equals(meta.observedGeneration(), meta.getGeneration())
+    private static boolean isReportedByBackupOperator(ClusterClient api, BackupLocation location) {
+        return Objects.equals(
+                        StandardStatus.of(location).observedGeneration(),
+                        location.getMetadata().getGeneration())
                 && statusFields(api, location, BACKUP_MANAGER).has("f:observedGeneration");
     }
 
-    private static JsonNode statusFields(ApiClient api, BackupLocation location, String manager) {
-        return api.valueTree(location.getMetadata().getManagedFields())
+    private static JsonNode statusFields(ClusterClient api, BackupLocation location, String manager) {
+        return api.toTree(location.getMetadata().getManagedFields())
                 .valueStream()
                 .filter(entry -> entry.path("manager").asText().equals(manager))
                 .map(entry -> entry.path("fieldsV1").path("f:status"))
@@ -132,15 +128,11 @@ public final class LocationStatusController implements Controller {
      * Removes the status fields that only this field manager owns, which server-side apply by the other manager would
      * never remove. Keeps {@code observedGeneration}, because the API server rejects an apply that empties the status.
      */
-    private static BackupLocation release(ApiClient api, BackupLocation location, String manager) {
-        if (!statusFields(api, location, manager).has("f:conditions")
-                || !(location.getMetadata() instanceof ObservedMeta meta)) {
+    private static BackupLocation release(ClusterClient api, BackupLocation location, String manager) {
+        if (!statusFields(api, location, manager).has("f:conditions")) {
             return location;
         }
-        ObjectNode rest = JsonNodeFactory.instance.objectNode();
-        rest.put("apiVersion", KIND.apiVersion()).put("kind", KIND.name());
-        rest.putObject("metadata").put("namespace", meta.getNamespace()).put("name", meta.getName());
-        rest.putObject("status").put("observedGeneration", Objects.requireNonNullElse(meta.observedGeneration(), 0L));
-        return api.applyStatus(KIND, rest, manager);
+        long observed = Objects.requireNonNullElse(StandardStatus.of(location).observedGeneration(), 0L);
+        return api.applyStatus(location, Map.of("observedGeneration", observed), manager);
     }
 }

@@ -1,13 +1,14 @@
 package io.davit.etcd;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
 import io.davit.copies.BackupException;
 import io.davit.copies.FailureCause;
 import io.davit.copies.location.LocationResolver;
 import io.davit.crds.backup.Failure;
 import io.davit.crds.etcd.EtcdRestore;
 import io.davit.etcd.member.EtcdException.Reason;
-import io.davit.operator.runtime.api.Kind;
-import io.davit.operator.runtime.api.KubernetesJson;
+import io.davit.operator.Resources;
+import io.davit.operator.client.KubernetesClients;
 import io.davit.repository.Journal;
 import io.davit.repository.Repository;
 import java.io.IOException;
@@ -31,11 +32,10 @@ final class RestoreHistory {
     private static final Logger LOG = LoggerFactory.getLogger(RestoreHistory.class);
 
     private final LocationResolver locations;
-    private final KubernetesJson json;
+    private final ObjectMapper json = KubernetesClients.objectMapper();
 
-    RestoreHistory(LocationResolver locations, KubernetesJson json) {
+    RestoreHistory(LocationResolver locations) {
         this.locations = locations;
-        this.json = json;
     }
 
     record Result(String uid, EtcdRestore.Status status) {}
@@ -70,7 +70,7 @@ final class RestoreHistory {
             if (repository == null || journal(repository, restore).numbers().isEmpty()) {
                 return Optional.empty();
             }
-            Result result = json.mapper().readValue(journal(repository, restore).read(0), Result.class);
+            Result result = json.readValue(journal(repository, restore).read(0), Result.class);
             return Optional.of(
                     result.uid().equals(restore.getMetadata().getUid())
                             ? result.status()
@@ -107,12 +107,12 @@ final class RestoreHistory {
             if (repository != null && journal(repository, restore).numbers().isEmpty()) {
                 Result result =
                         new Result(Objects.requireNonNull(restore.getMetadata().getUid()), status);
-                journal(repository, restore).add(0, json.mapper().writeValueAsBytes(result));
+                journal(repository, restore).add(0, json.writeValueAsBytes(result));
             }
         } catch (IOException | RuntimeException e) {
             LOG.warn(
                     "Cannot record the result of {} in its location: {}",
-                    Kind.describe(restore),
+                    Resources.describe(restore),
                     FailureCause.describe(e));
         }
     }

@@ -8,8 +8,7 @@ import io.davit.crds.etcd.EtcdSnapshotSchedule;
 import io.davit.etcd.copy.EtcdSnapshotRepository;
 import io.davit.etcd.copy.SnapshotMetadata;
 import io.davit.etcd.copy.SnapshotSeries;
-import io.davit.operator.runtime.api.ApiClient;
-import io.davit.operator.runtime.api.Kind;
+import io.davit.operator.client.ClusterClient;
 import io.davit.repository.Repository;
 import io.davit.repository.run.Run;
 import java.time.Instant;
@@ -31,10 +30,9 @@ final class SnapshotRetention {
 
     private static final Logger LOG = LoggerFactory.getLogger(SnapshotRetention.class);
 
-    private static final Kind<EtcdSnapshot> SNAPSHOTS = Kind.of(EtcdSnapshot.class);
     private static final int FAILURES = 10;
 
-    private final ApiClient api;
+    private final ClusterClient api;
     private final LocationResolver locations;
     private final Semaphore turn;
     private final InstantSource clock;
@@ -42,7 +40,7 @@ final class SnapshotRetention {
     /**
      * @param turn serializes the tasks that read entire snapshots or change logs
      */
-    SnapshotRetention(ApiClient api, LocationResolver locations, Semaphore turn, InstantSource clock) {
+    SnapshotRetention(ClusterClient api, LocationResolver locations, Semaphore turn, InstantSource clock) {
         this.api = api;
         this.locations = locations;
         this.turn = turn;
@@ -64,7 +62,7 @@ final class SnapshotRetention {
             if (repository.isReadOnly()) {
                 return RunOwnership.Notice.NONE;
             }
-            Set<String> objects = api.list(SNAPSHOTS, Set.of(namespace))
+            Set<String> objects = api.list(EtcdSnapshot.class, namespace)
                     .map(snapshot -> snapshot.getMetadata().getUid())
                     .collect(Collectors.toSet());
             List<Run> stored = repository.runs(series);
@@ -78,7 +76,7 @@ final class SnapshotRetention {
                     new RetentionPolicy(schedule.getSpec().retention(), null, ZoneOffset.UTC).expired(copies, now);
             forgetChanges(repository, withoutSharedChanges(ownership), expired);
             for (Run copy : expired) {
-                api.list(SNAPSHOTS, Set.of(namespace))
+                api.list(EtcdSnapshot.class, namespace)
                         .filter(snapshot -> SnapshotMetadata.of(copy)
                                 .objectUid()
                                 .equals(snapshot.getMetadata().getUid()))
@@ -140,7 +138,7 @@ final class SnapshotRetention {
      * troubleshooting.
      */
     private void forgetFailures(EtcdSnapshotSchedule schedule) {
-        api.list(SNAPSHOTS, Set.of(schedule.getMetadata().getNamespace()))
+        api.list(EtcdSnapshot.class, schedule.getMetadata().getNamespace())
                 .filter(snapshot -> snapshot.getSpec().scheduleRef() != null
                         && snapshot.getSpec()
                                 .scheduleRef()

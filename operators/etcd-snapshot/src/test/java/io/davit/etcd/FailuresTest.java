@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.davit.copies.location.DefaultLocation;
 import io.davit.crds.etcd.EtcdRestore;
 import io.davit.crds.etcd.EtcdSnapshot;
+import io.davit.operator.client.ClusterClient;
 import io.davit.operator.runtime.api.KubernetesJson;
 import io.davit.operator.runtime.schedule.OperatorClock;
 import io.fabric8.kubernetes.client.Config;
@@ -47,7 +48,8 @@ class FailuresTest {
                 .build()) {
             EtcdOperators operators = EtcdOperators.of(
                     unused,
-                    JSON,
+                    ClusterClient.of(unused),
+                    (_, _, _, _) -> {},
                     new DefaultLocation(null, null),
                     null,
                     folder,

@@ -16,9 +16,7 @@ import io.davit.etcd.copy.SnapshotSeries;
 import io.davit.etcd.member.EtcdException;
 import io.davit.etcd.member.MemberClient;
 import io.davit.operator.Waiting;
-import io.davit.operator.runtime.api.ApiClient;
-import io.davit.operator.runtime.api.KubernetesJson;
-import io.davit.operator.runtime.event.EventRecorder;
+import io.davit.operator.client.ClusterClient;
 import io.davit.operator.runtime.schedule.OperatorClock;
 import io.davit.repository.Repository;
 import io.davit.repository.blobstore.FileBlobStore;
@@ -129,18 +127,10 @@ class RestoredClaimTest {
     @Test
     void aRestoreWhoseEtcdLostItsStatusGetsItBack(TestCluster cluster, KubernetesClient client) throws Exception {
         OperatorClock clock = new OperatorClock(Clock.systemUTC());
-        KubernetesJson json = new KubernetesJson();
-        ApiClient api = new ApiClient(client, json, Duration.ofSeconds(30));
+        ClusterClient api = ClusterClient.of(client, Duration.ofSeconds(30));
         DefaultLocation defaultLocation = new DefaultLocation(folder.resolve("backups"), folder.resolve("key"));
-        RestoreHistory history = new RestoreHistory(
-                new LocationResolver(
-                        api,
-                        new EventRecorder(api, clock),
-                        defaultLocation,
-                        cluster.namespace(),
-                        FileBlobStore::new,
-                        clock),
-                json);
+        RestoreHistory history = new RestoreHistory(new LocationResolver(
+                api, (_, _, _, _) -> {}, defaultLocation, cluster.namespace(), FileBlobStore::new, clock));
         EtcdRestore.Status completed =
                 new EtcdRestore.Status("restored", "last", 7L, List.of("etcd-0"), Instant.EPOCH, null);
         assertThat(history.find(restore(cluster), clock.instant())).isEmpty();
@@ -154,10 +144,10 @@ class RestoredClaimTest {
     @NeedsEtcd
     void nobodyMergesTheChangesThatARestoreReads(TestCluster cluster, KubernetesClient client) throws Exception {
         OperatorClock clock = new OperatorClock(Clock.systemUTC());
-        ApiClient api = new ApiClient(client, new KubernetesJson(), Duration.ofSeconds(30));
+        ClusterClient api = ClusterClient.of(client, Duration.ofSeconds(30));
         DefaultLocation defaultLocation = new DefaultLocation(folder.resolve("backups"), folder.resolve("key"));
         LocationResolver locations = new LocationResolver(
-                api, new EventRecorder(api, clock), defaultLocation, cluster.namespace(), FileBlobStore::new, clock);
+                api, (_, _, _, _) -> {}, defaultLocation, cluster.namespace(), FileBlobStore::new, clock);
         Path scratch = folder.resolve("scratch");
         try (EtcdServer etcd = EtcdServer.start(Files.createDirectory(folder.resolve("lost")));
                 MemberClient member = MemberClient.at(etcd.url(), null);

@@ -34,6 +34,12 @@ public final class Resources {
         return Names.fitted(part.isEmpty() ? name(object) : name(object, part), kind);
     }
 
+    /** Formats a reference to the object for messages, such as {@code Deployment default/web}. */
+    public static String describe(HasMetadata object) {
+        String namespace = object.getMetadata().getNamespace();
+        return object.getKind() + " " + (namespace == null ? "" : namespace + "/") + name(object);
+    }
+
     /**
      * Returns selector labels that identify the pods of this resource: {@code app.kubernetes.io/name} is the kind in
      * lower case, and {@code app.kubernetes.io/instance} is the resource's name. Selectors are immutable, so these

@@ -1,6 +1,7 @@
 package io.davit.test;
 
 import io.davit.operator.Operator;
+import io.davit.operator.client.ResourceController;
 import io.davit.operator.runtime.controller.Controller;
 import io.javaoperatorsdk.operator.api.reconciler.Reconciler;
 import java.lang.reflect.Field;
@@ -52,6 +53,7 @@ record ProvidedBeans(Map<String, Object> byName) implements BeanFactoryPostProce
                         || ClassUtils.getUserClass(configuration).getNestHost() == test.getNestHost())
                 && !AnnotatedElementUtils.hasAnnotation(type, Operator.class)
                 && !Reconciler.class.isAssignableFrom(type)
+                && !ResourceController.class.isAssignableFrom(type)
                 && !Controller.class.isAssignableFrom(type);
     }
 

@@ -1,9 +1,9 @@
 package io.davit.copies;
 
+import io.davit.operator.Resources;
 import io.davit.operator.Stalled;
 import io.davit.operator.Waiting;
-import io.davit.operator.runtime.api.Kind;
-import io.davit.operator.runtime.api.ObservedMeta;
+import io.davit.operator.client.StandardStatus;
 import io.davit.repository.error.RepositoryException;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.KubernetesClientException;
@@ -81,18 +81,17 @@ public record FailureCause(String reason, String message, boolean passes) {
      * same failure.
      */
     public Waiting retry(HasMetadata resource) {
-        boolean known = resource.getMetadata() instanceof ObservedMeta observed
-                && observed.conditions().stream()
-                        .anyMatch(each -> String.valueOf(each.getMessage()).contains(message));
+        boolean known = StandardStatus.of(resource).conditions().stream()
+                .anyMatch(each -> String.valueOf(each.getMessage()).contains(message));
         if (!known) {
-            LOG.warn("{} will be retried ({}): {}", Kind.describe(resource), reason, message);
+            LOG.warn("{} will be retried ({}): {}", Resources.describe(resource), reason, message);
         }
         return new Waiting(reason, message);
     }
 
     /** Logs that the resource has failed permanently. */
     public void logFailure(HasMetadata resource) {
-        LOG.warn("{} failed ({}): {}", Kind.describe(resource), reason, message);
+        LOG.warn("{} failed ({}): {}", Resources.describe(resource), reason, message);
     }
 
     private static boolean passes(RepositoryException.Reason reason) {

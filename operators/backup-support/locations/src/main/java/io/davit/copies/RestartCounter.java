@@ -1,8 +1,8 @@
 package io.davit.copies;
 
+import io.davit.operator.Resources;
 import io.davit.operator.Waiting;
-import io.davit.operator.runtime.api.Kind;
-import io.davit.operator.runtime.api.ObservedMeta;
+import io.davit.operator.client.StandardStatus;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.Map;
 import java.util.Objects;
@@ -39,16 +39,15 @@ public final class RestartCounter {
             if (step == null || !wasInProgress(resource)) {
                 return before;
             }
-            LOG.warn("The operator stopped while processing {}; last step: {}", Kind.describe(resource), step);
+            LOG.warn("The operator stopped while processing {}; last step: {}", Resources.describe(resource), step);
             return before + 1;
         });
     }
 
     /** Returns whether the work was in progress. Waiting for a retry does not count. */
     private static boolean wasInProgress(HasMetadata resource) {
-        return resource.getMetadata() instanceof ObservedMeta observed
-                && observed.conditions().stream()
-                        .anyMatch(each -> each.getType().equals("Ready") && "Progressing".equals(each.getReason()));
+        return StandardStatus.of(resource).conditions().stream()
+                .anyMatch(each -> each.getType().equals("Ready") && "Progressing".equals(each.getReason()));
     }
 
     /** Discards the count. Call this when the work has finished. */

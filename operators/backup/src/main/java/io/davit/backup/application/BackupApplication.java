@@ -7,11 +7,12 @@ import io.davit.backup.BackupRunController;
 import io.davit.backup.OrphanedPodCleaner;
 import io.davit.backup.RestoreController;
 import io.davit.copies.location.DefaultLocation;
-import io.davit.operator.runtime.api.KubernetesJson;
-import io.davit.operator.runtime.schedule.OperatorClock;
+import io.davit.operator.Events;
+import io.davit.operator.client.ClusterClient;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import java.time.Clock;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
 import org.springframework.boot.builder.SpringApplicationBuilder;
@@ -35,14 +36,16 @@ public class BackupApplication {
     @Bean
     BackupOperators backupOperators(
             KubernetesClient client,
-            KubernetesJson json,
+            ClusterClient api,
+            Events events,
             BackupProperties properties,
             DataMoverProperties mover,
-            OperatorClock clock,
+            Clock clock,
             ObjectProvider<MeterRegistry> meters) {
         return BackupOperators.of(
                 client,
-                json,
+                api,
+                events,
                 new DefaultLocation(properties.directory(), properties.keyFile()),
                 mover.toDataMover(),
                 properties.maxConcurrentRuns(),
@@ -51,8 +54,8 @@ public class BackupApplication {
     }
 
     @Bean(initMethod = "start")
-    OrphanedPodCleaner leftoverPods(KubernetesClient client, KubernetesJson json) {
-        return new OrphanedPodCleaner(client, json);
+    OrphanedPodCleaner leftoverPods(KubernetesClient client, ClusterClient api) {
+        return new OrphanedPodCleaner(client, api);
     }
 
     @Bean

@@ -5,7 +5,7 @@ import io.davit.copies.command.DataMover;
 import io.davit.crds.backup.Backup;
 import io.davit.crds.backup.Backup.Command;
 import io.davit.crds.backup.Backup.Source;
-import io.davit.operator.runtime.api.ApiClient;
+import io.davit.operator.client.ClusterClient;
 import io.davit.repository.run.Run;
 import io.davit.repository.run.RunId;
 import io.davit.repository.run.RunWriter;
@@ -24,18 +24,18 @@ public final class Capture {
     private static final String SNAPSHOTS = "snapshots";
     private static final String FILE_WARNINGS = "fileWarnings";
 
-    private final ApiClient api;
+    private final ClusterClient api;
     private final ObjectCapture objects;
     private final DataCapture data;
 
     /**
      * @param api a client for the same cluster as {@code client}
      */
-    public Capture(KubernetesClient client, ApiClient api) {
+    public Capture(KubernetesClient client, ClusterClient api) {
         this(client, api, DataMover.DEFAULT);
     }
 
-    public Capture(KubernetesClient client, ApiClient api, DataMover mover) {
+    public Capture(KubernetesClient client, ClusterClient api, DataMover mover) {
         this.api = api;
         this.objects = new ObjectCapture(api);
         this.data = new DataCapture(client, api, mover);
@@ -103,7 +103,7 @@ public final class Capture {
     }
 
     /** Deletes the volume snapshots of a run, which are outside the repository. Call this when the run is deleted. */
-    public static void release(ApiClient api, Run run) {
+    public static void release(ClusterClient api, Run run) {
         release(api, run.facts(), home(run.id()));
     }
 
@@ -134,7 +134,7 @@ public final class Capture {
      * @param home the namespace of the Backup
      * @param cause receives cleanup failures as suppressed exceptions
      */
-    public static void giveUp(ApiClient api, CaptureResult captureResult, String home, RuntimeException cause) {
+    public static void giveUp(ClusterClient api, CaptureResult captureResult, String home, RuntimeException cause) {
         try {
             release(api, captureResult.facts(), home);
         } catch (RuntimeException e) {
@@ -142,7 +142,7 @@ public final class Capture {
         }
     }
 
-    private static void release(ApiClient api, JsonNode facts, String home) {
+    private static void release(ClusterClient api, JsonNode facts, String home) {
         for (JsonNode snapshot : facts.path(SNAPSHOTS)) {
             CsiSnapshotter.release(api, snapshot.asString(), home);
         }

@@ -6,7 +6,7 @@ import io.davit.backup.content.ObjectPath;
 import io.davit.backup.content.SpooledList;
 import io.davit.copies.BackupException;
 import io.davit.crds.backup.BackupRun.MissingResource;
-import io.davit.operator.runtime.api.ApiClient;
+import io.davit.operator.client.ClusterClient;
 import io.davit.repository.crypto.Spool;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.util.List;
@@ -27,7 +27,6 @@ import java.util.stream.Gatherers;
  */
 final class ConsistentLister {
 
-    private static final String JSON = "application/json";
     private static final int AT_ONCE = 8;
 
     private static final int TRIES = 5;
@@ -39,12 +38,12 @@ final class ConsistentLister {
      */
     private static final Set<Integer> OUTDATED = Set.of(0, 404, GONE, 429);
 
-    private final ApiClient api;
+    private final ClusterClient api;
     private final Spool spool;
     private final Map<String, MissingResource> missing = new ConcurrentSkipListMap<>();
 
     /** @param spool holds the lists that are read */
-    ConsistentLister(ApiClient api, Spool spool) {
+    ConsistentLister(ClusterClient api, Spool spool) {
         this.api = api;
         this.spool = spool;
     }
@@ -61,7 +60,7 @@ final class ConsistentLister {
 
     /** Returns the cluster's current revision. */
     String present() {
-        return api.read("/api/v1/namespaces?limit=1", JSON, JsonNode.class)
+        return api.read("/api/v1/namespaces?limit=1", JsonNode.class)
                 .path("metadata")
                 .path("resourceVersion")
                 .asText();

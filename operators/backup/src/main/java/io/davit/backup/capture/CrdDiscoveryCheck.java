@@ -3,7 +3,7 @@ package io.davit.backup.capture;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.davit.backup.content.ObjectJson;
 import io.davit.backup.content.ObjectPath;
-import io.davit.operator.runtime.discovery.ServerResource;
+import io.davit.operator.client.ApiResource;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -15,7 +15,7 @@ final class CrdDiscoveryCheck {
     private CrdDiscoveryCheck() {}
 
     /** Returns whether discovery includes every CRD that existed at the list's revision. */
-    static boolean areServed(ListResult definitions, List<ServerResource> served) {
+    static boolean areServed(ListResult definitions, List<ApiResource> served) {
         Set<String> known = served.stream().map(ObjectPath::resource).collect(Collectors.toSet());
         Set<String> missing = new HashSet<>();
         definitions.objects((path, json) -> {

@@ -6,7 +6,7 @@ import io.davit.backup.content.ObjectJson;
 import io.davit.backup.content.ObjectPath;
 import io.davit.backup.content.VolumeSnapshots;
 import io.davit.copies.BackupException;
-import io.davit.operator.runtime.api.ApiClient;
+import io.davit.operator.client.ClusterClient;
 import io.davit.repository.run.RunId;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.storage.StorageClass;
@@ -34,9 +34,9 @@ final class CsiSnapshotter {
     private static final int NOT_FOUND = 404;
 
     private final KubernetesClient client;
-    private final ApiClient api;
+    private final ClusterClient api;
 
-    CsiSnapshotter(KubernetesClient client, ApiClient api) {
+    CsiSnapshotter(KubernetesClient client, ClusterClient api) {
         this.client = client;
         this.api = api;
     }
@@ -51,7 +51,7 @@ final class CsiSnapshotter {
             return Optional.empty();
         }
         try {
-            JsonNode classes = api.read(VolumeSnapshots.classes().listUrl(), JSON, JsonNode.class)
+            JsonNode classes = api.read(VolumeSnapshots.classes().listUrl(), JsonNode.class)
                     .path("items");
             return StreamSupport.stream(classes.spliterator(), false)
                     .filter(each -> each.path("driver").asText().equals(storage.getProvisioner()))
@@ -131,7 +131,7 @@ final class CsiSnapshotter {
     private String awaitReady(ObjectPath snapshot) {
         long end = System.nanoTime() + PATIENCE.toNanos();
         while (true) {
-            JsonNode status = api.read(snapshot.url(), JSON, JsonNode.class).path("status");
+            JsonNode status = api.read(snapshot.url(), JsonNode.class).path("status");
             if (status.path("readyToUse").asBoolean()) {
                 return status.path("boundVolumeSnapshotContentName").asText();
             }
@@ -157,13 +157,13 @@ final class CsiSnapshotter {
      *
      * @param home the namespace of the Backup
      */
-    static void release(ApiClient api, String content, String home) {
+    static void release(ClusterClient api, String content, String home) {
         ObjectPath path = VolumeSnapshots.content(content);
         ObjectNode released = ObjectJson.object();
         released.withObject("/spec").put("deletionPolicy", "Delete");
         toTheEnd(() -> {
             JsonNode labels =
-                    api.read(path.url(), JSON, JsonNode.class).path("metadata").path("labels");
+                    api.read(path.url(), JsonNode.class).path("metadata").path("labels");
             if (labels.path(VolumeSnapshots.LABEL).asText().equals(home)) {
                 api.send("PATCH", path.url(), MERGE, released, JsonNode.class);
                 delete(api, path);
@@ -171,8 +171,8 @@ final class CsiSnapshotter {
         });
     }
 
-    static void delete(ApiClient api, ObjectPath path) {
-        toTheEnd(() -> api.tell("DELETE", path.url(), JSON, null));
+    static void delete(ClusterClient api, ObjectPath path) {
+        toTheEnd(() -> api.send("DELETE", path.url(), JSON, null));
     }
 
     /**

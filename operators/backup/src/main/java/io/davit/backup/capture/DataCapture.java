@@ -16,7 +16,7 @@ import io.davit.copies.command.Tar;
 import io.davit.copies.command.VolumeFiles;
 import io.davit.crds.backup.Backup.Command;
 import io.davit.crds.backup.Backup.Volume;
-import io.davit.operator.runtime.api.ApiClient;
+import io.davit.operator.client.ClusterClient;
 import io.davit.repository.run.RunWriter;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -41,11 +41,11 @@ final class DataCapture {
             "PG_VERSION ibdata1 WiredTiger */PG_VERSION */ibdata1 */WiredTiger */*/PG_VERSION";
 
     private final KubernetesClient client;
-    private final ApiClient api;
+    private final ClusterClient api;
     private final DataMover mover;
     private final CsiSnapshotter storage;
 
-    DataCapture(KubernetesClient client, ApiClient api, DataMover mover) {
+    DataCapture(KubernetesClient client, ClusterClient api, DataMover mover) {
         this.client = client;
         this.api = api;
         this.mover = mover;
@@ -71,7 +71,7 @@ final class DataCapture {
                 stream(pod.container(), command.dump(), path, run);
             }
         }
-        run.add(path.description(), ObjectJson.write(api.valueTree(command)));
+        run.add(path.description(), ObjectJson.write(api.toTree(command)));
     }
 
     private ExecPods pods(String home, RunWriter run) {
@@ -99,7 +99,7 @@ final class DataCapture {
                     "PersistentVolumeClaim %s/%s does not exist".formatted(namespace, volume.claimName()));
         }
         DataPath path = new DataPath(DataPath.VOLUMES, namespace, volume.claimName());
-        ObjectNode how = (ObjectNode) api.valueTree(volume);
+        ObjectNode how = (ObjectNode) api.toTree(volume);
         List<String> warnings = List.of();
         Optional<String> snapshotClass = storage.classOf(claim);
         if (snapshotClass.isPresent()) {
@@ -111,7 +111,7 @@ final class DataCapture {
             try {
                 VolumeArchive archive =
                         copyFiles(claim, mover.imageFor(volume.image(), volume.image()), path, pods(home, run), run);
-                how.set(VolumeArchive.FIELD, api.valueTree(archive));
+                how.set(VolumeArchive.FIELD, api.toTree(archive));
                 warnings = archive.warnings();
             } catch (IOException e) {
                 throw new BackupException("CommandFailed", path + ": " + e.getMessage(), e);

@@ -1,7 +1,7 @@
 package io.davit.backup.capture;
 
 import io.davit.backup.content.ObjectPath;
-import io.davit.operator.runtime.discovery.ServerResource;
+import io.davit.operator.client.ApiResource;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param whole whether the user requested this resource by name, which disables the default exclusions
  */
 record ListRequest(
-        ServerResource resource,
+        ApiResource resource,
         @Nullable String namespace,
         String labels,
         @Nullable String name,

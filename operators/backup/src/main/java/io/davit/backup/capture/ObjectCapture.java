@@ -9,9 +9,9 @@ import io.davit.backup.content.ResourceFilter;
 import io.davit.copies.BackupException;
 import io.davit.crds.backup.Backup.Source;
 import io.davit.crds.backup.BackupRun.MissingResource;
-import io.davit.operator.runtime.api.ApiClient;
-import io.davit.operator.runtime.discovery.Discovery;
-import io.davit.operator.runtime.discovery.ServerResource;
+import io.davit.operator.client.ApiResource;
+import io.davit.operator.client.ApiResources;
+import io.davit.operator.client.ClusterClient;
 import io.davit.repository.crypto.Spool;
 import io.davit.repository.run.RunWriter;
 import io.fabric8.kubernetes.client.KubernetesClientException;
@@ -36,12 +36,11 @@ final class ObjectCapture {
 
     private static final int TRIES = 4;
     private static final int TOLD_EACH = 5_000;
-    private static final String JSON = "application/json";
     private static final String API_SERVICES = "/apis/apiregistration.k8s.io/v1/apiservices";
 
-    private final ApiClient api;
+    private final ClusterClient api;
 
-    ObjectCapture(ApiClient api) {
+    ObjectCapture(ClusterClient api) {
         this.api = api;
     }
 
@@ -100,8 +99,8 @@ final class ObjectCapture {
             Consumer<String> progress) {
         // Get the revision first, so that discovery includes everything that existed at that revision.
         String revision = consistentLister.present();
-        Discovery discovery = Discovery.read(api);
-        List<ServerResource> served = discovery.resources();
+        ApiResources discovery = api.discover();
+        List<ApiResource> served = discovery.resources();
         sources.forEach(source -> SourceSelector.refuseUnknown(source, discovery));
         List<ListRequest> parts = sources.stream()
                 .flatMap(source -> SourceSelector.of(source, home, served).stream())
@@ -138,7 +137,7 @@ final class ObjectCapture {
     private static Optional<ListResult> definitions(
             ConsistentLister consistentLister,
             List<Source> sources,
-            List<ServerResource> served,
+            List<ApiResource> served,
             String revision,
             boolean strict) {
         boolean unwanted = sources.stream()
@@ -185,10 +184,10 @@ final class ObjectCapture {
     }
 
     /** Returns the resources of extension API servers, which have their own revisions. */
-    private Set<String> extensions(List<ServerResource> served) {
+    private Set<String> extensions(List<ApiResource> served) {
         try {
             Set<String> versions = new HashSet<>();
-            for (JsonNode service : api.read(API_SERVICES, JSON, JsonNode.class).path("items")) {
+            for (JsonNode service : api.read(API_SERVICES, JsonNode.class).path("items")) {
                 JsonNode spec = service.path("spec");
                 if (!spec.path("service").isMissingNode()
                         && !spec.path("service").isNull()) {

@@ -5,9 +5,9 @@ import io.davit.backup.content.ResourceFilter;
 import io.davit.copies.BackupException;
 import io.davit.crds.backup.Backup.Source;
 import io.davit.crds.backup.BackupRun.MissingResource;
-import io.davit.operator.runtime.discovery.Discovery;
-import io.davit.operator.runtime.discovery.ServerResource;
-import io.davit.operator.runtime.match.Selectors;
+import io.davit.operator.client.ApiResource;
+import io.davit.operator.client.ApiResources;
+import io.davit.operator.client.LabelSelectors;
 import io.fabric8.kubernetes.api.model.LabelSelector;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,14 +27,14 @@ final class SourceSelector {
      * @param home the Backup's namespace
      * @param served all resources that the cluster serves
      */
-    static List<ListRequest> of(Source source, String home, List<ServerResource> served) {
+    static List<ListRequest> of(Source source, String home, List<ApiResource> served) {
         ResourceFilter names = ResourceFilter.of(source.resources(), source.excludedResources());
         String labels = labels(source.selector());
         List<ListRequest> parts = new ArrayList<>();
-        for (ServerResource resource : served) {
+        for (ApiResource resource : served) {
             String name = ObjectPath.resource(resource);
             boolean named = names.isNamed(name);
-            if (!resource.can("list", "get")
+            if (!resource.supports("list", "get")
                     || names.not().stream().anyMatch(not -> ResourceFilter.matches(not, name))) {
                 continue;
             }
@@ -42,7 +42,7 @@ final class SourceSelector {
                 namespaces(source, home)
                         .forEach(namespace -> parts.add(new ListRequest(resource, null, "", namespace, false)));
             } else if (named
-                    || (names.only().isEmpty() && resource.can("create") && !DefaultExclusions.isResource(name))) {
+                    || (names.only().isEmpty() && resource.supports("create") && !DefaultExclusions.isResource(name))) {
                 String chosen = named ? labels : both(labels, DefaultExclusions.labels(name));
                 if (source.cluster()) {
                     parts.add(new ListRequest(resource, null, chosen, null, named));
@@ -64,7 +64,7 @@ final class SourceSelector {
     }
 
     /** Returns the source's API groups that cannot be discovered because their extension API server is unavailable. */
-    static List<MissingResource> undiscovered(Source source, Discovery discovery) {
+    static List<MissingResource> undiscovered(Source source, ApiResources discovery) {
         ResourceFilter names = ResourceFilter.of(source.resources(), source.excludedResources());
         List<MissingResource> missing = new ArrayList<>();
         for (String version : discovery.failed().keySet()) {
@@ -90,7 +90,7 @@ final class SourceSelector {
     }
 
     /** Rejects unknown resources, except in API groups that cannot be discovered. */
-    static void refuseUnknown(Source source, Discovery discovery) {
+    static void refuseUnknown(Source source, ApiResources discovery) {
         List<String> unknown = ResourceFilter.of(source.resources(), null).only().stream()
                 .filter(name -> discovery.resources().stream()
                         .noneMatch(resource -> ResourceFilter.matches(name, ObjectPath.resource(resource))))
@@ -106,7 +106,7 @@ final class SourceSelector {
     }
 
     private static String labels(@Nullable LabelSelector selector) {
-        return selector == null ? "" : Selectors.format(selector);
+        return selector == null ? "" : LabelSelectors.format(selector);
     }
 
     private static String both(String first, String second) {

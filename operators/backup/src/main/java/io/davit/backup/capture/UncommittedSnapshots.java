@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.davit.backup.content.ObjectJson;
 import io.davit.backup.content.ObjectPath;
 import io.davit.backup.content.VolumeSnapshots;
-import io.davit.operator.runtime.api.ApiClient;
+import io.davit.operator.client.ClusterClient;
 import io.davit.repository.run.Run;
 import io.davit.repository.run.RunId;
 import io.fabric8.kubernetes.client.KubernetesClientException;
@@ -21,7 +21,6 @@ import java.util.stream.StreamSupport;
  */
 public final class UncommittedSnapshots {
 
-    private static final String JSON = "application/json";
     private static final String MERGE = "application/merge-patch+json";
     private static final String LABELLED = "?labelSelector=" + VolumeSnapshots.LABEL.replace("/", "%2F");
 
@@ -43,7 +42,7 @@ public final class UncommittedSnapshots {
      *
      * @param copy empty if the run is not committed
      */
-    public static void settle(ApiClient api, RunId id, Optional<Run> copy) {
+    public static void settle(ClusterClient api, RunId id, Optional<Run> copy) {
         Set<String> needed = copy.map(Capture::snapshots).orElse(Set.of());
         all(api).filter(each -> each.run().equals(id.toString())).forEach(each -> {
             if (!each.isContent()) {
@@ -57,7 +56,7 @@ public final class UncommittedSnapshots {
     }
 
     /** Returns the runs of a series that have unsettled snapshots older than the given time. */
-    public static Set<RunId> runs(ApiClient api, String series, Instant before) {
+    public static Set<RunId> runs(ClusterClient api, String series, Instant before) {
         return all(api).filter(each -> each.made().isBefore(before))
                 .map(Unsettled::run)
                 .filter(run -> run.startsWith(series + "/"))
@@ -73,17 +72,16 @@ public final class UncommittedSnapshots {
                                 .set("annotations", ObjectJson.object().putNull(VolumeSnapshots.UNSETTLED)));
     }
 
-    private static Stream<Unsettled> all(ApiClient api) {
+    private static Stream<Unsettled> all(ClusterClient api) {
         return Stream.of(VolumeSnapshots.snapshots(), VolumeSnapshots.contents())
                 .flatMap(kind -> list(api, kind))
                 .filter(each -> !each.run().isEmpty());
     }
 
     /** Returns an empty stream if the cluster does not support volume snapshots. */
-    private static Stream<Unsettled> list(ApiClient api, ObjectPath kind) {
+    private static Stream<Unsettled> list(ClusterClient api, ObjectPath kind) {
         try {
-            JsonNode items =
-                    api.read(kind.listUrl() + LABELLED, JSON, JsonNode.class).path("items");
+            JsonNode items = api.read(kind.listUrl() + LABELLED, JsonNode.class).path("items");
             return StreamSupport.stream(items.spliterator(), false).map(item -> {
                 JsonNode metadata = item.path("metadata");
                 String namespace = metadata.path("namespace").asText();

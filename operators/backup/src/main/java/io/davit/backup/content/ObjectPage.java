@@ -3,7 +3,7 @@ package io.davit.backup.content;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
-import io.davit.operator.runtime.discovery.ServerResource;
+import io.davit.operator.client.ApiResource;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -41,7 +41,7 @@ public final class ObjectPage {
      *
      * @throws IOException if it is not a list, or is truncated
      */
-    public static Head split(ServerResource resource, InputStream page, Visitor visitor) throws IOException {
+    public static Head split(ApiResource resource, InputStream page, Visitor visitor) throws IOException {
         Head head = new Head("", "");
         RecordingInputStream recorded = new RecordingInputStream(page);
         try (JsonParser parser = JSON.createParser(recorded)) {
@@ -81,7 +81,7 @@ public final class ObjectPage {
         return new Head(revision, next);
     }
 
-    private static void item(ServerResource resource, RecordingInputStream page, JsonParser parser, Visitor visitor)
+    private static void item(ApiResource resource, RecordingInputStream page, JsonParser parser, Visitor visitor)
             throws IOException {
         long begin = parser.currentTokenLocation().getByteOffset();
         String namespace = null;
@@ -114,7 +114,7 @@ public final class ObjectPage {
     }
 
     /** Adds the kind to an object, because lists of built-in kinds omit it from their items. */
-    private static byte[] withKind(ServerResource kind, byte[] object) {
+    private static byte[] withKind(ApiResource kind, byte[] object) {
         byte[] prefix = "{\"kind\":\"%s\",\"apiVersion\":\"%s\","
                 .formatted(kind.kind(), kind.apiVersion())
                 .getBytes(StandardCharsets.UTF_8);

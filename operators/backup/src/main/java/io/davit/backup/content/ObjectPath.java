@@ -2,7 +2,7 @@ package io.davit.backup.content;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.davit.operator.runtime.discovery.ServerResource;
+import io.davit.operator.client.ApiResource;
 import java.net.URLEncoder;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -31,7 +31,7 @@ public record ObjectPath(
     /** Matches a group, version, resource or namespace. */
     private static final Pattern PART = Pattern.compile("[a-z0-9][a-z0-9.-]*");
 
-    public static ObjectPath of(ServerResource resource, @Nullable String namespace, String name) {
+    public static ObjectPath of(ApiResource resource, @Nullable String namespace, String name) {
         return new ObjectPath(resource.group(), resource.version(), resource.plural(), namespace, name);
     }
 
@@ -69,7 +69,7 @@ public record ObjectPath(
     }
 
     /** Returns the group-qualified resource name, such as {@code deployments.apps} or {@code secrets}. */
-    public static String resource(ServerResource resource) {
+    public static String resource(ApiResource resource) {
         return resource(resource.group(), resource.plural());
     }
 

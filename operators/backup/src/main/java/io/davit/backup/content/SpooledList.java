@@ -1,8 +1,8 @@
 package io.davit.backup.content;
 
 import io.davit.backup.content.ObjectPage.Head;
-import io.davit.operator.runtime.api.ApiClient;
-import io.davit.operator.runtime.discovery.ServerResource;
+import io.davit.operator.client.ApiResource;
+import io.davit.operator.client.ClusterClient;
 import io.davit.repository.crypto.Spool;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.io.ByteArrayInputStream;
@@ -40,11 +40,11 @@ public final class SpooledList {
     /** Small objects are spooled together, so that they compress well. */
     private static final int BATCH = 256 << 10;
 
-    private final ServerResource resource;
+    private final ApiResource resource;
     private final List<Supplier<byte[]>> batches = new ArrayList<>();
     private String revision = "";
 
-    private SpooledList(ServerResource resource) {
+    private SpooledList(ApiResource resource) {
         this.resource = resource;
     }
 
@@ -56,14 +56,14 @@ public final class SpooledList {
      * @throws KubernetesClientException if a page cannot be read
      */
     public static SpooledList read(
-            ApiClient api, ServerResource resource, UnaryOperator<String> url, String version, Spool spool) {
+            ClusterClient api, ApiResource resource, UnaryOperator<String> url, String version, Spool spool) {
         SpooledList list = new SpooledList(resource);
         String limit = "limit=" + (LARGE.contains(resource.plural()) ? SHORT_PAGE : PAGE);
         ByteArrayOutputStream batch = new ByteArrayOutputStream();
         String query = version.isEmpty() ? limit : limit + "&" + version;
         Head head;
         do {
-            try (InputStream page = api.open(url.apply(query), "application/json")) {
+            try (InputStream page = api.open(url.apply(query))) {
                 head = ObjectPage.split(resource, page, (path, json) -> {
                     write(batch, path, json);
                     if (batch.size() >= BATCH) {

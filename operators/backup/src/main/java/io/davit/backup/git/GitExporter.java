@@ -8,7 +8,7 @@ import io.davit.backup.content.ResourceFilter;
 import io.davit.copies.BackupException;
 import io.davit.crds.backup.BackupLocation;
 import io.davit.crds.backup.BackupRun.MissingResource;
-import io.davit.operator.runtime.api.KubernetesJson;
+import io.davit.operator.client.KubernetesClients;
 import io.davit.repository.error.RepositoryException;
 import io.davit.repository.error.RepositoryException.Reason;
 import io.davit.repository.run.Run;
@@ -67,7 +67,7 @@ public final class GitExporter implements RunWriter {
     private final Instant started;
     private final Path home;
     private final Git git;
-    private final KubernetesSerialization yaml = new KubernetesJson().serialization();
+    private final KubernetesSerialization yaml = KubernetesClients.serialization();
     private final Map<String, ObjectId> files = new ConcurrentSkipListMap<>();
     private final AtomicLong bytes = new AtomicLong();
 

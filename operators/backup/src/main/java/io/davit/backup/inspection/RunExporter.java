@@ -3,7 +3,7 @@ package io.davit.backup.inspection;
 import io.davit.backup.content.ObjectJson;
 import io.davit.backup.content.ObjectPath;
 import io.davit.copies.BackupException;
-import io.davit.operator.runtime.api.KubernetesJson;
+import io.davit.operator.client.KubernetesClients;
 import io.davit.repository.index.Entry;
 import io.davit.repository.run.RunReader;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
@@ -36,7 +36,7 @@ public final class RunExporter {
         } catch (FileAlreadyExistsException e) {
             throw new BackupException("Exists", directory + " already exists: specify a new directory", e);
         }
-        KubernetesSerialization yaml = new KubernetesJson().serialization();
+        KubernetesSerialization yaml = KubernetesClients.serialization();
         long written = 0;
         try (Stream<Entry> entries = run.entries()) {
             for (Iterator<Entry> each = entries.iterator(); each.hasNext(); written++) {

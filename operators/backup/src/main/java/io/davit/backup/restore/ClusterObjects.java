@@ -8,9 +8,8 @@ import io.davit.backup.content.ObjectPage;
 import io.davit.backup.content.ObjectPath;
 import io.davit.backup.content.SpooledList;
 import io.davit.copies.BackupException;
-import io.davit.operator.runtime.api.ApiClient;
-import io.davit.operator.runtime.discovery.Discovery;
-import io.davit.operator.runtime.discovery.ServerResource;
+import io.davit.operator.client.ApiResource;
+import io.davit.operator.client.ClusterClient;
 import io.davit.repository.crypto.Spool;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.util.HashMap;
@@ -30,13 +29,13 @@ final class ClusterObjects {
     private static final String MANAGER = "fieldManager=davit-restore";
     private static final int POLLS = 300;
 
-    private final ApiClient api;
+    private final ClusterClient api;
     private final String dryRun;
     private final Map<String, Boolean> versions = new ConcurrentHashMap<>();
     private final Map<String, KubernetesClientException> unavailable = new ConcurrentHashMap<>();
-    private volatile Map<String, ServerResource> served = Map.of();
+    private volatile Map<String, ApiResource> served = Map.of();
 
-    ClusterObjects(ApiClient api, boolean dryRun) {
+    ClusterObjects(ClusterClient api, boolean dryRun) {
         this.api = api;
         this.dryRun = dryRun ? "&dryRun=All" : "";
         discover();
@@ -44,8 +43,8 @@ final class ClusterObjects {
 
     /** Refreshes API discovery. */
     void discover() {
-        Map<String, ServerResource> found = new HashMap<>();
-        Discovery.read(api).resources().forEach(each -> found.put(ObjectPath.resource(each), each));
+        Map<String, ApiResource> found = new HashMap<>();
+        api.discover().resources().forEach(each -> found.put(ObjectPath.resource(each), each));
         served = found;
         unavailable.clear();
     }
@@ -56,7 +55,7 @@ final class ClusterObjects {
 
     /** Returns the object's path in a served API version, preferring the version in the backup. */
     ObjectPath served(ObjectPath object) {
-        ServerResource resource = served.get(object.resource());
+        ApiResource resource = served.get(object.resource());
         if (resource == null || resource.version().equals(object.version()) || hasVersion(object.apiVersion())) {
             return object;
         }
@@ -66,7 +65,7 @@ final class ClusterObjects {
     private boolean hasVersion(String apiVersion) {
         return versions.computeIfAbsent(apiVersion, any -> {
             try {
-                api.readBytes((apiVersion.contains("/") ? "/apis/" : "/api/") + apiVersion, JSON);
+                api.readBytes((apiVersion.contains("/") ? "/apis/" : "/api/") + apiVersion);
                 return true;
             } catch (KubernetesClientException e) {
                 return false;
@@ -76,7 +75,7 @@ final class ClusterObjects {
 
     /** Visits all objects with the same resource and namespace as the given path. */
     void list(ObjectPath any, Spool spool, ObjectPage.Visitor visitor) {
-        ServerResource resource = served.get(any.resource());
+        ApiResource resource = served.get(any.resource());
         if (resource != null) {
             String url = served(any).listUrl();
             SpooledList.read(api, resource, query -> url + "?" + query, "", spool)
@@ -87,7 +86,7 @@ final class ClusterObjects {
     Optional<ObjectNode> get(ObjectPath object) {
         try {
             return Optional.of(ObjectJson.read(
-                    object.toString(), api.readBytes(served(object).url(), JSON)));
+                    object.toString(), api.readBytes(served(object).url())));
         } catch (KubernetesClientException e) {
             if (e.getCode() == NOT_FOUND) {
                 return Optional.empty();
@@ -112,7 +111,7 @@ final class ClusterObjects {
         }
     }
 
-    Optional<ServerResource> resource(String apiVersion, String kind) {
+    Optional<ApiResource> resource(String apiVersion, String kind) {
         String group = apiVersion.contains("/") ? apiVersion.substring(0, apiVersion.indexOf('/')) : "";
         return served.values().stream()
                 .filter(resource ->
@@ -157,7 +156,7 @@ final class ClusterObjects {
         ObjectPath place = served(object);
         body.put("apiVersion", place.apiVersion());
         try {
-            api.tell("POST", place.listUrl() + "?" + MANAGER + "&dryRun=All", JSON, body);
+            api.send("POST", place.listUrl() + "?" + MANAGER + "&dryRun=All", JSON, body);
         } catch (KubernetesClientException e) {
             if (e.getCode() != CONFLICT) {
                 throw e;
@@ -188,7 +187,7 @@ final class ClusterObjects {
         options.put("propagationPolicy", propagationPolicy);
         options.putObject("preconditions").put("uid", uid);
         try {
-            api.tell("DELETE", served(object).url() + "?" + MANAGER + dryRun, JSON, options);
+            api.send("DELETE", served(object).url() + "?" + MANAGER + dryRun, JSON, options);
         } catch (KubernetesClientException e) {
             if (e.getCode() != NOT_FOUND) {
                 throw e;

@@ -9,7 +9,7 @@ import io.davit.copies.BackupException;
 import io.davit.copies.command.DataMover;
 import io.davit.copies.command.ExecPods;
 import io.davit.crds.backup.Restore;
-import io.davit.operator.runtime.api.ApiClient;
+import io.davit.operator.client.ClusterClient;
 import io.davit.repository.index.Entry;
 import io.davit.repository.run.RunReader;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -32,17 +32,17 @@ import java.util.stream.Collectors;
 public final class ClusterRestorer {
 
     private final KubernetesClient client;
-    private final ApiClient api;
+    private final ClusterClient api;
     private final DataMover mover;
 
     /**
      * @param api a client for the same cluster as {@code client}
      */
-    public ClusterRestorer(KubernetesClient client, ApiClient api) {
+    public ClusterRestorer(KubernetesClient client, ClusterClient api) {
         this(client, api, DataMover.DEFAULT);
     }
 
-    public ClusterRestorer(KubernetesClient client, ApiClient api, DataMover mover) {
+    public ClusterRestorer(KubernetesClient client, ClusterClient api, DataMover mover) {
         this.client = client;
         this.api = api;
         this.mover = mover;

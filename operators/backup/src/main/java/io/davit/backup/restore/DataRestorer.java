@@ -23,7 +23,7 @@ import io.davit.copies.command.VolumeFiles;
 import io.davit.crds.backup.Backup.Command;
 import io.davit.crds.backup.Restore;
 import io.davit.crds.backup.Restore.ConflictPolicy;
-import io.davit.operator.runtime.api.ApiClient;
+import io.davit.operator.client.ClusterClient;
 import io.davit.repository.index.Entry;
 import io.davit.repository.run.RunReader;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
@@ -58,7 +58,7 @@ final class DataRestorer {
     private static final Duration PATIENCE = Duration.ofMinutes(5);
 
     private final KubernetesClient client;
-    private final ApiClient api;
+    private final ClusterClient api;
     private final ExecPods pods;
     private final RunReader run;
     private final Map<String, Entry> entries;
@@ -71,7 +71,7 @@ final class DataRestorer {
 
     DataRestorer(
             KubernetesClient client,
-            ApiClient api,
+            ClusterClient api,
             ExecPods pods,
             RunReader run,
             Map<String, Entry> entries,
@@ -262,7 +262,7 @@ final class DataRestorer {
         JsonNode how = how(path, JsonNode.class);
         String requested = how.path("image").asText(DataMover.BUSYBOX);
         VolumeArchive archive = how.has(VolumeArchive.FIELD)
-                ? api.value(how.path(VolumeArchive.FIELD), VolumeArchive.class)
+                ? api.fromTree(how.path(VolumeArchive.FIELD), VolumeArchive.class)
                 : new VolumeArchive(Tar.OTHER, requested, null, List.of());
         String image = pods.mover().imageFor(requested, archive.image());
         Entry data = entry(path.data());
@@ -326,7 +326,7 @@ final class DataRestorer {
         ObjectPath content = VolumeSnapshots.content(record.path("content").asText());
         JsonNode known;
         try {
-            known = api.read(content.url(), "application/json", JsonNode.class);
+            known = api.read(content.url(), JsonNode.class);
         } catch (KubernetesClientException e) {
             if (e.getCode() != ClusterObjects.NOT_FOUND) {
                 throw e;
@@ -439,7 +439,7 @@ final class DataRestorer {
 
     private <T> T how(DataPath path, Class<T> type) {
         Entry entry = entry(path.description());
-        return api.value(ObjectJson.read(entry.path(), run.read(entry)), type);
+        return api.fromTree(ObjectJson.read(entry.path(), run.read(entry)), type);
     }
 
     private Entry entry(String path) {

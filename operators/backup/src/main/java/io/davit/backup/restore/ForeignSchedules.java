@@ -4,8 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.davit.backup.content.ObjectJson;
 import io.davit.backup.content.ObjectPath;
 import io.davit.copies.location.ClusterIdentity;
-import io.davit.operator.runtime.api.ApiClient;
-import io.davit.operator.runtime.api.Kind;
+import io.davit.operator.client.ClusterClient;
 import io.davit.repository.index.Entry;
 import io.davit.repository.run.Run;
 import io.davit.repository.run.RunReader;
@@ -26,7 +25,6 @@ final class ForeignSchedules implements RunReader {
     private static final String ANNOTATION = "davit.io/suspend-reason";
     private static final String REASON = "restored from another cluster; set spec.suspend to false to resume";
     private static final Set<String> RESOURCES = Set.of("backups.davit.io", "etcdsnapshotschedules.davit.io");
-    private static final Kind<Namespace> NAMESPACES = Kind.of(Namespace.class);
 
     private final RunReader run;
 
@@ -35,7 +33,7 @@ final class ForeignSchedules implements RunReader {
     }
 
     /** Wraps the run, unless it has no schedules or is known to come from this cluster. */
-    static RunReader suspended(RunReader run, ApiClient api) {
+    static RunReader suspended(RunReader run, ClusterClient api) {
         try (Stream<Entry> entries = run.entries()) {
             return entries.anyMatch(ForeignSchedules::isSchedule) && !isOfThisCluster(run, api)
                     ? new ForeignSchedules(run)
@@ -47,11 +45,11 @@ final class ForeignSchedules implements RunReader {
      * Returns whether the run comes from this cluster. If it records no cluster, a namespace with an unchanged UID is
      * proof.
      */
-    private static boolean isOfThisCluster(RunReader run, ApiClient api) {
+    private static boolean isOfThisCluster(RunReader run, ClusterClient api) {
         try (Stream<Entry> entries = run.entries()) {
             return run.run()
                     .cluster()
-                    .map(id -> api.get(NAMESPACES, null, "kube-system")
+                    .map(id -> api.get(Namespace.class, null, "kube-system")
                             .filter(system -> system.getMetadata().getUid().equals(ClusterIdentity.uid(id)))
                             .isPresent())
                     .orElseGet(() -> entries.anyMatch(entry -> isPresentNamespace(run, entry, api)));
@@ -63,10 +61,10 @@ final class ForeignSchedules implements RunReader {
         }
     }
 
-    private static boolean isPresentNamespace(RunReader run, Entry entry, ApiClient api) {
+    private static boolean isPresentNamespace(RunReader run, Entry entry, ClusterClient api) {
         return ObjectPath.parse(entry.path())
                 .filter(path -> path.resource().equals("namespaces"))
-                .flatMap(path -> api.get(NAMESPACES, null, path.name()))
+                .flatMap(path -> api.get(Namespace.class, null, path.name()))
                 .filter(present -> ClusterObjects.uid(ObjectJson.read(entry.path(), run.read(entry)))
                         .equals(present.getMetadata().getUid()))
                 .isPresent();

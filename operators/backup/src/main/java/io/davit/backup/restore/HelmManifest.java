@@ -1,7 +1,7 @@
 package io.davit.backup.restore;
 
 import io.davit.model.text.YamlTabs;
-import io.davit.operator.runtime.discovery.ServerResource;
+import io.davit.operator.client.ApiResource;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -30,7 +30,7 @@ import org.snakeyaml.engine.v2.nodes.SequenceNode;
  */
 record HelmManifest(
         NamespaceMapping mapping,
-        BiFunction<String, String, Optional<ServerResource>> resources,
+        BiFunction<String, String, Optional<ApiResource>> resources,
         Consumer<String> removed) {
 
     private static final String NAMESPACE = "namespace";
@@ -77,7 +77,7 @@ record HelmManifest(
     private boolean moves(Node object, Node metadata) {
         Optional<Boolean> namespaced = resources
                 .apply(text(object, "apiVersion"), text(object, "kind"))
-                .map(ServerResource::namespaced);
+                .map(ApiResource::namespaced);
         String namespace = text(metadata, NAMESPACE);
         return namespace.isEmpty()
                 ? namespaced.orElse(false) && field(metadata, "<<").isEmpty()

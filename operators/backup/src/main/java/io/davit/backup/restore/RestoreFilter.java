@@ -6,7 +6,7 @@ import io.davit.backup.content.ObjectPath;
 import io.davit.backup.content.ResourceFilter;
 import io.davit.crds.backup.Restore;
 import io.davit.crds.backup.Restore.ConflictPolicy;
-import io.davit.operator.runtime.match.Selectors;
+import io.davit.operator.client.LabelSelectors;
 import io.fabric8.kubernetes.api.model.LabelSelector;
 import java.util.HashMap;
 import java.util.List;
@@ -86,7 +86,7 @@ record RestoreFilter(
                 .path("labels")
                 .properties()
                 .forEach(label -> labels.put(label.getKey(), label.getValue().asText()));
-        return selector == null || Selectors.match(selector, labels);
+        return selector == null || LabelSelectors.matches(selector, labels);
     }
 
     /** Returns the namespace of an object, or the name of a Namespace; empty for other cluster-scoped objects. */

@@ -5,7 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.davit.backup.content.FieldDiff;
 import io.davit.backup.content.ObjectJson;
 import io.davit.backup.content.ObjectPath;
-import io.davit.operator.runtime.api.ApiClient;
+import io.davit.operator.client.ClusterClient;
 import io.davit.repository.index.Entry;
 import io.davit.repository.run.RunReader;
 import io.davit.repository.run.Verification.Unrestorable;
@@ -49,7 +49,7 @@ public final class TrialRestore {
     /**
      * @param api a client for a dedicated API server
      */
-    public TrialRestore(ApiClient api, RunReader run) {
+    public TrialRestore(ClusterClient api, RunReader run) {
         this.run = run;
         this.stored = new ClusterObjects(api, false);
         this.dryRun = new ClusterObjects(api, true);

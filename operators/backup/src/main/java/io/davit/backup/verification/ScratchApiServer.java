@@ -3,9 +3,8 @@ package io.davit.backup.verification;
 import io.davit.apiserver.DavitServer;
 import io.davit.apiserver.DavitServerOptions;
 import io.davit.apiserver.security.StaticToken;
-import io.davit.operator.runtime.api.ApiClient;
-import io.davit.operator.runtime.api.KubernetesJson;
-import io.davit.operator.runtime.connection.Connections;
+import io.davit.operator.client.ClusterClient;
+import io.davit.operator.client.KubernetesClients;
 import io.davit.pki.HostNames;
 import io.davit.pki.Keyring;
 import io.davit.pki.Pem;
@@ -53,7 +52,7 @@ final class ScratchApiServer implements AutoCloseable {
     private final Store store = MemoryStore.create();
     private final DavitServer server;
     private final KubernetesClient client;
-    private final ApiClient api;
+    private final ClusterClient api;
 
     ScratchApiServer() {
         Keyring keyring = Keyring.inMemory(HostNames.ofApiServer("10.96.0.1"), Clock.systemUTC());
@@ -70,12 +69,11 @@ final class ScratchApiServer implements AutoCloseable {
                 .withConnectionTimeout((int) PATIENCE.toMillis())
                 .withRequestTimeout((int) PATIENCE.toMillis())
                 .build();
-        KubernetesJson json = new KubernetesJson();
-        client = Connections.to(config, json).build();
-        api = new ApiClient(client, json, PATIENCE);
+        client = KubernetesClients.create(config);
+        api = ClusterClient.of(client, PATIENCE);
     }
 
-    ApiClient api() {
+    ClusterClient api() {
         return api;
     }
 

@@ -11,11 +11,10 @@ import io.davit.backup.content.ObjectJson;
 import io.davit.backup.content.ObjectPath;
 import io.davit.copies.BackupException;
 import io.davit.crds.backup.Backup;
-import io.davit.operator.runtime.api.ApiClient;
+import io.davit.operator.client.ApiResource;
+import io.davit.operator.client.ClusterClient;
 import io.davit.operator.runtime.api.KubernetesJson;
 import io.davit.operator.runtime.connection.Connections;
-import io.davit.operator.runtime.discovery.Discovery;
-import io.davit.operator.runtime.discovery.ServerResource;
 import io.davit.repository.crypto.Spool;
 import io.davit.test.DavitExtension;
 import io.davit.test.RunningDavit;
@@ -46,14 +45,14 @@ class CaptureTest {
     static final DavitExtension davit = DavitExtension.builder().build();
 
     private static KubernetesClient client;
-    private static ApiClient api;
+    private static ClusterClient api;
 
     @BeforeAll
     static void connect() {
         RunningDavit running = davit.running();
         KubernetesJson json = new KubernetesJson();
         client = Connections.to(running.config("admin"), json).build();
-        api = new ApiClient(client, json, Duration.ofMinutes(1));
+        api = ClusterClient.of(client, Duration.ofMinutes(1));
     }
 
     @AfterAll
@@ -102,11 +101,10 @@ class CaptureTest {
     /** As one plain list for each kind tells. */
     private static Map<String, JsonNode> state(String revision) {
         Map<String, JsonNode> state = new TreeMap<>();
-        for (ServerResource resource : Discovery.read(api).resources()) {
-            if (resource.can("create", "list") && !DefaultExclusions.isResource(ObjectPath.resource(resource))) {
+        for (ApiResource resource : api.discover().resources()) {
+            if (resource.supports("create", "list") && !DefaultExclusions.isResource(ObjectPath.resource(resource))) {
                 String url = resource.path(null) + "?resourceVersionMatch=Exact&resourceVersion=" + revision;
-                for (JsonNode item :
-                        api.read(url, "application/json", JsonNode.class).path("items")) {
+                for (JsonNode item : api.read(url, JsonNode.class).path("items")) {
                     JsonNode metadata = item.path("metadata");
                     ObjectPath path = ObjectPath.of(
                             resource,
@@ -172,7 +170,7 @@ class CaptureTest {
 
     private static void deleteBoat(int kind, int number) {
         try {
-            api.tell(
+            api.send(
                     "DELETE",
                     "/apis/example.com/v1/namespaces/fleet/boats%d/b%d".formatted(kind, number),
                     "application/json",
@@ -218,7 +216,7 @@ class CaptureTest {
 
     @Test
     void whatIsGoneAtTheRevisionHasEverythingReadAgain() {
-        ServerResource gone = new ServerResource("example.com", "v1", "wrecks", "Wreck", true, Set.of("list"));
+        ApiResource gone = new ApiResource("example.com", "v1", "wrecks", "Wreck", true, Set.of("list"));
         List<ListRequest> parts = List.of(new ListRequest(gone, null, "", null, false));
         ConsistentLister consistentLister = new ConsistentLister(api, new Spool());
         String present = consistentLister.present();
@@ -246,7 +244,7 @@ class CaptureTest {
                 "application/json",
                 ObjectJson.readAny("{\"metadata\":{\"name\":\"titanic\",\"finalizers\":[\"example.com/slow\"]}}"),
                 JsonNode.class);
-        api.tell("DELETE", "/api/v1/namespaces/titanic", "application/json", null);
+        api.send("DELETE", "/api/v1/namespaces/titanic", "application/json", null);
 
         assertThatThrownBy(() -> new Capture(client, api)
                         .copy(BackupFixtures.of(BackupFixtures.namespace("titanic")), new InMemoryRun(), any -> {}))

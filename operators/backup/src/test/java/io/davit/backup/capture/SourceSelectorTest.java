@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.davit.crds.backup.Backup.Source;
 import io.davit.crds.backup.BackupRun.MissingResource;
-import io.davit.operator.runtime.discovery.Discovery;
-import io.davit.operator.runtime.discovery.ServerResource;
+import io.davit.operator.client.ApiResource;
+import io.davit.operator.client.ApiResources;
 import io.fabric8.kubernetes.api.model.LabelSelector;
 import java.util.List;
 import java.util.Map;
@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 
 class SourceSelectorTest {
 
-    private static final List<ServerResource> SERVED = List.of(
+    private static final List<ApiResource> SERVED = List.of(
             resource("", "namespaces", false),
             resource("", "secrets", true),
             resource("", "events", true),
@@ -24,10 +24,10 @@ class SourceSelectorTest {
             resource("apps", "deployments", true),
             resource("discovery.k8s.io", "endpointslices", true),
             resource("apiextensions.k8s.io", "customresourcedefinitions", false),
-            new ServerResource("metrics.k8s.io", "v1beta1", "pods", "PodMetrics", true, Set.of("list", "get")));
+            new ApiResource("metrics.k8s.io", "v1beta1", "pods", "PodMetrics", true, Set.of("list", "get")));
 
-    private static ServerResource resource(String group, String plural, boolean namespaced) {
-        return new ServerResource(group, "v1", plural, "Any", namespaced, Set.of("list", "get", "create"));
+    private static ApiResource resource(String group, String plural, boolean namespaced) {
+        return new ApiResource(group, "v1", plural, "Any", namespaced, Set.of("list", "get", "create"));
     }
 
     private static Source source(
@@ -115,7 +115,7 @@ class SourceSelectorTest {
 
     @Test
     void anExtensionServerThatIsDownIsNamed() {
-        Discovery discovery = new Discovery(
+        ApiResources discovery = new ApiResources(
                 SERVED,
                 Map.of("boats.example.com/v1", "stale", "apps/v1beta1", "stale", "custom.metrics.k8s.io/v1", "stale"));
 
@@ -135,7 +135,7 @@ class SourceSelectorTest {
     @Test
     void aMisspeltResourceIsNoEmptyBackup() {
         assertThatThrownBy(() -> SourceSelector.refuseUnknown(
-                        source(null, true, List.of("deployments"), null), new Discovery(SERVED, Map.of())))
+                        source(null, true, List.of("deployments"), null), new ApiResources(SERVED, Map.of())))
                 .hasMessageContaining("the cluster has no resource deployments")
                 .hasMessageContaining("deployments.apps");
     }

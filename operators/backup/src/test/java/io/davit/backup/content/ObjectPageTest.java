@@ -3,7 +3,7 @@ package io.davit.backup.content;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.davit.operator.runtime.discovery.ServerResource;
+import io.davit.operator.client.ApiResource;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -19,8 +19,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class ObjectPageTest {
 
-    private static final ServerResource MAPS =
-            new ServerResource("", "v1", "configmaps", "ConfigMap", true, Set.of("list"));
+    private static final ApiResource MAPS = new ApiResource("", "v1", "configmaps", "ConfigMap", true, Set.of("list"));
 
     private static Map<String, String> cut(String page) throws IOException {
         Map<String, String> objects = new LinkedHashMap<>();

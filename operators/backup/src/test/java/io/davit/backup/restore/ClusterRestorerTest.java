@@ -18,8 +18,7 @@ import io.davit.crds.backup.Backup;
 import io.davit.crds.backup.Restore;
 import io.davit.crds.backup.Restore.Change;
 import io.davit.crds.backup.Restore.ConflictPolicy;
-import io.davit.operator.runtime.api.ApiClient;
-import io.davit.operator.runtime.api.KubernetesJson;
+import io.davit.operator.client.ClusterClient;
 import io.davit.test.OperatorTest;
 import io.davit.test.TestCluster;
 import io.fabric8.kubernetes.api.model.ConfigMap;
@@ -90,11 +89,11 @@ class ClusterRestorerTest {
                 spec: {containers: [{name: web, image: nginx}]}
             """;
 
-    private ApiClient api;
+    private ClusterClient api;
 
     @BeforeEach
     void connect(KubernetesClient client) {
-        api = new ApiClient(client, new KubernetesJson(), Duration.ofMinutes(1));
+        api = ClusterClient.of(client, Duration.ofMinutes(1));
     }
 
     private InMemoryRun capture(KubernetesClient client, Backup.Source... sources) {

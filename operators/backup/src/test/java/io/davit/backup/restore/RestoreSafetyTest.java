@@ -13,7 +13,7 @@ import io.davit.backup.capture.Capture;
 import io.davit.backup.content.ObjectJson;
 import io.davit.crds.backup.Restore;
 import io.davit.crds.backup.Restore.Change;
-import io.davit.operator.runtime.api.ApiClient;
+import io.davit.operator.client.ClusterClient;
 import io.davit.operator.runtime.api.KubernetesJson;
 import io.davit.test.OperatorTest;
 import io.davit.test.TestCluster;
@@ -50,7 +50,7 @@ class RestoreSafetyTest {
 
     private TestCluster cluster;
     private KubernetesClient client;
-    private ApiClient api;
+    private ClusterClient api;
     private String namespace;
 
     @BeforeEach
@@ -67,7 +67,7 @@ class RestoreSafetyTest {
                                 .withRequestRetryBackoffInterval(5)
                                 .build())
                 .adapt(KubernetesClient.class);
-        api = new ApiClient(client, new KubernetesJson(), Duration.ofMinutes(1));
+        api = ClusterClient.of(client, Duration.ofMinutes(1));
     }
 
     private InMemoryRun backUp() {
@@ -186,7 +186,7 @@ class RestoreSafetyTest {
     void aMappedClaimTakesNeitherTheOriginalVolumeNorAnother() {
         InMemoryRun run = backUpClaim();
         String path = "/api/v1/persistentvolumes/" + namespace;
-        ObjectNode volume = ObjectJson.read(path, api.readBytes(path, "application/json"));
+        ObjectNode volume = ObjectJson.read(path, api.readBytes(path));
         volume.withObject("/metadata/labels").put("tier", "gold");
         run.add("objects/core/v1/persistentvolumes/" + namespace, ObjectJson.write(volume));
 

@@ -9,7 +9,7 @@ import io.davit.backup.InMemoryRun;
 import io.davit.backup.capture.Capture;
 import io.davit.backup.content.ObjectJson;
 import io.davit.backup.content.ObjectPath;
-import io.davit.operator.runtime.api.ApiClient;
+import io.davit.operator.client.ClusterClient;
 import io.davit.operator.runtime.api.KubernetesJson;
 import io.davit.operator.runtime.connection.Connections;
 import io.davit.repository.Repository;
@@ -78,7 +78,7 @@ class BackupVerifierTest {
         KubernetesJson json = new KubernetesJson();
         try (KubernetesClient client =
                 Connections.to(davit.running().config("admin"), json).build()) {
-            ApiClient api = new ApiClient(client, json, Duration.ofMinutes(1));
+            ClusterClient api = ClusterClient.of(client, Duration.ofMinutes(1));
             for (String object : OBJECTS.split("\n(?=\\{)")) {
                 create(api, ObjectJson.readAny(object));
             }
@@ -88,7 +88,7 @@ class BackupVerifierTest {
         }
     }
 
-    private static void create(ApiClient api, JsonNode object) {
+    private static void create(ClusterClient api, JsonNode object) {
         String version = object.path("apiVersion").asText();
         JsonNode namespace = object.path("metadata").path("namespace");
         String plural = switch (object.path("kind").asText()) {

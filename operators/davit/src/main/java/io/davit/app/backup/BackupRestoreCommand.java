@@ -127,7 +127,7 @@ final class BackupRestoreCommand implements Callable<Integer> {
                 dryRun));
         try (OperatorClient cluster = new OperatorClient(kubeconfig.access())) {
             Restore.Status status =
-                    new ClusterRestorer(cluster.client(), cluster.api()).restore(restore, reader, step -> {});
+                    new ClusterRestorer(cluster.client(), cluster.clusterClient()).restore(restore, reader, step -> {});
             for (Restore.Change change : Objects.requireNonNullElse(status.changes(), List.<Restore.Change>of())) {
                 out.println(change.action() + " " + change.object()
                         + (change.detail() == null ? "" : ": " + change.detail()));

@@ -1,6 +1,7 @@
 package io.davit.app.cli;
 
 import io.davit.app.client.ClientConfig;
+import io.davit.operator.client.ClusterClient;
 import io.davit.operator.runtime.api.ApiClient;
 import io.davit.operator.runtime.api.KubernetesJson;
 import io.davit.operator.runtime.connection.Connections;
@@ -56,6 +57,10 @@ public final class OperatorClient implements AutoCloseable {
 
     public ApiClient api() {
         return api;
+    }
+
+    public ClusterClient clusterClient() {
+        return ClusterClient.of(client, PATIENCE);
     }
 
     @Override

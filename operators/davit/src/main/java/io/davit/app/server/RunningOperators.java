@@ -8,13 +8,17 @@ import io.davit.copies.location.DefaultLocation;
 import io.davit.crds.Manifests;
 import io.davit.etcd.EtcdOperators;
 import io.davit.etcd.copy.EmbeddedStoreSource;
+import io.davit.operator.Events;
+import io.davit.operator.client.ClusterClient;
 import io.davit.operator.plan.OperatorPlan;
+import io.davit.operator.runtime.api.ApiClient;
 import io.davit.operator.runtime.api.KubernetesJson;
 import io.davit.operator.runtime.cluster.ControllerTokens;
 import io.davit.operator.runtime.cluster.OperatorBeans;
 import io.davit.operator.runtime.cluster.OperatorCluster;
 import io.davit.operator.runtime.cluster.Settings;
 import io.davit.operator.runtime.connection.Connections;
+import io.davit.operator.runtime.event.EventRecorder;
 import io.davit.operator.runtime.metrics.Telemetry;
 import io.davit.operator.runtime.schedule.OperatorClock;
 import io.davit.pki.Pem;
@@ -59,6 +63,7 @@ final class RunningOperators implements AutoCloseable {
     private static final Path SCRATCH = Path.of(System.getProperty("java.io.tmpdir"));
 
     private static final int RUNS = 1;
+    private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(30);
 
     private final String token = UUID.randomUUID().toString();
     private final DefaultLocation defaultLocation;
@@ -96,15 +101,17 @@ final class RunningOperators implements AutoCloseable {
         awaitObject(store);
         KubernetesJson json = new KubernetesJson();
         KubernetesClient client = Connections.to(config(server), json).build();
+        ClusterClient api = ClusterClient.of(client);
         OperatorCluster cluster = null;
         try {
             cluster = cluster(
                     client,
+                    api,
                     json,
                     store instanceof EmbeddedStore embedded ? new EmbeddedStoreSnapshotter(embedded) : null,
                     meters.of(server));
             cluster.start();
-            OrphanedPodCleaner leftovers = new OrphanedPodCleaner(client, json);
+            OrphanedPodCleaner leftovers = new OrphanedPodCleaner(client, api);
             leftovers.start();
             OperatorCluster started = cluster;
             return () -> {
@@ -131,12 +138,21 @@ final class RunningOperators implements AutoCloseable {
     }
 
     private OperatorCluster cluster(
-            KubernetesClient client, KubernetesJson json, @Nullable EmbeddedStoreSource own, MeterRegistry registry) {
+            KubernetesClient client,
+            ClusterClient api,
+            KubernetesJson json,
+            @Nullable EmbeddedStoreSource own,
+            MeterRegistry registry) {
         OperatorClock clock = new OperatorClock(Clock.systemUTC());
-        BackupOperators operators = BackupOperators.of(client, json, defaultLocation, RUNS, clock, registry);
-        Map<OperatorPlan, Object> plans = new HashMap<>(operators.plans());
-        plans.putAll(EtcdOperators.of(client, json, defaultLocation, own, SCRATCH, clock, registry)
-                .plans());
+        Events events = new EventRecorder(new ApiClient(client, json, REQUEST_TIMEOUT), clock).from(NAME);
+        Map<OperatorPlan, Object> plans = new HashMap<>();
+        Stream.of(
+                        BackupOperators.of(client, api, events, defaultLocation, RUNS, clock, registry)
+                                .all(),
+                        EtcdOperators.of(client, api, events, defaultLocation, own, SCRATCH, clock, registry)
+                                .all())
+                .flatMap(List::stream)
+                .forEach(operator -> plans.put(OperatorPlan.of(operator.getClass()), operator));
         return new OperatorCluster(
                 NAME,
                 client,
@@ -152,7 +168,7 @@ final class RunningOperators implements AutoCloseable {
                 Set.of(),
                 4,
                 Duration.ofMinutes(2),
-                Duration.ofSeconds(30),
+                REQUEST_TIMEOUT,
                 Duration.ofSeconds(2),
                 new Settings.Retry(Duration.ofSeconds(1), Duration.ofMinutes(1), 2),
                 leases.named(NAME),

@@ -7,11 +7,12 @@ import io.davit.etcd.EtcdRestoreController;
 import io.davit.etcd.EtcdSnapshotController;
 import io.davit.etcd.EtcdSnapshotScheduleController;
 import io.davit.etcd.LocationStatusController;
-import io.davit.operator.runtime.api.KubernetesJson;
-import io.davit.operator.runtime.schedule.OperatorClock;
+import io.davit.operator.Events;
+import io.davit.operator.client.ClusterClient;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import java.time.Clock;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
 import org.springframework.boot.builder.SpringApplicationBuilder;
@@ -38,14 +39,16 @@ public class EtcdSnapshotApplication {
     @Bean
     EtcdOperators etcdOperators(
             KubernetesClient client,
-            KubernetesJson json,
+            ClusterClient api,
+            Events events,
             EtcdSnapshotProperties properties,
             DataMoverProperties mover,
-            OperatorClock clock,
+            Clock clock,
             ObjectProvider<MeterRegistry> meters) {
         return EtcdOperators.of(
                 client,
-                json,
+                api,
+                events,
                 new DefaultLocation(properties.directory(), properties.keyFile()),
                 mover.toDataMover(),
                 null,

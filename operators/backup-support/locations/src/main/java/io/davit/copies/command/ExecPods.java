@@ -3,7 +3,7 @@ package io.davit.copies.command;
 import io.davit.copies.AccessChecker;
 import io.davit.copies.BackupException;
 import io.davit.copies.FailureCause;
-import io.davit.operator.runtime.match.Selectors;
+import io.davit.operator.client.LabelSelectors;
 import io.fabric8.kubernetes.api.model.ContainerState;
 import io.fabric8.kubernetes.api.model.ContainerStateWaiting;
 import io.fabric8.kubernetes.api.model.LabelSelector;
@@ -104,7 +104,7 @@ public final class ExecPods {
                 throw new BackupException(
                         "NoReadyPod",
                         "cannot run the command: no pod in namespace %s with the labels %s is ready"
-                                .formatted(namespace, Selectors.format(selector)));
+                                .formatted(namespace, LabelSelectors.format(selector)));
             }
             pause();
         }

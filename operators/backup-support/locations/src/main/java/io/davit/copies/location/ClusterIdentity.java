@@ -1,8 +1,7 @@
 package io.davit.copies.location;
 
 import io.davit.operator.Waiting;
-import io.davit.operator.runtime.api.ApiClient;
-import io.davit.operator.runtime.api.Kind;
+import io.davit.operator.client.ClusterClient;
 import io.davit.repository.run.Origin;
 import io.davit.repository.run.Run;
 import io.fabric8.kubernetes.api.model.Namespace;
@@ -34,8 +33,6 @@ public final class ClusterIdentity {
     public static final String LEASE = "davit-cluster-identity";
 
     private static final Logger LOG = LoggerFactory.getLogger(ClusterIdentity.class);
-    private static final Kind<Lease> LEASES = Kind.of(Lease.class);
-    private static final String JSON = "application/json";
     private static final String SEPARATOR = ".";
 
     /** The revision bump that Davit applies, and that the etcd documentation recommends. */
@@ -46,11 +43,11 @@ public final class ClusterIdentity {
 
     private static final int ATTEMPTS = 3;
 
-    private final ApiClient api;
+    private final ClusterClient api;
     private final String namespace;
 
     /** @param namespace the operator's namespace */
-    public ClusterIdentity(ApiClient api, String namespace) {
+    public ClusterIdentity(ClusterClient api, String namespace) {
         this.api = api;
         this.namespace = namespace;
     }
@@ -83,9 +80,9 @@ public final class ClusterIdentity {
     }
 
     private Origin identifyOnce(List<Run> runs) {
-        Optional<Lease> lease = api.get(LEASES, namespace, LEASE);
+        Optional<Lease> lease = api.get(Lease.class, namespace, LEASE);
         NamespaceList list =
-                api.read("/api/v1/namespaces?fieldSelector=metadata.name%3Dkube-system", JSON, NamespaceList.class);
+                api.read("/api/v1/namespaces?fieldSelector=metadata.name%3Dkube-system", NamespaceList.class);
         ObjectMeta system = list.getItems().stream()
                 .findFirst()
                 .map(Namespace::getMetadata)
@@ -148,9 +145,9 @@ public final class ClusterIdentity {
                 .endSpec()
                 .build();
         if (before.isPresent()) {
-            api.tell("PUT", LEASES.path(namespace, LEASE), JSON, lease);
+            api.update(lease);
         } else {
-            api.tell("POST", LEASES.path(namespace), JSON, lease);
+            api.create(lease);
         }
     }
 

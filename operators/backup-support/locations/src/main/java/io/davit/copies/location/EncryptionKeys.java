@@ -4,10 +4,9 @@ import static io.davit.operator.Resources.name;
 
 import io.davit.copies.BackupException;
 import io.davit.crds.backup.BackupLocation;
+import io.davit.operator.Events;
 import io.davit.operator.Waiting;
-import io.davit.operator.runtime.api.ApiClient;
-import io.davit.operator.runtime.api.Kind;
-import io.davit.operator.runtime.event.EventRecorder;
+import io.davit.operator.client.ClusterClient;
 import io.davit.repository.crypto.KeyEncryptionKey;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.LocalObjectReference;
@@ -33,17 +32,16 @@ final class EncryptionKeys {
     static final String SECRET = "davit-backup-key";
 
     private static final Logger LOG = LoggerFactory.getLogger(EncryptionKeys.class);
-    private static final Kind<Secret> SECRETS = Kind.of(Secret.class);
     private static final String UNIX = "unix://";
     private static final String KEY = "key";
     private static final String PASSWORD = "password";
     private static final String SAVE =
             "%s contains the backup encryption key: save it elsewhere, because the backups cannot be read without it";
 
-    private final ApiClient api;
-    private final EventRecorder events;
+    private final ClusterClient api;
+    private final Events events;
 
-    EncryptionKeys(ApiClient api, EventRecorder events) {
+    EncryptionKeys(ClusterClient api, Events events) {
         this.api = api;
         this.events = events;
     }
@@ -73,7 +71,7 @@ final class EncryptionKeys {
     /** Returns the Secret. A missing one is a retryable failure, because it may not have been created yet. */
     Secret secret(String namespace, @Nullable LocalObjectReference reference) {
         String name = reference == null ? "" : reference.getName();
-        return api.get(SECRETS, namespace, name)
+        return api.get(Secret.class, namespace, name)
                 .orElseThrow(() -> new Waiting("Missing", "Secret %s/%s does not exist".formatted(namespace, name)));
     }
 
@@ -104,7 +102,7 @@ final class EncryptionKeys {
      * @param about the object that gets an Event if a key is generated; null for none
      */
     KeyEncryptionKey own(String namespace, @Nullable HasMetadata about) {
-        Optional<Secret> found = api.get(SECRETS, namespace, SECRET);
+        Optional<Secret> found = api.get(Secret.class, namespace, SECRET);
         return of(found.orElseGet(() -> make(namespace, about)));
     }
 
@@ -118,11 +116,11 @@ final class EncryptionKeys {
                 .addToData(KEY, Base64.getEncoder().encodeToString(KeyEncryptionKey.random()))
                 .build();
         try {
-            Secret made = api.send("POST", SECRETS.path(namespace), "application/json", secret, Secret.class);
+            Secret made = api.create(secret);
             String message = SAVE.formatted("Secret " + namespace + "/" + SECRET);
             LOG.warn(message);
             if (about != null) {
-                events.record(about, "davit-backup", EventRecorder.Type.Warning, "KeyMade", message);
+                events.from("davit-backup").warning(about, "KeyMade", message);
             }
             return made;
         } catch (KubernetesClientException e) {

@@ -4,11 +4,10 @@ import io.davit.copies.BackupException;
 import io.davit.crds.backup.Backup;
 import io.davit.crds.backup.BackupLocation;
 import io.davit.crds.backup.Restore;
+import io.davit.operator.Events;
 import io.davit.operator.Resources;
 import io.davit.operator.Waiting;
-import io.davit.operator.runtime.api.ApiClient;
-import io.davit.operator.runtime.api.Kind;
-import io.davit.operator.runtime.event.EventRecorder;
+import io.davit.operator.client.ClusterClient;
 import io.davit.repository.Repository;
 import io.davit.repository.blobstore.BlobStore;
 import io.davit.repository.blobstore.ReadOnlyBlobStore;
@@ -31,9 +30,7 @@ import org.jspecify.annotations.Nullable;
 /** Opens the repositories of backup locations. */
 public final class LocationResolver {
 
-    private static final Kind<BackupLocation> LOCATIONS = Kind.of(BackupLocation.class);
-
-    private final ApiClient api;
+    private final ClusterClient api;
     private final EncryptionKeys keys;
     private final ClusterIdentity identity;
     private final DefaultLocation defaultLocation;
@@ -46,8 +43,8 @@ public final class LocationResolver {
      * @param directories opens a directory as a blob store
      */
     public LocationResolver(
-            ApiClient api,
-            EventRecorder events,
+            ClusterClient api,
+            Events events,
             DefaultLocation defaultLocation,
             String namespace,
             Function<Path, BlobStore> directories,
@@ -89,7 +86,7 @@ public final class LocationResolver {
 
     /** Returns the named location. A missing one is a retryable failure, because it may not have been created yet. */
     public BackupLocation find(String where, LocalObjectReference reference) {
-        return api.get(LOCATIONS, where, reference.getName())
+        return api.get(BackupLocation.class, where, reference.getName())
                 .orElseThrow(() -> new Waiting(
                         "Missing", "BackupLocation %s/%s does not exist".formatted(where, reference.getName())));
     }

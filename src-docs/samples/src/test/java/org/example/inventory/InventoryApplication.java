@@ -1,0 +1,6 @@
+package org.example.inventory;
+
+import org.springframework.boot.autoconfigure.SpringBootApplication;
+
+@SpringBootApplication
+class InventoryApplication {}
