@@ -150,6 +150,16 @@ class PostgresTest {
     @ExploreFaults
     @EnabledIfSystemProperty(named = "davit.faults", matches = "all")
     void upgradesWhateverGoesWrong(TestCluster cluster) {
+        upgrade(cluster);
+    }
+
+    @ExploreFaults({"the operator dies after 'apply Job pg-migration'", "the operator dies after 'delete StatefulSet pg'"})
+    @Tag("e2e")
+    void resumesAnInterruptedUpgrade(TestCluster cluster) {
+        upgrade(cluster);
+    }
+
+    private static void upgrade(TestCluster cluster) {
         PostgresServer server = cluster.apply(SERVER.replace("NAME", "pg"));
         cluster.pretendReady(StatefulSet.class, "pg");
         cluster.awaitReady(cluster.apply(DATABASE.replace("NAME", "pg")));
