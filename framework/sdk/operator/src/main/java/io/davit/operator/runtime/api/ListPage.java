@@ -37,7 +37,8 @@ record ListPage<T>(ListMeta metadata, List<T> items, List<ByteBuffer> sources) {
         }
     }
 
-    private static <T> ListPage<T> read(JsonParser from, byte[] body, ObjectMapper json, ItemReader<T> item) throws IOException {
+    private static <T> ListPage<T> read(JsonParser from, byte[] body, ObjectMapper json, ItemReader<T> item)
+            throws IOException {
         ListMeta metadata = new ListMeta();
         List<T> items = new ArrayList<>();
         List<ByteBuffer> sources = new ArrayList<>();

@@ -57,7 +57,8 @@ final class Indexer<T extends HasMetadata> {
     List<T> find(String index, String indexKey) {
         List<Supplier<T>> stored = new ArrayList<>();
         synchronized (this) {
-            indexed(index, indexKey).forEach(key -> Optional.ofNullable(objects.get(key)).ifPresent(stored::add));
+            indexed(index, indexKey)
+                    .forEach(key -> Optional.ofNullable(objects.get(key)).ifPresent(stored::add));
         }
         return stored.isEmpty() ? List.of() : stored.stream().map(Supplier::get).toList();
     }

@@ -89,11 +89,13 @@ public final class InformerFactory implements AutoCloseable {
     }
 
     private <T extends HasMetadata> InformerCache<T> cache(WatchScope<T> scope, boolean sharded, Predicate<T> filter) {
-        return cache(scope, sharded, filter, new CompactStorage<>(api, scope.kind().type()));
+        return cache(
+                scope, sharded, filter, new CompactStorage<>(api, scope.kind().type()));
     }
 
     @SuppressWarnings("unchecked")
-    private <T extends HasMetadata> InformerCache<T> cache(WatchScope<T> scope, boolean sharded, Predicate<T> filter, Storage<T> storage) {
+    private <T extends HasMetadata> InformerCache<T> cache(
+            WatchScope<T> scope, boolean sharded, Predicate<T> filter, Storage<T> storage) {
         return (InformerCache<T>) open.computeIfAbsent(
                 new InformerId(scope, sharded),
                 id -> new InformerCache<>((SharedInformer<T>)

@@ -35,7 +35,8 @@ public record WatchScope<T extends HasMetadata>(
     /** Returns the scope of the same objects' metadata. */
     WatchScope<PartialObjectMetadata> metadataOnly() {
         return new WatchScope<>(
-                new Kind<>(PartialObjectMetadata.class, kind.apiVersion(), kind.name(), kind.plural(), kind.namespaced()),
+                new Kind<>(
+                        PartialObjectMetadata.class, kind.apiVersion(), kind.name(), kind.plural(), kind.namespaced()),
                 selector,
                 fields,
                 namespaces,

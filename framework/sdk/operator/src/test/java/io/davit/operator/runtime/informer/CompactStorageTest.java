@@ -66,7 +66,8 @@ class CompactStorageTest {
                 assertThat(cache.all()).isEqualTo(written).isEqualTo(plain.all());
                 assertThat(cache.all().stream().map(CompactStorageTest::digest))
                         .doesNotContain(0L)
-                        .isEqualTo(written.stream().map(CompactStorageTest::digest).toList());
+                        .isEqualTo(
+                                written.stream().map(CompactStorageTest::digest).toList());
                 assertThat(cache.get(cold).orElseThrow()).isNotSameAs(first);
                 assertThat(plain.get(cold)).containsSame(plain.all().get(COUNT / 2));
 

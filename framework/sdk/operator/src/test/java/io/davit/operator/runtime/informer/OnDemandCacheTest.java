@@ -22,7 +22,6 @@ import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 class OnDemandCacheTest {
@@ -30,44 +29,38 @@ class OnDemandCacheTest {
     private static final Key FIRST = new Key("default", "first");
     private static final Key SECOND = new Key("default", "second");
 
-    private static TestServer server;
+    private static final TestServer SERVER = new TestServer();
 
     /** The names of the Secrets that were requested in full, and "all" for a list or watch of full Secrets. */
     private final List<String> requested = new CopyOnWriteArrayList<>();
 
     private final InformerFactory informers = new InformerFactory(new ApiClient(
-            ClientVariant.of(server.client(), "test", new Interceptor() {
+            ClientVariant.of(SERVER.client(), "test", new Interceptor() {
                 @Override
                 public void before(BasicBuilder builder, HttpRequest request, RequestTags tags) {
                     String query = String.valueOf(request.uri().getQuery());
                     if (request.uri().getPath().endsWith("/secrets")
                             && !request.headers("Accept").toString().contains("PartialObjectMetadata")) {
-                        requested.add(
-                                query.contains("metadata.name=") ? query.replaceAll(".*name=|&.*", "") : "all");
+                        requested.add(query.contains("metadata.name=") ? query.replaceAll(".*name=|&.*", "") : "all");
                     }
                 }
             }),
             new KubernetesJson(),
             Duration.ofMinutes(1)));
 
-    @BeforeAll
-    static void start() {
-        server = new TestServer();
-    }
-
     @AfterAll
     static void stop() {
-        server.close();
+        SERVER.close();
     }
 
     @AfterEach
     void clear() {
         informers.close();
-        server.client().secrets().inNamespace("default").delete();
+        SERVER.client().secrets().inNamespace("default").delete();
     }
 
     private static Key apply(String name, String team, String value) {
-        return Key.of(server.client()
+        return Key.of(SERVER.client()
                 .resource(new SecretBuilder()
                         .withNewMetadata()
                         .withNamespace("default")
@@ -112,7 +105,7 @@ class OnDemandCacheTest {
         assertThat(values(cache, SECOND, login)).containsExactly("BBBB");
         assertThat(requested).containsExactly("login", "login");
 
-        server.client().secrets().inNamespace("default").withName("login").delete();
+        SERVER.client().secrets().inNamespace("default").withName("login").delete();
         TestServer.await("the deletion", informers::matchServer);
         assertThat(values(cache, FIRST, login)).isEmpty();
     }
@@ -148,7 +141,7 @@ class OnDemandCacheTest {
         RelatedCache<Secret> cache = watch("team=a", false);
         informers.close();
         apply("relabeled", "b", "BBBB");
-        server.client().secrets().inNamespace("default").withName("deleted").delete();
+        SERVER.client().secrets().inNamespace("default").withName("deleted").delete();
         assertThat(values(cache, FIRST, relabeled, deleted)).isEmpty();
     }
 }
