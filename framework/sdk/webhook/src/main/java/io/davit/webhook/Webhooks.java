@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.IntFunction;
@@ -40,6 +41,7 @@ public final class Webhooks implements SmartLifecycle {
     private final Supplier<Certificates> certificates;
     private final Function<WebhookRequest, WebhookResponse> answers;
     private final IntFunction<@Nullable Registration> registration;
+    private final Semaphore refreshes = new Semaphore(0);
     private volatile CountDownLatch registered = new CountDownLatch(1);
     private volatile @Nullable Thread thread;
     private volatile @Nullable String problem;
@@ -128,6 +130,11 @@ public final class Webhooks implements SmartLifecycle {
         return thread != null;
     }
 
+    /** Runs the next periodic check now, without waiting for it. */
+    public void refresh() {
+        refreshes.release();
+    }
+
     /** Returns whether the webhooks have been registered. */
     public boolean areRegistered() {
         return registered.getCount() == 0;
@@ -156,7 +163,9 @@ public final class Webhooks implements SmartLifecycle {
                     look(shown, registry);
                     return true;
                 });
-                Thread.sleep(settings.interval());
+                if (refreshes.tryAcquire(settings.interval().toNanos(), TimeUnit.NANOSECONDS)) {
+                    refreshes.drainPermits();
+                }
             }
         } catch (InterruptedException e) {
             // The application is shutting down.

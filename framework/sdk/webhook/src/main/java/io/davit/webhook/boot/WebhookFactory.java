@@ -69,7 +69,7 @@ record WebhookFactory(
         AdmissionReviews reviews = properties.register()
                 ? new AdmissionReviews(mapper, constraints)
                 : new AdmissionReviews(mapper, constraints, DeclaredWebhooks.exempt(properties.excludedNamespaces()));
-        return new Webhooks(
+        Webhooks made = new Webhooks(
                 new Webhooks.Settings(
                         isNeeded(!webhooks.isEmpty()
                                 || !endpoints.isEmpty()
@@ -89,8 +89,10 @@ record WebhookFactory(
                                 name(),
                                 namespace(),
                                 address(port),
-                                entries(webhooks, endpoints),
+                                () -> entries(webhooks, endpoints),
                                 properties.conversions() ? conversions.definitions() : Set.of()));
+        endpoints.forEach(endpoint -> endpoint.onEntriesChanged(made::refresh));
+        return made;
     }
 
     private List<WebhookEntry> entries(List<AdmissionWebhook> webhooks, List<ReviewEndpoint> endpoints) {

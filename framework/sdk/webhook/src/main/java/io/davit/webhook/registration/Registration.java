@@ -11,6 +11,7 @@ import java.security.cert.X509Certificate;
 import java.util.Base64;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Supplier;
 
 /**
  * Registers the webhooks once the API server can reach them, keeps the registration up to date, and removes it.
@@ -25,11 +26,12 @@ public final class Registration {
 
     private final KubernetesClient client;
     private final WebhookLocation webhookLocation;
-    private final List<WebhookEntry> entries;
+    private final Supplier<List<WebhookEntry>> wanted;
     private final ConnectivityCheck check;
     private final WebhookConfigurations configurations;
     private final ConversionRegistration converted;
     private boolean tried;
+    private List<WebhookEntry> previous = List.of();
 
     /**
      * @param name the name of the webhook configurations
@@ -44,9 +46,21 @@ public final class Registration {
             WebhookLocation webhookLocation,
             List<WebhookEntry> entries,
             Set<String> definitions) {
+        this(client, mapper, name, namespace, webhookLocation, () -> entries, definitions);
+    }
+
+    /** Creates a registration whose entries may change. */
+    public Registration(
+            KubernetesClient client,
+            ObjectMapper mapper,
+            String name,
+            String namespace,
+            WebhookLocation webhookLocation,
+            Supplier<List<WebhookEntry>> entries,
+            Set<String> definitions) {
         this.client = once(client);
         this.webhookLocation = webhookLocation;
-        this.entries = entries;
+        this.wanted = entries;
         this.configurations = new WebhookConfigurations(this.client, name);
         this.check =
                 new ConnectivityCheck(this.client, configurations, Probe.ofTrial(name, namespace), webhookLocation);
@@ -75,6 +89,7 @@ public final class Registration {
     public void keep(List<X509Certificate> authorities) throws InterruptedException {
         String bundle =
                 Base64.getEncoder().encodeToString(Pem.certificates(authorities).getBytes(StandardCharsets.US_ASCII));
+        List<WebhookEntry> entries = wanted.get();
         WebhookConfigurations.Present present = configurations.read();
         if (!present.complete()) {
             configurations.createMissing(webhookLocation);
@@ -88,11 +103,15 @@ public final class Registration {
                 check.awaitPropagation(bundle);
             }
             tried = true;
+            previous = entries;
             return;
         }
-        if (!present.trusts(bundle) || (!present.has(entries) && !isAnotherReplica(present.writer()))) {
+        // A replica that agreed with the writer need not wait for it when the entries change.
+        if (!present.trusts(bundle)
+                || (!present.has(entries) && (present.has(previous) || !isAnotherReplica(present.writer())))) {
             configurations.write(entries, webhookLocation, bundle);
         }
+        previous = entries;
         if (!converted.trust(bundle)) {
             converted.write(bundle);
         }

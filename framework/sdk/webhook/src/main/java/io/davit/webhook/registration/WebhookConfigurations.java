@@ -87,7 +87,7 @@ record WebhookConfigurations(KubernetesClient client, String name) {
         apply(
                 mutating(entries.stream()
                         .filter(WebhookEntry::mutates)
-                        .map(entry -> converted(entry.at(webhookLocation, bundle), MutatingWebhook.class))
+                        .map(entry -> mutating(entry, webhookLocation, bundle))
                         .toList()),
                 MANAGER);
         ValidatingWebhookConfiguration validating = validating(entries.stream()
@@ -98,6 +98,12 @@ record WebhookConfigurations(KubernetesClient client, String name) {
             validating.getMetadata().setAnnotations(Map.of(WRITER, at.pod()));
         }
         apply(validating, MANAGER);
+    }
+
+    private MutatingWebhook mutating(WebhookEntry entry, WebhookLocation webhookLocation, String bundle) {
+        MutatingWebhook webhook = converted(entry.at(webhookLocation, bundle), MutatingWebhook.class);
+        webhook.setReinvocationPolicy(entry.reinvoked() ? "IfNeeded" : "Never");
+        return webhook;
     }
 
     /** Writes the entries of a connectivity check, keeping the others. */

@@ -7,6 +7,7 @@ import io.fabric8.kubernetes.api.model.LabelSelector;
 import io.fabric8.kubernetes.api.model.admissionregistration.v1.ValidatingWebhook;
 import io.fabric8.kubernetes.api.model.admissionregistration.v1.ValidatingWebhookBuilder;
 import java.util.List;
+import java.util.Objects;
 
 /** Builds the entries of webhook configurations. */
 public final class WebhookEntries {
@@ -21,11 +22,22 @@ public final class WebhookEntries {
     private static final String STAYS =
             "object == null || !has(object.metadata) || !has(object.metadata.deletionTimestamp)";
 
+    /**
+     * Skips only those updates of a terminating object that change nothing but finalizers and other bookkeeping
+     * metadata. The object may exist for a long time, so any other change is reviewed.
+     */
+    private static final String IS_NOT_FINALIZED = "object == null || oldObject == null"
+            + " || !oldObject.?metadata.deletionTimestamp.hasValue()"
+            + " || object.metadata.?labels != oldObject.metadata.?labels"
+            + " || object.metadata.?annotations != oldObject.metadata.?annotations"
+            + " || size(object) != size(oldObject)"
+            + " || object.exists(f, f != 'metadata' && (!(f in oldObject) || object[f] != oldObject[f]))";
+
     private WebhookEntries() {}
 
     /** Returns the entries for {@code @Check} and {@code @Defaults} methods. */
     public static List<WebhookEntry> of(AdmissionWebhook webhook, NamespaceScope scope) {
-        ValidatingWebhook entry = scoped(described(webhook), scope);
+        ValidatingWebhook entry = scoped(described(webhook), scope, STAYS);
         WebhookEntry check = new WebhookEntry(false, WebhookPaths.CHECK + webhook.name(), entry);
         return webhook.defaults().isEmpty()
                 ? List.of(check)
@@ -37,7 +49,8 @@ public final class WebhookEntries {
                 .map(entry -> new WebhookEntry(
                         endpoint.mutates(),
                         WebhookPaths.of(endpoint),
-                        scoped(new ValidatingWebhookBuilder(entry), scope)))
+                        scoped(new ValidatingWebhookBuilder(entry), scope, IS_NOT_FINALIZED),
+                        endpoint.isReinvoked()))
                 .toList();
     }
 
@@ -59,12 +72,12 @@ public final class WebhookEntries {
                         webhook.selector().isEmpty() ? new LabelSelector() : Selectors.parse(webhook.selector()));
     }
 
-    private static ValidatingWebhook scoped(ValidatingWebhookBuilder entry, NamespaceScope scope) {
+    private static ValidatingWebhook scoped(ValidatingWebhookBuilder entry, NamespaceScope scope, String notDeleted) {
         return usual(entry)
                 .withNamespaceSelector(scope.selector())
                 .addNewMatchCondition()
                 .withName("is-not-deleted")
-                .withExpression(STAYS)
+                .withExpression(notDeleted)
                 .endMatchCondition()
                 .build();
     }
@@ -75,6 +88,8 @@ public final class WebhookEntries {
     }
 
     static ValidatingWebhookBuilder usual(ValidatingWebhookBuilder entry) {
-        return entry.withSideEffects("None").withTimeoutSeconds(SECONDS).withAdmissionReviewVersions("v1");
+        return entry.withSideEffects(Objects.requireNonNullElse(entry.getSideEffects(), "None"))
+                .withTimeoutSeconds(SECONDS)
+                .withAdmissionReviewVersions("v1");
     }
 }

@@ -8,8 +8,13 @@ import io.fabric8.kubernetes.api.model.admissionregistration.v1.ValidatingWebhoo
  *
  * @param path the URL path at which it is served
  * @param webhook the webhook without its {@code clientConfig}
+ * @param reinvoked whether the {@code reinvocationPolicy} of a mutating webhook is {@code IfNeeded}
  */
-public record WebhookEntry(boolean mutates, String path, ValidatingWebhook webhook) {
+public record WebhookEntry(boolean mutates, String path, ValidatingWebhook webhook, boolean reinvoked) {
+
+    public WebhookEntry(boolean mutates, String path, ValidatingWebhook webhook) {
+        this(mutates, path, webhook, false);
+    }
 
     /**
      * @param bundle the base64-encoded PEM CA bundle

@@ -20,9 +20,23 @@ public interface ReviewEndpoint {
 
     /**
      * Returns its entries in the webhook configuration, each with a name, rules, a {@code matchPolicy}, a {@code
-     * failurePolicy} and any {@code matchConditions}.
+     * failurePolicy} and any {@code matchConditions}. {@code sideEffects} defaults to {@code None}.
      */
     List<ValidatingWebhook> entries();
+
+    /**
+     * Registers a listener that an endpoint calls when its {@link #entries} have changed. Otherwise they are read at
+     * the next periodic check.
+     */
+    default void onEntriesChanged(Runnable listener) {}
+
+    /**
+     * Returns whether the API server calls this mutating webhook again if a later one has changed the object. Its
+     * mutations must be idempotent.
+     */
+    default boolean isReinvoked() {
+        return false;
+    }
 
     /**
      * @throws MalformedReviewException if the body is not a valid review
