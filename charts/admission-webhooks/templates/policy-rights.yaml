@@ -2,10 +2,13 @@
 {{- if .Values.rbac.create }}
 {{- $name := printf "%s-policies" (include "davit.clusterName" .) }}
 {{- $own := values .Values.policies.files | join "\n" | replace "\x00" "" }}
+{{- $resources := include "davit.policyResources" . }}
+{{- $verbs := ternary "[list, watch]" "[list]" (or (not (empty $resources)) (contains "paramKind" $own) (contains "davit.io/lookups" $own)) }}
+{{- $namespaced := dict }}
 {{- $scanned := list }}
-{{- range $policy, $resources := .Files.Get "files/scanned.yaml" | fromYaml }}
+{{- range $policy, $listed := .Files.Get "files/scanned.yaml" | fromYaml }}
 {{- if and $.Values.scan.enabled (get $.Values.policies.ready $policy) }}
-{{- $scanned = concat $scanned $resources }}
+{{- $scanned = concat $scanned $listed }}
 {{- end }}
 {{- end -}}
 apiVersion: rbac.authorization.k8s.io/v1
@@ -25,17 +28,29 @@ rules:
   resources: [ingresses]
   verbs: [list, watch]
 {{- end }}
+{{- if $resources }}
+- apiGroups: [davit.io]
+  resources: [mutatingpolicies, policyexceptions, validatingpolicies]
+  verbs: [list, watch]
+- apiGroups: [davit.io]
+  resources: [mutatingpolicies/status, policyexceptions/status, validatingpolicies/status]
+  verbs: [update]
+{{- end }}
 {{- range .Values.policies.reads }}
+{{- if .namespace }}
+{{- $_ := set $namespaced .namespace (append (get $namespaced .namespace | default list) .) }}
+{{- else }}
 - apiGroups: {{ toJson .apiGroups }}
   resources: {{ toJson .resources }}
-  verbs: {{ ternary "[list, watch]" "[list]" (contains "paramKind" $own) }}
+  verbs: {{ $verbs }}
 {{- end }}
-{{- if contains "authorizer" $own }}
+{{- end }}
+{{- if or $resources (contains "authorizer" $own) }}
 - apiGroups: [authorization.k8s.io]
   resources: [subjectaccessreviews]
   verbs: [create]
 {{- end }}
-{{- if contains "ApplyConfiguration" $own }}
+{{- if or $resources (contains "ApplyConfiguration" $own) }}
 # CRD schemas define how lists are merged.
 - apiGroups: [apiextensions.k8s.io]
   resources: [customresourcedefinitions]
@@ -55,4 +70,34 @@ subjects:
 - kind: ServiceAccount
   name: {{ include "davit.serviceAccount" . }}
   namespace: {{ toYaml .Release.Namespace }}
+{{- range $namespace, $reads := $namespaced }}
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: Role
+metadata:
+  name: {{ $name }}
+  namespace: {{ toYaml $namespace }}
+  labels: {{- include "davit.labels" $ | nindent 4 }}
+rules:
+{{- range $reads }}
+- apiGroups: {{ toJson .apiGroups }}
+  resources: {{ toJson .resources }}
+  verbs: {{ $verbs }}
+{{- end }}
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: RoleBinding
+metadata:
+  name: {{ $name }}
+  namespace: {{ toYaml $namespace }}
+  labels: {{- include "davit.labels" $ | nindent 4 }}
+roleRef:
+  apiGroup: rbac.authorization.k8s.io
+  kind: Role
+  name: {{ $name }}
+subjects:
+- kind: ServiceAccount
+  name: {{ include "davit.serviceAccount" $ }}
+  namespace: {{ toYaml $.Release.Namespace }}
+{{- end }}
 {{- end }}

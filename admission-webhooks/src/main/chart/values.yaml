@@ -26,8 +26,17 @@ policies:
   parameters: {}
   # Your own policies, bindings, parameters and exceptions, under any key: --set-file policies.files.team=team.yaml
   files: {}
-  # Resources that the service may read, to scan what your own policies match and to load their parameters: [{apiGroups: [""], resources: [configmaps]}]
+  # Resources that the service may read, to scan what your own policies match and to load their parameters and lookups: [{apiGroups: [""], resources: [configmaps]}]
+  # An entry with a namespace grants access only there.
   reads: []
+  # Evaluate the cluster's ValidatingPolicy, MutatingPolicy and PolicyException resources. Defaults to rbac.create.
+  resources: null
+  # Admit an update whose violations the object already had, unless the policy's davit.io/allow-existing-violations annotation is "false".
+  allowExistingViolations: false
+
+crds:
+  # Install and upgrade the CRDs that policies.resources and scan.policyReports need. They are kept when the release is uninstalled.
+  install: true
 
 # What happens to a write while the webhook is unreachable: Ignore admits it; Fail rejects it until the watchdog unregisters the webhook.
 failurePolicy: Ignore
@@ -40,6 +49,8 @@ scan:
   interval: 1h
   maxResultsPerNamespace: 500
   maxResults: 10000
+  # Also store the results as PolicyReports: one per namespace, with one result per workload and policy.
+  policyReports: false
 
 # Unregisters the webhooks if the API server cannot reach them for longer than patience.
 watchdog:

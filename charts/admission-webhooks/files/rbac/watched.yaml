@@ -1,0 +1,4 @@
+# DenialRecorder, @RbacRule
+- apiGroups: ['']
+  resources: [events]
+  verbs: [create, patch]

@@ -7,7 +7,8 @@
 {{- end }}
 {{- end }}
 {{- $admission := dict "action" .Values.policies.action "ready" .Values.policies.ready "parameters" .Values.policies.parameters
-  "directory" "/etc/davit/policies" "failure-policy" .Values.failurePolicy "scan" .Values.scan }}
+  "directory" "/etc/davit/policies" "failure-policy" .Values.failurePolicy "scan" .Values.scan
+  "resources" (not (empty (include "davit.policyResources" .))) "allow-existing-violations" (.Values.policies.allowExistingViolations | default false) }}
 {{- $webhook := dict "enabled" $webhooks.enabled "name" (include "davit.clusterName" .) "service" (printf "%s-webhook" $name) "port" $webhooks.port
   "interval" "10s" "excluded-namespaces" .Values.excludedNamespaces "watchdog" .Values.watchdog.enabled }}
 {{- if $certManager }}

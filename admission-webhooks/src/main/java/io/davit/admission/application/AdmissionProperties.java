@@ -16,6 +16,8 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param action Validation action for policies that have no action or binding of their own.
  * @param parameters Parameters of built-in policies.
  * @param directory Directory with additional policies, bindings, parameters and exceptions.
+ * @param resources Whether to evaluate the cluster's ValidatingPolicy, MutatingPolicy and PolicyException resources.
+ * @param allowExistingViolations Default of the annotation davit.io/allow-existing-violations.
  * @param failurePolicy How the API server treats a request if the webhook is unavailable.
  * @param scan Background scan of existing objects.
  * @param watchdog Watchdog that unregisters unresponsive webhooks.
@@ -26,6 +28,8 @@ public record AdmissionProperties(
         @DefaultValue("Warn") Action action,
         @DefaultValue Map<String, String> parameters,
         @Nullable Path directory,
+        @DefaultValue("true") boolean resources,
+        @DefaultValue("false") boolean allowExistingViolations,
         @DefaultValue("Ignore") FailurePolicy failurePolicy,
         @DefaultValue Scanning scan,
         @DefaultValue Watching watchdog) {
@@ -37,12 +41,14 @@ public record AdmissionProperties(
      * @param interval Delay between scans.
      * @param maxResultsPerNamespace Maximum number of results listed in one report. All results are counted.
      * @param maxResults Maximum number of results listed across all reports.
+     * @param policyReports Whether to store the results as PolicyReport resources.
      */
     public record Scanning(
             @DefaultValue("true") boolean enabled,
             @DefaultValue("1h") Duration interval,
             @DefaultValue("500") int maxResultsPerNamespace,
-            @DefaultValue("10000") int maxResults) {}
+            @DefaultValue("10000") int maxResults,
+            @DefaultValue("false") boolean policyReports) {}
 
     /**
      * The watchdog.

@@ -2,8 +2,10 @@ package io.davit.admission.application;
 
 import io.davit.admission.cluster.ClusterReader;
 import io.davit.admission.scan.ClusterScan;
+import io.davit.admission.scan.PolicyReportWriter;
 import io.davit.admission.scan.ScanReports;
-import io.davit.admission.verdict.PolicySet;
+import io.davit.admission.scan.WorkloadResults;
+import io.davit.admission.verdict.ActivePolicies;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.MultiGauge;
@@ -15,12 +17,13 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Scans the cluster periodically and keeps the latest reports in memory. Writes nothing to the cluster. */
+/** Scans the cluster periodically and keeps the latest reports in memory. */
 final class BackgroundScan implements Runnable {
 
     private static final Logger LOG = LoggerFactory.getLogger(BackgroundScan.class);
 
-    private final PolicySet policies;
+    private final ActivePolicies policies;
+    private final @Nullable PolicyReportWriter writer;
     private final ClusterReader cluster;
     private final ScanReports.Limits limits;
     private final Clock clock;
@@ -28,10 +31,17 @@ final class BackgroundScan implements Runnable {
     private volatile @Nullable ScanReports last;
     private volatile Map<ScanReports.Tally, Long> tallies = Map.of();
 
+    /** @param writer null if reports are not stored in the cluster */
     BackgroundScan(
-            PolicySet policies, ClusterReader cluster, ScanReports.Limits limits, Clock clock, MeterRegistry meters) {
+            ActivePolicies policies,
+            ClusterReader cluster,
+            @Nullable PolicyReportWriter writer,
+            ScanReports.Limits limits,
+            Clock clock,
+            MeterRegistry meters) {
         this.policies = policies;
         this.cluster = cluster;
+        this.writer = writer;
         this.limits = limits;
         this.clock = clock;
         this.results = MultiGauge.builder("davit.admission.scan.results")
@@ -57,7 +67,8 @@ final class BackgroundScan implements Runnable {
     @Override
     public void run() {
         ScanReports reports = new ScanReports(limits, clock.instant());
-        ClusterScan.run(policies, cluster, reports);
+        WorkloadResults workloads = new WorkloadResults();
+        ClusterScan.run(policies.get(), cluster, reports, writer == null ? (_, _) -> {} : workloads::add);
         last = reports;
         tallies = reports.tallies();
         // Reuse gauges across scans: a scrape during a replacement would see a duplicate and fail.
@@ -68,5 +79,8 @@ final class BackgroundScan implements Runnable {
                 .toList());
         reports.missed().forEach((resource, why) -> LOG.warn("The scan skipped {}: {}", resource, why));
         LOG.info("Scanned {} objects", reports.objects());
+        if (writer != null) {
+            writer.write(workloads.reports(reports));
+        }
     }
 }

@@ -6,9 +6,12 @@ import io.davit.admission.manifest.Manifests;
 import io.davit.admission.manifest.UnreadableManifestException;
 import io.davit.admission.verdict.Action;
 import io.davit.admission.verdict.JavaPolicy;
+import io.davit.admission.verdict.PolicyException;
 import io.davit.admission.verdict.PolicyFiles;
 import io.davit.admission.verdict.PolicyObjects;
+import io.davit.admission.verdict.PolicyResources;
 import io.davit.admission.verdict.PolicySet;
+import io.davit.model.meta.Meta;
 import io.davit.operator.runtime.boot.StartFailure;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -33,7 +36,7 @@ final class ConfiguredPolicies {
             List<Manifest> manifests =
                     new ArrayList<>(BuiltInPolicies.chosen(ready(properties), properties.parameters()));
             if (properties.directory() != null) {
-                manifests.addAll(files(properties.directory()));
+                manifests.addAll(PolicyResources.expanded(files(properties.directory()), properties.action()));
             }
             for (JavaPolicy bean : beans) {
                 if (manifests.stream()
@@ -49,13 +52,39 @@ final class ConfiguredPolicies {
             }
             List<JavaPolicy> java =
                     Stream.concat(BuiltInPolicies.JAVA.stream(), beans.stream()).toList();
-            return new PolicySet(
-                    PolicyFiles.validated(PolicyObjects.allBound(manifests, properties.action()), java), java, clock);
+            return new PolicySet(validated(manifests, properties, java), java, clock);
         } catch (UnreadableManifestException e) {
             throw new StartFailure(
                     String.valueOf(e.getMessage()),
                     "Fix the policies; ./davit policy check validates them without a cluster.");
         }
+    }
+
+    /**
+     * Compiles a resource of the cluster with the configured defaults. An exception may precede its policies.
+     *
+     * @throws UnreadableManifestException if it is invalid
+     */
+    static PolicySet compile(Manifest resource, AdmissionProperties properties, Clock clock) {
+        List<Manifest> manifests = PolicyResources.expanded(List.of(resource), properties.action());
+        return new PolicySet(
+                resource.kind().equals(PolicyException.KIND) ? manifests : validated(manifests, properties, List.of()),
+                List.of(),
+                clock);
+    }
+
+    private static List<Manifest> validated(
+            List<Manifest> manifests, AdmissionProperties properties, List<JavaPolicy> java) {
+        List<Manifest> valid = PolicyFiles.validated(PolicyObjects.allBound(manifests, properties.action()), java);
+        for (Manifest each : valid) {
+            Meta meta = Meta.of(each.object());
+            if (properties.allowExistingViolations()
+                    && PolicyObjects.is(each.object(), PolicyObjects.VALIDATING)
+                    && !meta.annotations().containsKey(PolicyObjects.ALLOW_EXISTING_VIOLATIONS)) {
+                meta.annotation(PolicyObjects.ALLOW_EXISTING_VIOLATIONS, "true");
+            }
+        }
+        return valid;
     }
 
     private static Map<String, Action> ready(AdmissionProperties properties) {

@@ -4,6 +4,8 @@ import io.davit.operator.runtime.boot.StartFailure;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -18,9 +20,16 @@ final class PeriodicTask implements SmartLifecycle {
     private final String name;
     private final Duration pause;
     private final Runnable task;
+    private final Semaphore triggers = new Semaphore(0);
+    private final Duration shortestPause;
     private volatile @Nullable Thread thread;
 
     PeriodicTask(String name, Duration pause, Runnable task) {
+        this(name, pause, Duration.ZERO, task);
+    }
+
+    /** @param shortestPause limits how often a {@link #trigger} runs the task */
+    PeriodicTask(String name, Duration pause, Duration shortestPause, Runnable task) {
         if (!pause.isPositive()) {
             throw new StartFailure(
                     "The interval of the " + name + " is " + pause.toSeconds() + "s.",
@@ -28,7 +37,13 @@ final class PeriodicTask implements SmartLifecycle {
         }
         this.name = name;
         this.pause = pause;
+        this.shortestPause = shortestPause;
         this.task = task;
+    }
+
+    /** Ends the current or next pause early. */
+    void trigger() {
+        triggers.release();
     }
 
     @Override
@@ -41,7 +56,11 @@ final class PeriodicTask implements SmartLifecycle {
     private void repeat() {
         try {
             while (isRunning()) {
-                Thread.sleep(runOnce() ? pause : Collections.min(List.of(pause, AFTER_FAILURE)));
+                triggers.drainPermits();
+                Duration whole = runOnce() ? pause : Collections.min(List.of(pause, AFTER_FAILURE));
+                Duration fixed = Collections.min(List.of(whole, shortestPause));
+                Thread.sleep(fixed);
+                var _ = triggers.tryAcquire(whole.minus(fixed).toMillis(), TimeUnit.MILLISECONDS);
             }
         } catch (InterruptedException e) {
             // The application is shutting down.

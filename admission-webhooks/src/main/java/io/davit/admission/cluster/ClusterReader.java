@@ -29,6 +29,10 @@ public interface ClusterReader {
         public boolean isNotFound() {
             return code == HttpURLConnection.HTTP_NOT_FOUND;
         }
+
+        public boolean isForbidden() {
+            return code == HttpURLConnection.HTTP_FORBIDDEN;
+        }
     }
 
     default ObjectNode get(String path) {
@@ -42,10 +46,18 @@ public interface ClusterReader {
      * @param namespace empty for all
      */
     default void list(ServedResource resource, String namespace, Consumer<ObjectNode> action) {
+        list(resource, namespace, "", action);
+    }
+
+    /** Lists only the objects that match a field selector. */
+    default void list(ServedResource resource, String namespace, String fieldSelector, Consumer<ObjectNode> action) {
+        String selection = fieldSelector.isEmpty()
+                ? ""
+                : "&fieldSelector=" + URLEncoder.encode(fieldSelector, StandardCharsets.UTF_8);
         String next = "";
         do {
             ObjectNode page = get(resource.path(namespace) + "?limit=250&continue="
-                    + URLEncoder.encode(next, StandardCharsets.UTF_8));
+                    + URLEncoder.encode(next, StandardCharsets.UTF_8) + selection);
             page.path("items").forEach(item -> action.accept(resource.typed((ObjectNode) item)));
             next = page.at("/metadata/continue").asString("");
         } while (!next.isEmpty());

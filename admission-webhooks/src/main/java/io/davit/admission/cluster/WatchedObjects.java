@@ -3,6 +3,7 @@ package io.davit.admission.cluster;
 import io.davit.admission.known.KnownObjects;
 import io.davit.admission.known.RequiredObjects;
 import io.davit.model.GroupResource;
+import io.davit.model.GroupVersionKind;
 import io.davit.model.error.ApiException;
 import io.davit.model.json.Json;
 import io.davit.model.name.Names;
@@ -11,13 +12,19 @@ import io.davit.operator.runtime.api.ApiClient;
 import io.davit.operator.runtime.informer.Reflector;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.LinkedHashSet;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -35,13 +42,13 @@ public final class WatchedObjects implements AutoCloseable {
     private final ApiClient api;
     private final ClusterReader cluster;
     private final KnownObjects known = new KnownObjects();
-    private final Set<RequiredObjects> unserved;
-    private final List<Reflector<GenericKubernetesResource>> watches = new ArrayList<>();
+    private final Map<RequiredObjects, Reflector<GenericKubernetesResource>> watches = new HashMap<>();
+    private final Set<GroupVersionKind> unserved = ConcurrentHashMap.newKeySet();
+    private volatile Runnable listener = () -> {};
 
-    public WatchedObjects(ApiClient api, Set<RequiredObjects> needed) {
+    public WatchedObjects(ApiClient api) {
         this.api = api;
         this.cluster = reader(api);
-        this.unserved = new LinkedHashSet<>(needed);
     }
 
     public static ClusterReader reader(ApiClient api) {
@@ -58,33 +65,82 @@ public final class WatchedObjects implements AutoCloseable {
         return known;
     }
 
+    /** Sets the listener that is called after each change to the cache. */
+    public void onChange(Runnable listener) {
+        this.listener = listener;
+    }
+
+    /** Returns whether the cluster did not serve the kind when it was last required. */
+    public boolean isUnserved(GroupVersionKind kind) {
+        return unserved.contains(kind);
+    }
+
     /**
      * Starts the missing watches and waits for them to sync. A kind that the cluster does not serve has no objects
      * until a later call discovers it.
      *
      * @throws ClusterReader.Refused if the cluster is unreachable or a permission is missing
      */
-    public synchronized void start() {
-        if (unserved.isEmpty()) {
+    public synchronized void watch(Collection<RequiredObjects> needed) {
+        List<RequiredObjects> missing =
+                needed.stream().filter(each -> !watches.containsKey(each)).toList();
+        if (missing.isEmpty()) {
             return;
         }
         List<ServedResource> served = ServedResource.discover(cluster);
-        for (RequiredObjects requiredObjects : List.copyOf(unserved)) {
-            ServedResource.of(requiredObjects.kind(), served)
-                    .ifPresentOrElse(
-                            resource -> {
-                                watch(resource, requiredObjects.namespace());
-                                unserved.remove(requiredObjects);
-                            },
-                            () -> LOG.warn(
-                                    "Policy parameters of kind {} are unavailable, because the cluster does not serve it",
-                                    requiredObjects.kind()));
+        Map<RequiredObjects, ServedResource> found = new LinkedHashMap<>();
+        for (RequiredObjects each : missing) {
+            Optional<ServedResource> resource = ServedResource.of(each.kind(), served);
+            if (resource.isPresent()) {
+                requireWatchable(resource.get().path(each.namespace()));
+                found.put(each, resource.get());
+            } else if (unserved.add(each.kind())) {
+                LOG.warn("No objects of kind {} are available until the cluster serves it", each.kind());
+            }
+        }
+        found.forEach((each, resource) -> {
+            watches.put(each, watch(resource, each.namespace()));
+            unserved.remove(each.kind());
+        });
+    }
+
+    /** Stops all other watches, and drops the objects that only they cached. */
+    public synchronized void retain(Set<RequiredObjects> needed) {
+        for (RequiredObjects each : List.copyOf(watches.keySet())) {
+            if (!needed.contains(each)) {
+                // A narrower watch takes over before the wider one ends.
+                List<RequiredObjects> remaining = needed.stream()
+                        .filter(other -> other.kind().equals(each.kind()))
+                        .toList();
+                try {
+                    watch(remaining);
+                } catch (ClusterReader.Refused e) {
+                    LOG.warn("Failed to narrow the watch of kind {}: {}", each.kind(), e.getMessage());
+                    continue;
+                }
+                Objects.requireNonNull(watches.remove(each)).close();
+                known.all(each.kind()).stream()
+                        .filter(object -> watches.keySet().stream().noneMatch(other -> other.contains(object)))
+                        .forEach(known::remove);
+            }
         }
     }
 
-    private void watch(ServedResource resource, String namespace) {
-        // Fail fast on a missing permission; a reflector would retry forever.
-        cluster.get(resource.path(namespace) + "?limit=1");
+    /** Fails fast on a missing permission, which a reflector would retry forever. */
+    private void requireWatchable(String path) {
+        String version =
+                cluster.get(path + "?limit=1").at("/metadata/resourceVersion").asString("");
+        try {
+            api.open(path + "?watch=true&timeoutSeconds=1&resourceVersion=" + version, "application/json")
+                    .close();
+        } catch (KubernetesClientException e) {
+            throw new ClusterReader.Refused(e.getCode(), String.valueOf(e.getMessage()));
+        } catch (IOException e) {
+            throw new ClusterReader.Refused(0, path + " cannot be watched: " + e.getMessage());
+        }
+    }
+
+    private Reflector<GenericKubernetesResource> watch(ServedResource resource, String namespace) {
         Reflector<GenericKubernetesResource> watch = new Reflector<>(
                 api,
                 resource.path(namespace),
@@ -98,10 +154,11 @@ public final class WatchedObjects implements AutoCloseable {
                     } else {
                         known.put(object);
                     }
+                    listener.run();
                 });
         try {
             watch.start().orTimeout(FIRST_LIST.toSeconds(), TimeUnit.SECONDS).join();
-            watches.add(watch);
+            return watch;
         } catch (CompletionException e) {
             watch.close();
             throw new ClusterReader.Refused(0, resource.path(namespace) + " cannot be watched: " + watch.problem());
@@ -139,6 +196,6 @@ public final class WatchedObjects implements AutoCloseable {
 
     @Override
     public synchronized void close() {
-        watches.forEach(Reflector::close);
+        watches.values().forEach(Reflector::close);
     }
 }

@@ -5,6 +5,7 @@ import io.davit.model.GroupVersionKind;
 import io.davit.model.json.Json;
 import io.davit.model.meta.Meta;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -59,6 +60,11 @@ public final class KnownObjects {
     public Collection<ObjectNode> in(GroupVersionKind kind, String namespace) {
         // '0' follows '/'
         return kind(kind).objects.subMap(namespace + "/", namespace + "0").values();
+    }
+
+    /** Returns the objects in all namespaces, sorted by namespace and name. */
+    public Collection<ObjectNode> all(GroupVersionKind kind) {
+        return Collections.unmodifiableCollection(kind(kind).objects.values());
     }
 
     /** Returns any object of the kind. */

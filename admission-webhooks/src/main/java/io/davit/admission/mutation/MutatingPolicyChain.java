@@ -3,6 +3,7 @@ package io.davit.admission.mutation;
 import io.davit.admission.builtin.CheckableKind;
 import io.davit.admission.known.KnownObjects;
 import io.davit.admission.verdict.Action;
+import io.davit.admission.verdict.Cleanup;
 import io.davit.admission.verdict.PolicySet;
 import io.davit.admission.verdict.Result;
 import io.davit.admission.verdict.ReviewedRequest;
@@ -25,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Predicate;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -55,28 +57,47 @@ public final class MutatingPolicyChain {
      * Ignore}.
      */
     public static List<Result> apply(PolicySet policies, ReviewedRequest request, KnownObjects known, Types types) {
-        if (request.object(request.sent()) == null) {
+        MutatingPolicyChain chain = new MutatingPolicyChain(request, types);
+        chain.invokeAll(policies, known, any -> true).forEach(chain::invoke);
+        return chain.results;
+    }
+
+    /** Like {@link #apply}, but invokes only the chosen policies, and each only once. */
+    public static List<Result> applyOnce(
+            PolicySet policies,
+            ReviewedRequest request,
+            KnownObjects known,
+            Types types,
+            Predicate<MutatingPolicy> chosen) {
+        MutatingPolicyChain chain = new MutatingPolicyChain(request, types);
+        chain.invokeAll(policies, known, chosen);
+        return chain.results;
+    }
+
+    /** Returns the invocations to repeat. A mutation must not keep an object from being deleted. */
+    private List<Invocation.Ready<MutatingPolicy>> invokeAll(
+            PolicySet policies, KnownObjects known, Predicate<MutatingPolicy> chosen) {
+        if (request.object(request.sent()) == null || Cleanup.is(request)) {
             return List.of();
         }
         List<BoundPolicy<MutatingPolicy>> bound =
                 policies.mutators(request.itself().resource().groupResource()).stream()
-                        .filter(each -> request.isFor(each.policy().constraint()))
+                        .filter(each -> chosen.test(each.policy())
+                                && request.isFor(each.policy().constraint()))
                         .toList();
-        MutatingPolicyChain chain = new MutatingPolicyChain(request, types);
         List<Invocation.Ready<MutatingPolicy>> again = new ArrayList<>();
         for (Invocation<MutatingPolicy> each : Invocation.all(bound, request, policies.params(known))) {
             switch (each) {
                 case Invocation.Impossible<MutatingPolicy> impossible ->
-                    chain.record(impossible.policy(), List.of(impossible.why()), System.nanoTime());
+                    record(impossible.policy(), List.of(impossible.why()), System.nanoTime());
                 case Invocation.Ready<MutatingPolicy> ready -> {
-                    if (chain.invoke(ready) && ready.policy().reinvoked()) {
+                    if (invoke(ready) && ready.policy().reinvoked()) {
                         again.add(ready);
                     }
                 }
             }
         }
-        again.forEach(chain::invoke);
-        return chain.results;
+        return again;
     }
 
     /** Invokes a policy and returns whether its match conditions held. */

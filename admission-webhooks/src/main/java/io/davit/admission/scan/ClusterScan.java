@@ -4,6 +4,7 @@ import io.davit.admission.cluster.ClusterReader;
 import io.davit.admission.cluster.ServedResource;
 import io.davit.admission.known.KnownObjects;
 import io.davit.admission.verdict.PolicySet;
+import io.davit.admission.verdict.Result;
 import io.davit.admission.verdict.ReviewedRequest;
 import io.davit.model.GroupResource;
 import io.davit.model.meta.Meta;
@@ -16,6 +17,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BiConsumer;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Evaluates each existing object of a cluster as if it were being created. */
 public final class ClusterScan {
@@ -28,6 +31,15 @@ public final class ClusterScan {
      * @throws ClusterReader.Refused if discovery fails, or the objects that policies read are unavailable
      */
     public static void run(PolicySet policies, ClusterReader cluster, ScanReports reports) {
+        run(policies, cluster, reports, (_, _) -> {});
+    }
+
+    /** Also passes each object with its results to a listener. */
+    public static void run(
+            PolicySet policies,
+            ClusterReader cluster,
+            ScanReports reports,
+            BiConsumer<ObjectNode, List<Result>> listener) {
         List<ServedResource> served = ServedResource.discover(cluster);
         KnownObjects known = new KnownObjects();
         policies.needed()
@@ -39,7 +51,9 @@ public final class ClusterScan {
                     if (!Meta.of(object).isTerminating()) {
                         ReviewedRequest request =
                                 ReviewedRequest.creating(resource.resource(), object, known::namespace);
-                        reports.add(object, policies.judge(request, known, chosen::contains));
+                        List<Result> results = policies.judge(request, known, chosen::contains);
+                        reports.add(object, results);
+                        listener.accept(object, results);
                     }
                 });
             } catch (ClusterReader.Refused e) {

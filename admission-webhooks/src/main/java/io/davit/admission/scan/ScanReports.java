@@ -23,6 +23,8 @@ import tools.jackson.databind.node.ObjectNode;
  */
 public final class ScanReports {
 
+    static final String OMITTED = "davit.io/results-omitted";
+
     private static final int LONGEST_MESSAGE = 1_000;
 
     private final Limits limits;
@@ -71,6 +73,13 @@ public final class ScanReports {
     public ScanReports(Limits limits, Instant time) {
         this.limits = limits;
         this.time = time;
+    }
+
+    /** Returns empty reports of the same scan. */
+    ScanReports withoutResults() {
+        ScanReports empty = new ScanReports(limits, time);
+        empty.missed.putAll(missed);
+        return empty;
     }
 
     void add(ObjectNode object, List<Result> results) {
@@ -158,7 +167,7 @@ public final class ScanReports {
             omitted += status == Status.pass ? 0 : count;
         }
         if (omitted > 0) {
-            metadata.putObject("annotations").put("davit.io/results-omitted", Long.toString(omitted));
+            metadata.putObject("annotations").put(OMITTED, Long.toString(omitted));
         }
         ArrayNode results = into.putArray("results");
         report.results().forEach(each -> write(each, results.addObject()));

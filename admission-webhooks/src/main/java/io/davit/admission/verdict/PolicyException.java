@@ -1,20 +1,29 @@
 package io.davit.admission.verdict;
 
 import io.davit.admission.manifest.Manifest;
+import io.davit.admission.manifest.UnreadableManifestException;
 import io.davit.model.GroupVersionKind;
 import io.davit.model.configuration.Section;
+import io.davit.model.error.ApiException;
 import io.davit.model.error.FieldErrors;
 import io.davit.model.error.FieldPath;
 import io.davit.model.json.Json;
 import io.davit.model.meta.Meta;
 import io.davit.model.name.Names;
+import io.davit.model.selector.LabelSelector;
 import io.davit.model.text.Timestamp;
 import io.davit.model.text.UnreadableException;
+import io.davit.policy.PolicyRequest;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Exempts objects from validating policies until a given date.
@@ -33,12 +42,24 @@ import java.util.stream.Collectors;
  *
  * @param namespaces empty for all namespaces and cluster-scoped objects
  * @param names object names, where a trailing {@code *} matches a prefix; empty for all
+ * @param kinds empty for all
+ * @param namespaceSelector null if there is none; unless it is empty, it matches no cluster-scoped object but a Namespace
+ * @param objectSelector null if there is none
  * @param end the instant at which the exception expires
  */
 public record PolicyException(
-        String name, List<String> policies, List<String> namespaces, List<String> names, Instant end) {
+        String name,
+        List<String> policies,
+        List<String> namespaces,
+        List<String> names,
+        List<String> kinds,
+        @Nullable LabelSelector namespaceSelector,
+        @Nullable LabelSelector objectSelector,
+        Instant end) {
 
     public static final GroupVersionKind KIND = new GroupVersionKind("davit.io", "v1", "PolicyException");
+
+    private static final Pattern KIND_NAME = Pattern.compile("[A-Z][-A-Za-z0-9]*");
 
     /**
      * @throws io.davit.admission.manifest.UnreadableManifestException listing all validation errors
@@ -51,6 +72,9 @@ public record PolicyException(
                 spec.texts("policies"),
                 spec.texts("namespaces"),
                 spec.texts("names"),
+                spec.texts("kinds"),
+                selector(spec, "namespaceSelector", manifest),
+                selector(spec, "objectSelector", manifest),
                 end(spec));
         spec.requiredText("reason");
         spec.end();
@@ -59,6 +83,28 @@ public record PolicyException(
             throw manifest.refused(errors.inOneLine());
         }
         return exception;
+    }
+
+    /** Rejects unknown fields, because a misspelled selector would match everything. */
+    private static @Nullable LabelSelector selector(Section spec, String field, Manifest manifest) {
+        if (!spec.has(field)) {
+            return null;
+        }
+        Section selector = spec.section(field);
+        selector.textsByName("matchLabels");
+        for (Section expression : selector.sections("matchExpressions")) {
+            expression.requiredText("key");
+            expression.requiredText("operator");
+            expression.texts("values");
+            expression.end();
+        }
+        selector.end();
+        try {
+            return LabelSelector.of(manifest.object().path("spec").get(field));
+        } catch (ApiException e) {
+            spec.errors().invalid(spec.at(field), e.message());
+            return LabelSelector.nothing();
+        }
     }
 
     /** Parses the expiry. A date includes the whole day, in UTC. */
@@ -86,9 +132,20 @@ public record PolicyException(
         if (policies.isEmpty()) {
             errors.required(spec.at("policies"), "specify at least one policy");
         }
-        if (namespaces.isEmpty() && names.isEmpty()) {
-            errors.required(spec.at("namespaces"), "specify namespaces, names or both");
+        if (namespaces.isEmpty() && namespaceSelector == null && names.isEmpty()) {
+            if (objectSelector != null) {
+                errors.required(
+                        spec.at("namespaces"),
+                        "anyone can label their own objects, so objectSelector requires namespaces, names or a"
+                                + " namespaceSelector");
+            } else if (kinds.isEmpty()) {
+                errors.required(
+                        spec.at("namespaces"), "specify namespaces, names or both, or kinds or a namespaceSelector");
+            }
         }
+        kinds.stream()
+                .filter(each -> !KIND_NAME.matcher(each).matches())
+                .forEach(each -> errors.invalid(spec.at("kinds"), each, "must be a kind, such as Deployment"));
         namespaces.forEach(
                 each -> Names.dns1123Label(each).forEach(why -> errors.invalid(spec.at("namespaces"), each, why)));
         names.stream()
@@ -100,29 +157,55 @@ public record PolicyException(
         return name.endsWith("*") ? name.substring(0, name.length() - 1) : name;
     }
 
-    /**
-     * @param object the object's name
-     */
-    boolean covers(String namespace, String object, Instant now) {
+    boolean covers(PolicyRequest request, Instant now) {
         return now.isBefore(end)
-                && (namespaces.isEmpty() || namespaces.contains(namespace))
-                && (names.isEmpty()
-                        || names.stream()
-                                .anyMatch(each ->
-                                        each.endsWith("*") ? object.startsWith(prefix(each)) : object.equals(each)));
+                && (namespaces.isEmpty() || namespaces.contains(request.namespace()))
+                && (kinds.isEmpty() || kinds.contains(request.itself().kind().kind()))
+                && (names.isEmpty() || hasName(name(request)))
+                && (namespaceSelector == null
+                        || namespaceSelector.isEverything()
+                        || (request.hasNamespace() && namespaceSelector.matches(request.namespaceLabels())))
+                && (objectSelector == null || objectSelector.matches(labels(request)));
+    }
+
+    private boolean hasName(String object) {
+        return names.stream()
+                .anyMatch(each -> each.endsWith("*") ? object.startsWith(prefix(each)) : object.equals(each));
+    }
+
+    /** Returns the object's name. The request has none if the name was generated. */
+    private static String name(PolicyRequest request) {
+        ObjectNode object = request.object(request.itself());
+        return request.name().isEmpty() && object != null ? Meta.of(object).name() : request.name();
+    }
+
+    /** Returns the stored labels only for a deletion, so that an update that removes a label is not exempt. */
+    private static Map<String, String> labels(PolicyRequest request) {
+        Map<String, String> labels = request.labels();
+        return labels != null ? labels : Objects.requireNonNullElse(request.oldLabels(), Map.of());
     }
 
     /**
      * Returns a match condition that is false for exempt objects. CEL has no clock, so the request time is taken from
      * the object's {@code creationTimestamp} or its latest {@code managedFields} entry. A deletion has no timestamp and
      * remains exempt.
+     *
+     * @throws UnreadableManifestException if the exception has a label selector
      */
     public String condition() {
+        if (namespaceSelector != null || objectSelector != null) {
+            throw new UnreadableManifestException(
+                    KIND.kind() + " " + name,
+                    "has a label selector, which cannot be exported; use namespaces, names and kinds");
+        }
         String meta = "dyn(object != null ? object : oldObject).metadata";
         List<String> all = new ArrayList<>();
         if (!namespaces.isEmpty()) {
             all.add("request.?namespace.orValue('') in "
                     + namespaces.stream().map(Json::quote).toList());
+        }
+        if (!kinds.isEmpty()) {
+            all.add("request.kind.kind in " + kinds.stream().map(Json::quote).toList());
         }
         if (!names.isEmpty()) {
             all.add(names.stream()

@@ -35,7 +35,8 @@ public final class PolicyExport {
                         bound, "is written in Java, so only the webhook service can evaluate it");
             }
             if (PolicyObjects.is(object, PolicyObjects.VALIDATING)) {
-                requireNative(each);
+                PolicyOptions.requireNone(
+                        each, "has no effect in an API server; remove it, or use the webhook service");
                 exceptions.stream()
                         .filter(exception ->
                                 exception.policies().contains(Meta.of(object).name()))
@@ -49,17 +50,5 @@ public final class PolicyExport {
             }
         }
         return objects;
-    }
-
-    private static void requireNative(Manifest policy) {
-        PolicyOptions options = PolicyOptions.of(policy);
-        if (!options.equals(PolicyOptions.NONE)) {
-            throw PolicyOptions.invalid(
-                    policy,
-                    options.workloads().isEmpty()
-                            ? PolicyObjects.ALLOW_EXISTING_VIOLATIONS
-                            : PolicyObjects.POD_TEMPLATES,
-                    "has no effect in an API server; remove it, or use the webhook service");
-        }
     }
 }

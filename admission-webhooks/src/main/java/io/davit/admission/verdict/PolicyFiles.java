@@ -31,7 +31,10 @@ public final class PolicyFiles {
      *     duplicate, or references an unknown policy
      */
     public static List<Manifest> validated(Collection<Manifest> manifests, Collection<? extends JavaPolicy> java) {
-        List<Manifest> all = manifests.stream().map(PolicyFiles::validated).toList();
+        List<Manifest> all = manifests.stream()
+                .map(Lookups::declared)
+                .map(PolicyFiles::validated)
+                .toList();
         Set<String> titles = all.stream().map(Manifest::title).collect(Collectors.toCollection(HashSet::new));
         java.forEach(each -> titles.add(PolicyObjects.VALIDATING + " " + each.name()));
         all.forEach(each -> named(each).stream()

@@ -28,6 +28,9 @@ public final class PolicyObjects {
     /** The annotation that, if {@code true}, admits an update whose violations the old object already had. */
     public static final String ALLOW_EXISTING_VIOLATIONS = "davit.io/allow-existing-violations";
 
+    /** The annotation that maps variable names to the {@code apiVersion}, {@code kind} and {@code namespace} to read. */
+    public static final String LOOKUPS = "davit.io/lookups";
+
     private static final String GROUP = "admissionregistration.k8s.io";
 
     private PolicyObjects() {}

@@ -11,9 +11,9 @@ import java.util.stream.Stream;
  *
  * @param workloads the resources to whose pod templates the policy applies
  */
-record PolicyOptions(List<Workload> workloads, boolean allowsExistingViolations) {
+record PolicyOptions(List<Workload> workloads, boolean allowsExistingViolations, Lookups lookups) {
 
-    static final PolicyOptions NONE = new PolicyOptions(List.of(), false);
+    static final PolicyOptions NONE = new PolicyOptions(List.of(), false, Lookups.NONE);
 
     /** @throws io.davit.admission.manifest.UnreadableManifestException if an annotation is invalid */
     static PolicyOptions of(Manifest policy) {
@@ -24,13 +24,25 @@ record PolicyOptions(List<Workload> workloads, boolean allowsExistingViolations)
                     policy, PolicyObjects.ALLOW_EXISTING_VIOLATIONS, "must be true or false, not '" + existing + "'");
         }
         List<Workload> workloads = workloads(policy, annotations.getOrDefault(PolicyObjects.POD_TEMPLATES, "false"));
-        if (!workloads.isEmpty() && PolicyObjects.is(policy.object(), PolicyObjects.MUTATING)) {
-            throw invalid(
-                    policy,
-                    PolicyObjects.POD_TEMPLATES,
-                    "is only for validating policies; a mutating policy changes each pod when it is created");
+        return new PolicyOptions(workloads, existing.equals("true"), Lookups.of(policy));
+    }
+
+    /**
+     * Rejects a policy that has options where they would have no effect.
+     *
+     * @param why a phrase that follows the annotation's name
+     */
+    static void requireNone(Manifest policy, String why) {
+        PolicyOptions options = of(policy);
+        if (!options.workloads.isEmpty()) {
+            throw invalid(policy, PolicyObjects.POD_TEMPLATES, why);
         }
-        return new PolicyOptions(workloads, existing.equals("true"));
+        if (options.allowsExistingViolations) {
+            throw invalid(policy, PolicyObjects.ALLOW_EXISTING_VIOLATIONS, why);
+        }
+        if (!options.lookups.byName().isEmpty()) {
+            throw invalid(policy, PolicyObjects.LOOKUPS, why);
+        }
     }
 
     private static List<Workload> workloads(Manifest policy, String value) {

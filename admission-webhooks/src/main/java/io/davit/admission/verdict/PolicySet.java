@@ -19,6 +19,7 @@ import io.davit.policy.ValidatingPolicy;
 import java.time.Clock;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -30,6 +31,7 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import tools.jackson.databind.node.ObjectNode;
 
 /** A compiled, thread-safe set of policies with their bindings, exceptions and parameters. */
@@ -40,6 +42,7 @@ public final class PolicySet {
     private final PoliciesByResource<Validator> validatorsByResource;
     private final PoliciesByResource<BoundPolicy<MutatingPolicy>> mutatorsByResource;
     private final Map<String, List<PolicyException>> exceptions = new HashMap<>();
+    private final Map<String, String> warnings = new TreeMap<>();
     private final KnownObjects given;
     private final Clock clock;
 
@@ -52,7 +55,8 @@ public final class PolicySet {
      * @throws io.davit.admission.manifest.UnreadableManifestException if an exception or annotation is invalid
      */
     public PolicySet(Collection<Manifest> manifests, Collection<? extends JavaPolicy> java, Clock clock) {
-        List<ObjectNode> objects = manifests.stream().map(Manifest::object).toList();
+        List<ObjectNode> objects =
+                manifests.stream().map(Lookups::declared).map(Manifest::object).toList();
         List<BoundPolicy<ValidatingPolicy>> inCel = bound(objects, PolicyObjects.VALIDATING, ValidatingPolicy::of);
         Map<String, PolicyOptions> options = options(manifests);
         inCel.forEach(each -> validators.add(
@@ -79,8 +83,34 @@ public final class PolicySet {
                         .forEach(policy -> exceptions
                                 .computeIfAbsent(policy, any -> new ArrayList<>())
                                 .add(exception)));
+        objects.forEach(each -> ScaleGap.of(each)
+                .ifPresent(warning -> warnings.put(Meta.of(each).name(), warning)));
         this.given = KnownObjects.of(objects);
         this.clock = clock;
+    }
+
+    private PolicySet(List<PolicySet> parts) {
+        mutators = parts.stream()
+                .flatMap(part -> part.mutators.stream())
+                .sorted(Comparator.comparing(each -> each.policy().name()))
+                .toList();
+        for (PolicySet part : parts) {
+            validators.addAll(part.validators);
+            warnings.putAll(part.warnings);
+            part.exceptions.forEach((policy, own) ->
+                    exceptions.computeIfAbsent(policy, any -> new ArrayList<>()).addAll(own));
+        }
+        validators.sort(Comparator.comparing(Validator::name));
+        validatorsByResource = new PoliciesByResource<>(validators, Validator::constraints);
+        mutatorsByResource =
+                new PoliciesByResource<>(mutators, each -> each.policy().constraint());
+        given = parts.getFirst().given;
+        clock = parts.getFirst().clock;
+    }
+
+    /** Returns a set that also has the policies and exceptions of others, but not their parameters. Compiles nothing. */
+    public PolicySet with(Collection<PolicySet> others) {
+        return new PolicySet(Stream.concat(Stream.of(this), others.stream()).toList());
     }
 
     /** Validates the annotations of all policies, and returns those of the validating ones by name. */
@@ -90,7 +120,7 @@ public final class PolicySet {
             if (PolicyObjects.is(each.object(), PolicyObjects.VALIDATING)) {
                 options.put(Meta.of(each.object()).name(), PolicyOptions.of(each));
             } else if (PolicyObjects.is(each.object(), PolicyObjects.MUTATING)) {
-                PolicyOptions.of(each);
+                PolicyOptions.requireNone(each, "is only for validating policies");
             }
         }
         return options;
@@ -139,7 +169,7 @@ public final class PolicySet {
                 results.add(new Result(
                         validator.name(),
                         passes ? said.violations() : tolerating(said.violations(), validator, request, params),
-                        passes ? "" : exception(validator, request),
+                        passes ? "" : exception(validator, request, subject),
                         said.annotations(),
                         System.nanoTime() - began));
             }
@@ -173,18 +203,14 @@ public final class PolicySet {
                         .toList();
     }
 
-    private String exception(Validator validator, PolicyRequest request) {
-        return exceptions.getOrDefault(validator.name(), List.of()).stream()
-                .filter(each -> each.covers(request.namespace(), name(request), clock.instant()))
-                .map(PolicyException::name)
-                .findFirst()
-                .orElse("");
-    }
-
-    /** Returns the object's name. The request has none if the name was generated. */
-    private static String name(PolicyRequest request) {
-        ObjectNode object = request.object(request.itself());
-        return request.name().isEmpty() && object != null ? Meta.of(object).name() : request.name();
+    /** A pod template is exempt if its workload or its pods are. */
+    private String exception(Validator validator, PolicyRequest request, PolicyRequest subject) {
+        for (PolicyException each : exceptions.getOrDefault(validator.name(), List.of())) {
+            if (each.covers(request, clock.instant()) || each.covers(subject, clock.instant())) {
+                return each.name();
+            }
+        }
+        return "";
     }
 
     /** Returns the mutating policies that may match a resource, in invocation order. */
@@ -203,9 +229,14 @@ public final class PolicySet {
         return all;
     }
 
-    /** Returns the match constraints of the mutating policies. */
-    public List<MatchConstraints> mutating() {
-        return mutators.stream().map(each -> each.policy().constraint()).toList();
+    /** Returns the mutating policies, in invocation order. */
+    public List<MutatingPolicy> mutating() {
+        return mutators.stream().map(BoundPolicy::policy).toList();
+    }
+
+    /** Returns the ways in which valid policies can be bypassed, by policy name. */
+    public Map<String, String> warnings() {
+        return Collections.unmodifiableMap(warnings);
     }
 
     public List<PolicyException> exceptions() {
@@ -217,7 +248,10 @@ public final class PolicySet {
         Set<RequiredObjects> needed = new LinkedHashSet<>(List.of(new RequiredObjects(KnownObjects.NAMESPACE, "")));
         for (Validator validator : validators) {
             switch (validator) {
-                case Validator.InCel cel -> addParams(cel.bound(), needed);
+                case Validator.InCel cel -> {
+                    addParams(cel.bound(), needed);
+                    cel.options().lookups().byName().values().forEach(each -> needed.add(each.required()));
+                }
                 case Validator.InJava java ->
                     java.policy().reads().forEach(kind -> needed.add(new RequiredObjects(kind, "")));
             }

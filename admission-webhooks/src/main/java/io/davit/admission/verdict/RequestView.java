@@ -1,6 +1,5 @@
 package io.davit.admission.verdict;
 
-import io.davit.cel.Authorizer;
 import io.davit.model.json.Json;
 import io.davit.model.meta.Meta;
 import io.davit.policy.MatchedVersion;
@@ -10,28 +9,29 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
 
-/**
- * A request by the same user in the same namespace as another, but for other objects.
- *
- * @param old null for a create request
- */
-record RequestView(
-        PolicyRequest request,
-        MatchedVersion itself,
-        List<MatchedVersion> equivalents,
-        String subresource,
-        ObjectNode object,
-        @Nullable ObjectNode old)
-        implements PolicyRequest {
+/** A request by the same user in the same namespace as another, but for other objects. */
+final class RequestView extends ForwardingRequest {
+
+    private final MatchedVersion itself;
+    private final ObjectNode object;
+    private final @Nullable ObjectNode old;
+
+    /** @param old null for a create request */
+    RequestView(PolicyRequest request, MatchedVersion itself, ObjectNode object, @Nullable ObjectNode old) {
+        super(request);
+        this.itself = itself;
+        this.object = object;
+        this.old = old;
+    }
 
     /** Returns the request that would create an object of the same resource. */
     static RequestView creating(PolicyRequest request, ObjectNode object) {
-        return new RequestView(request, request.itself(), request.equivalents(), "", object, null);
+        return new RequestView(request, request.itself(), object, null);
     }
 
     /** Returns the request that would update an object of the same resource without changing it. */
     static RequestView keeping(PolicyRequest request, ObjectNode object) {
-        return new RequestView(request, request.itself(), request.equivalents(), request.subresource(), object, object);
+        return new RequestView(request, request.itself(), object, object);
     }
 
     @Override
@@ -40,28 +40,23 @@ record RequestView(
     }
 
     @Override
-    public String name() {
-        return request.name();
+    public MatchedVersion itself() {
+        return itself;
     }
 
     @Override
-    public String namespace() {
-        return request.namespace();
+    public List<MatchedVersion> equivalents() {
+        return itself.equals(super.itself()) ? super.equivalents() : List.of();
     }
 
     @Override
-    public boolean hasNamespace() {
-        return request.hasNamespace();
+    public String subresource() {
+        return old == null ? "" : super.subresource();
     }
 
     @Override
     public Map<String, String> namespaceLabels() {
-        return ReviewedRequest.isNamespace(itself.resource()) ? labels() : request.namespaceLabels();
-    }
-
-    @Override
-    public @Nullable ObjectNode namespaceObject() {
-        return request.namespaceObject();
+        return ReviewedRequest.isNamespace(itself.resource()) ? labels() : super.namespaceLabels();
     }
 
     @Override
@@ -86,23 +81,8 @@ record RequestView(
 
     @Override
     public ObjectNode options() {
-        return operation().equals(request.operation())
-                ? request.options()
+        return operation().equals(super.operation())
+                ? super.options()
                 : Json.object().put("apiVersion", "meta.k8s.io/v1").put("kind", "CreateOptions");
-    }
-
-    @Override
-    public boolean dryRun() {
-        return request.dryRun();
-    }
-
-    @Override
-    public ObjectNode userInfo() {
-        return request.userInfo();
-    }
-
-    @Override
-    public Authorizer authorizer() {
-        return request.authorizer();
     }
 }

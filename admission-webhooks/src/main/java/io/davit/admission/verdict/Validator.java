@@ -56,7 +56,7 @@ sealed interface Validator {
             List<ResourceRule> rules = new ArrayList<>(own.rules());
             options.workloads().forEach(workload -> rules.add(workload.rule()));
             return new InCel(
-                    bound,
+                    new BoundPolicy<>(options.lookups().connected(bound.policy()), bound.bindings()),
                     options,
                     new MatchConstraints(
                             List.copyOf(rules), own.excluded(), own.equivalent(), own.namespaces(), own.objects()));
@@ -80,7 +80,8 @@ sealed interface Validator {
 
         @Override
         public @Nullable Said evaluate(PolicyRequest request, ParamResolver known) {
-            ValidationResults found = ValidationResults.withLazyMessages(List.of(bound), request, known);
+            ValidationResults found = ValidationResults.withLazyMessages(
+                    List.of(bound), options.lookups().provided(request, known), known);
             if (found.refusals().isEmpty()
                     && found.warnings().isEmpty()
                     && found.annotations().isEmpty()) {

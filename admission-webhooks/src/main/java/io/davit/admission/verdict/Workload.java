@@ -72,7 +72,7 @@ enum Workload {
                 || (old != null && written.equals(old.at(template)))) {
             return null;
         }
-        return new RequestView(request, POD, List.of(), "", pod(workload, written), null);
+        return new RequestView(request, POD, pod(workload, written), null);
     }
 
     private static ObjectNode pod(ObjectNode workload, ObjectNode template) {

@@ -26,8 +26,8 @@ final class PolicyMeters {
         this.registry = registry;
     }
 
-    void add(Result result) {
-        known.computeIfAbsent(new Series(result.policy(), result.outcome()), this::timer)
+    void add(Result result, Result.Outcome outcome) {
+        known.computeIfAbsent(new Series(result.policy(), outcome), this::timer)
                 .record(result.nanos(), TimeUnit.NANOSECONDS);
     }
 

@@ -3,28 +3,48 @@ package io.davit.admission.webhook;
 import io.davit.admission.known.KnownObjects;
 import io.davit.admission.mutation.JsonPatchDiff;
 import io.davit.admission.mutation.MutatingPolicyChain;
+import io.davit.admission.verdict.ActivePolicies;
 import io.davit.admission.verdict.PolicySet;
 import io.davit.admission.verdict.Result;
 import io.davit.admission.verdict.ReviewedRequest;
 import io.davit.cel.Authorizer;
 import io.davit.model.error.ApiException;
 import io.davit.operator.Webhook.FailurePolicy;
+import io.davit.policy.MatchConstraints;
+import io.davit.policy.MutatingPolicy;
 import io.davit.webhook.review.AdmissionReviews;
 import io.davit.webhook.review.ReviewEndpoint;
 import io.fabric8.kubernetes.api.model.admissionregistration.v1.ValidatingWebhook;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.util.List;
+import java.util.Locale;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Serves all validating or all mutating policies as one webhook. */
+/** Serves the active policies of one phase as one webhook. */
 public final class PolicyWebhook implements ReviewEndpoint {
 
-    private final boolean mutates;
-    private final List<ValidatingWebhook> entries;
-    private final Function<ObjectNode, ReviewedRequest> requests;
-    private final Function<ReviewedRequest, List<Result>> policies;
+    private final Phase phase;
+    private final ActivePolicies policies;
+    private final Lookups lookups;
+    private final FailurePolicy failurePolicy;
+    private final BiConsumer<ReviewedRequest, Result> denials;
     private final PolicyMeters meters;
+
+    /** The phases of admission, in order. */
+    public enum Phase {
+        /** Invokes every mutating policy once. */
+        MUTATING,
+
+        /**
+         * Invokes the policies with {@code reinvocationPolicy: IfNeeded} again, and once more if a later webhook changes
+         * the object. It is a separate webhook because a review does not tell whether it is a reinvocation.
+         */
+        REINVOKED,
+
+        VALIDATING
+    }
 
     /**
      * The cluster lookups available to policies.
@@ -38,70 +58,98 @@ public final class PolicyWebhook implements ReviewEndpoint {
             Function<ObjectNode, Authorizer> authorizers,
             MutatingPolicyChain.Types types) {}
 
-    private PolicyWebhook(
-            boolean mutates,
-            List<ValidatingWebhook> entries,
+    /** @param denials called for each policy that denies a request */
+    public PolicyWebhook(
+            Phase phase,
+            ActivePolicies policies,
             Lookups lookups,
-            Function<ReviewedRequest, List<Result>> policies,
+            FailurePolicy failurePolicy,
+            BiConsumer<ReviewedRequest, Result> denials,
             MeterRegistry registry) {
-        this.mutates = mutates;
-        this.entries = entries;
-        this.requests = request -> new ReviewedRequest(request, lookups.namespaces(), lookups.authorizers());
+        this.phase = phase;
         this.policies = policies;
+        this.lookups = lookups;
+        this.failurePolicy = failurePolicy;
+        this.denials = denials;
         this.meters = new PolicyMeters(registry);
     }
 
+    /** Returns a webhook for policies that never change, which does not record denials. */
     public static PolicyWebhook validating(
             PolicySet policies, Lookups lookups, FailurePolicy failurePolicy, MeterRegistry registry) {
         return new PolicyWebhook(
-                false,
-                WebhookRules.of(policies.validating().values(), failurePolicy),
-                lookups,
-                request -> policies.judge(request, lookups.known(), request::isFor),
-                registry);
-    }
-
-    public static PolicyWebhook mutating(
-            PolicySet policies, Lookups lookups, FailurePolicy failurePolicy, MeterRegistry registry) {
-        return new PolicyWebhook(
-                true,
-                WebhookRules.of(policies.mutating(), failurePolicy),
-                lookups,
-                request -> MutatingPolicyChain.apply(policies, request, lookups.known(), lookups.types()),
-                registry);
+                Phase.VALIDATING, new ActivePolicies(policies), lookups, failurePolicy, (_, _) -> {}, registry);
     }
 
     @Override
     public String name() {
-        return mutates ? "mutating-policies" : "validating-policies";
+        return phase.name().toLowerCase(Locale.ROOT) + "-policies";
     }
 
     @Override
     public boolean mutates() {
-        return mutates;
+        return phase != Phase.VALIDATING;
     }
 
     @Override
+    public boolean isReinvoked() {
+        return phase == Phase.REINVOKED;
+    }
+
+    /**
+     * Reinvocation ignores failed calls, because replicas of earlier releases do not serve its path during an upgrade.
+     * An outage already fails the first phase.
+     */
+    @Override
     public List<ValidatingWebhook> entries() {
-        return entries;
+        if (!mutates()) {
+            return WebhookRules.of("", policies.get().validating().values(), failurePolicy);
+        }
+        List<MatchConstraints> matched = policies.get().mutating().stream()
+                .filter(this::invokes)
+                .map(MutatingPolicy::constraint)
+                .toList();
+        return isReinvoked()
+                ? WebhookRules.of("reinvoked-", matched, FailurePolicy.Ignore)
+                : WebhookRules.of("", matched, failurePolicy);
+    }
+
+    @Override
+    public void onEntriesChanged(Runnable listener) {
+        policies.onChange(listener);
+    }
+
+    private boolean invokes(MutatingPolicy policy) {
+        return !isReinvoked() || policy.reinvoked();
+    }
+
+    private List<Result> evaluate(ReviewedRequest request) {
+        return mutates()
+                ? MutatingPolicyChain.applyOnce(
+                        policies.get(), request, lookups.known(), lookups.types(), this::invokes)
+                : policies.get().judge(request, lookups.known(), request::isFor);
     }
 
     @Override
     public AdmissionReviews.Answer answer(byte[] review) {
         ObjectNode asked = ReviewResponse.request(review);
-        ReviewedRequest request = requests.apply(asked);
+        ReviewedRequest request = new ReviewedRequest(asked, lookups.namespaces(), lookups.authorizers());
         ObjectNode before = request.object(request.sent());
         ReviewResponse response = new ReviewResponse(asked.path("uid").asString(""));
         try {
-            for (Result result : policies.apply(request)) {
-                meters.add(result);
+            for (Result result : evaluate(request)) {
+                Result.Outcome outcome = result.outcome();
+                meters.add(result, outcome);
+                if (outcome == Result.Outcome.DENY) {
+                    denials.accept(request, result);
+                }
                 response.add(result);
             }
         } catch (ApiException e) {
             response.refuse(e.reason(), e.message());
         }
         ObjectNode after = request.object(request.sent());
-        if (mutates && before != null && after != null) {
+        if (mutates() && before != null && after != null) {
             response.patch(JsonPatchDiff.between(before, after));
         }
         return response.answer();

@@ -1,6 +1,7 @@
 package io.davit.admission.webhook;
 
 import io.davit.model.GroupResource;
+import io.davit.model.name.Names;
 import io.davit.operator.Webhook.FailurePolicy;
 import io.davit.policy.ExemptResources;
 import io.davit.policy.MatchConstraints;
@@ -43,14 +44,18 @@ final class WebhookRules {
 
     private WebhookRules() {}
 
-    static List<ValidatingWebhook> of(Collection<MatchConstraints> policies, FailurePolicy failurePolicy) {
+    /** @param prefix distinguishes the names from those of other webhooks in the same configuration */
+    static List<ValidatingWebhook> of(
+            String prefix, Collection<MatchConstraints> policies, FailurePolicy failurePolicy) {
         Set<RuleWithOperations> exact = new LinkedHashSet<>();
         Map<String, Set<RuleWithOperations>> converted = new TreeMap<>();
         for (MatchConstraints policy : policies) {
             for (ResourceRule rule : policy.rules()) {
                 exact.add(rule(rule, rule.versions()));
                 if (policy.equivalent() && !rule.versions().contains(ANY)) {
-                    rule.versions()
+                    // An invalid version matches nothing, but would make the whole configuration invalid.
+                    rule.versions().stream()
+                            .filter(version -> Names.dns1123Label(version).isEmpty())
                             .forEach(version -> converted
                                     .computeIfAbsent(version, any -> new LinkedHashSet<>())
                                     .add(rule(rule, List.of(version))));
@@ -59,10 +64,11 @@ final class WebhookRules {
         }
         List<ValidatingWebhook> entries = new ArrayList<>();
         if (!exact.isEmpty()) {
-            entries.add(
-                    entry(NAME, exact, failurePolicy).withMatchPolicy("Exact").build());
+            entries.add(entry(prefix + NAME, exact, failurePolicy)
+                    .withMatchPolicy("Exact")
+                    .build());
         }
-        converted.forEach((version, rules) -> entries.add(entry(version + "." + NAME, rules, failurePolicy)
+        converted.forEach((version, rules) -> entries.add(entry(version + "." + prefix + NAME, rules, failurePolicy)
                 .withMatchPolicy("Equivalent")
                 .addToMatchConditions(0, new MatchCondition(CONVERTED, "is-converted"))
                 .build()));
@@ -75,14 +81,19 @@ final class WebhookRules {
                 .withName(name)
                 .withRules(List.copyOf(rules))
                 .withFailurePolicy(failurePolicy.name())
+                .withSideEffects("NoneOnDryRun")
                 .addToMatchConditions(new MatchCondition(NOT_OF_THE_SYSTEM, "is-not-of-the-system"))
                 .addToMatchConditions(new MatchCondition(notVital(), "is-not-vital"));
     }
 
-    /** Excludes access reviews and leader election Leases, which wildcards would otherwise match. */
+    /** Excludes access reviews, leader election Leases and the policies themselves, which wildcards would otherwise match. */
     private static String notVital() {
         return Stream.concat(
-                        ExemptResources.all().stream(), Stream.of(new GroupResource("coordination.k8s.io", "leases")))
+                        ExemptResources.all().stream(),
+                        Stream.of(
+                                new GroupResource("coordination.k8s.io", "leases"),
+                                new GroupResource("davit.io", "mutatingpolicies"),
+                                new GroupResource("davit.io", "validatingpolicies")))
                 .map(each -> "'" + each.group() + "/" + each.resource() + "'")
                 .sorted()
                 .collect(Collectors.joining(

@@ -115,7 +115,10 @@ final class Cluster implements AutoCloseable {
     }
 
     static Cluster of(Path kubeconfig) {
-        Config config = Config.fromKubeconfig(kubeconfig.toFile());
+        return of(Config.fromKubeconfig(kubeconfig.toFile()));
+    }
+
+    static Cluster of(Config config) {
         config.setRequestRetryBackoffLimit(0);
         return new Cluster(config, () -> {});
     }
@@ -180,6 +183,15 @@ final class Cluster implements AutoCloseable {
                 path(object) + "/" + Meta.of(object).name(),
                 "application/merge-patch+json",
                 Json.parse(patch));
+    }
+
+    ObjectNode get(ObjectNode object) {
+        return reader().get(path(object) + "/" + Meta.of(object).name());
+    }
+
+    void delete(ObjectNode object) {
+        Answer answer = send("DELETE", path(object) + "/" + Meta.of(object).name(), "application/json", Json.object());
+        assertThat(answer.isOk()).as(answer.message()).isTrue();
     }
 
     private String path(ObjectNode object) {

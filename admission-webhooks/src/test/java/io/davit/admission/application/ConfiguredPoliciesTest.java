@@ -124,8 +124,10 @@ class ConfiguredPoliciesTest {
                         Action.Warn,
                         Map.of(),
                         null,
+                        true,
+                        false,
                         FailurePolicy.Ignore,
-                        new AdmissionProperties.Scanning(true, Duration.ofHours(1), 500, 10_000),
+                        new AdmissionProperties.Scanning(true, Duration.ofHours(1), 500, 10_000, false),
                         new AdmissionProperties.Watching(Duration.ofSeconds(5), Duration.ofSeconds(30))));
     }
 

@@ -9,6 +9,7 @@ import io.davit.admission.cluster.WatchedObjects;
 import io.davit.admission.manifest.Manifest;
 import io.davit.generator.chart.Helm;
 import io.davit.model.meta.Meta;
+import io.davit.operator.runtime.schedule.OperatorClock;
 import io.fabric8.kubernetes.api.model.OwnerReference;
 import io.fabric8.kubernetes.api.model.rbac.PolicyRule;
 import io.fabric8.kubernetes.api.model.rbac.Subject;
@@ -20,6 +21,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.HashSet;
@@ -114,7 +116,7 @@ class HelmTest {
 
     private void exercise(Cluster cluster, Installation installation) throws IOException {
         KubernetesClient client = cluster.client();
-        Replica replica = installation.start(cluster.config(NAMESPACE, RELEASE), List.of(), settings(client));
+        Replica replica = installation.start(cluster.config(NAMESPACE, RELEASE), List.of(), settings(client, home));
         replica.awaitRegistered();
         Cluster.await("a scan", () -> replica.get("/policyreports").contains("PolicyReport"));
         assertThat(replica.get("/actuator/prometheus")).contains("davit_admission_scan_missed_resources 0.0");
@@ -131,6 +133,19 @@ class HelmTest {
                 .hasSize(2);
         assertThatThrownBy(() -> replica.context().getBean(WatchedObjects.class).namespace("too-new"))
                 .hasMessageContaining("not found");
+
+        for (String kind : List.of("ValidatingPolicy", "MutatingPolicy", "PolicyException")) {
+            ObjectNode empty = Cluster.object(
+                    "{apiVersion: davit.io/v1, kind: %s, metadata: {name: empty}, spec: {}}".formatted(kind));
+            cluster.add(empty);
+            Cluster.await("the status", () -> cluster.get(empty).toString().contains("Not in effect"));
+        }
+        Cluster.await("a repeated Event", () -> {
+            cluster.create(deployment);
+            replica.context().getBean(OperatorClock.class).advance(Duration.ofMinutes(5));
+            return client.v1().events().inNamespace("default").list().getItems().stream()
+                    .anyMatch(each -> each.getReason().equals("PolicyViolation") && each.getCount() > 1);
+        });
 
         client.secrets().inNamespace(NAMESPACE).withName(NAME + "-webhook").delete();
         client.admissionRegistration()
@@ -165,7 +180,7 @@ class HelmTest {
     }
 
     /** Those of the Deployment, with its ConfigMap in a directory here. */
-    private String[] settings(KubernetesClient client) throws IOException {
+    static String[] settings(KubernetesClient client, Path home) throws IOException {
         Path policies = Files.createDirectory(home.resolve("policies"));
         for (var file : client.configMaps()
                 .inNamespace(NAMESPACE)
@@ -255,7 +270,12 @@ class HelmTest {
                                 account,
                                 verb,
                                 event.at("/objectRef/apiGroup").asString(""),
-                                event.at("/objectRef/resource").asString())));
+                                event.at("/objectRef/resource").asString()
+                                        + (event.at("/objectRef/subresource").isString()
+                                                ? "/"
+                                                        + event.at("/objectRef/subresource")
+                                                                .asString()
+                                                : ""))));
             }
         }
         return rights;

@@ -38,6 +38,7 @@ final class Installation implements AutoCloseable {
     private final Balancer balancer;
     private final List<Replica> ready = new CopyOnWriteArrayList<>();
     private final List<ConfigurableApplicationContext> contexts = new ArrayList<>();
+    private String interval = "200ms";
 
     /** @param connected whether it still reaches the API server */
     record Replica(String pod, int port, ConfigurableApplicationContext context, AtomicBoolean connected) {
@@ -73,6 +74,12 @@ final class Installation implements AutoCloseable {
                 metadata: {name: %s, namespace: %s}
                 spec: {type: ExternalName, externalName: %s}
                 """.formatted(service, namespace, HOST));
+    }
+
+    /** Sets the interval at which replicas check their registration. */
+    Installation checkingEvery(String duration) {
+        interval = duration;
+        return this;
     }
 
     /** Starts a replica as an administrator, and waits until the API server asks. */
@@ -137,7 +144,7 @@ final class Installation implements AutoCloseable {
                                 arguments.stream(),
                                 Stream.of(
                                         "--davit.webhook.name=" + name,
-                                        "--davit.webhook.interval=200ms",
+                                        "--davit.webhook.interval=" + interval,
                                         "--logging.level.root=warn"))
                         .toArray(String[]::new));
         contexts.add(context);

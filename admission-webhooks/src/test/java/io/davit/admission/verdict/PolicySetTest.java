@@ -138,6 +138,89 @@ class PolicySetTest {
                 .containsExactly(Outcome.DENY);
     }
 
+    private static String exception(String fields) {
+        return """
+                ---
+                apiVersion: davit.io/v1
+                kind: PolicyException
+                metadata: {name: legacy}
+                spec: {policies: [images], until: 2999-01-01, reason: old, %s}
+                """.formatted(fields);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            kinds: [Deployment]                                                  | EXCEPTED | DENY
+            kinds: [Pod]                                                         | EXCEPTED | EXCEPTED
+            kinds: [Job], namespaces: [shop]                                     | DENY     | DENY
+            namespaces: [shop], objectSelector: {matchLabels: {app: web}}        | EXCEPTED | EXCEPTED
+            namespaces: [shop], objectSelector: {matchLabels: {app: db}}         | DENY     | DENY
+            namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: shop}} | EXCEPTED | EXCEPTED
+            namespaceSelector: {matchLabels: {tier: system}}                     | DENY     | DENY
+            """)
+    void selectsExceptionsByKindAndLabel(String fields, Outcome ofDeployment, Outcome ofPod) {
+        PolicySet policies = compiled(policy(TEMPLATES, exception(fields)));
+        assertThat(outcomes(policies, deployment("bad"), null)).containsExactly(ofDeployment);
+        assertThat(outcomes(policies, pod("bad", ""), null)).containsExactly(ofPod);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            kinds: [Pod], objectSelector: {matchLabels: {app: web}}              | anyone can label their own objects
+            namespaceSelector: {matchLabel: {app: web}}                          | spec.namespaceSelector.matchLabel
+            namespaceSelector: {matchExpressions: [{key: a, operator: Equals}]}  | spec.namespaceSelector
+            kinds: [deployments]                                                 | must be a kind
+            """)
+    void rejectsAnExceptionThatIsWiderThanItLooks(String fields, String message) {
+        assertThatThrownBy(() -> compiled(policy("", exception(fields)))).hasMessageContaining(message);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+            "kind: ConfigMap"                  | variables.found.map(name, name) == ['own']
+            "kind: ConfigMap"                  | variables.found.own.data.a == 'b' && !('far' in variables.found)
+            "kind: ConfigMap"                  | !variables.found[?'bank/far'].hasValue()
+            "kind: ConfigMap, namespace: bank" | variables.found.all(name, each, each.metadata.name == 'far')
+            "kind: ConfigMap, namespace: '*'"  | 'bank/far' in variables.found && !('far' in variables.found)
+            "kind: ConfigMap, namespace: '*'"  | variables.found.map(name, name) == ['bank/far', 'shop/own']
+            "kind: Node"                       | has(variables.found.worker) && size(variables.found) == 1
+            "kind: Secret"                     | size(variables.found) == 0
+            """)
+    void looksUpOtherObjects(String lookup, String expression) {
+        manifests("""
+                {apiVersion: v1, kind: ConfigMap, metadata: {name: own, namespace: shop}, data: {a: b}}
+                ---
+                {apiVersion: v1, kind: ConfigMap, metadata: {name: far, namespace: bank}}
+                ---
+                {apiVersion: v1, kind: Node, metadata: {name: worker}}
+                """).forEach(each -> known.put(each.object()));
+        PolicySet policies = compiled(policy(
+                "davit.io/lookups: \"found: {apiVersion: v1, %s}\", %s".formatted(lookup, TEMPLATES),
+                "  - expression: \"%s\"".formatted(expression)));
+        assertThat(judge(policies, deployment("good"), null))
+                .singleElement()
+                .satisfies(result -> assertThat(result.messages()).isEmpty());
+        assertThat(policies.needed()).hasSize(2);
+    }
+
+    @Test
+    void rejectsInvalidLookups() {
+        assertThatThrownBy(() -> compiled(policy("davit.io/lookups: 'a: {kind: Node, name: b}'", "")))
+                .hasMessageContainingAll("lookups.a.apiVersion", "lookups.a.name");
+        assertThatThrownBy(() -> compiled(policy("davit.io/lookups: nodes", "")))
+                .hasMessageContaining("must be an object");
+    }
+
+    @Test
+    void warnsOfAReplicaLimitThatIgnoresTheScaleSubresource() {
+        String limit = policy("", "  - expression: object.spec.replicas <= 5");
+        assertThat(compiled(limit.replace("[pods]", "[deployments]")).warnings().get("images"))
+                .contains("deployments/scale");
+        assertThat(compiled(limit.replace("[pods]", "[deployments, deployments/scale]"))
+                        .warnings())
+                .isEmpty();
+    }
+
     private List<Outcome> outcomes(PolicySet policies, ObjectNode object, @Nullable ObjectNode old) {
         return judge(policies, object, old).stream().map(Result::outcome).toList();
     }

@@ -219,7 +219,7 @@ class ChartsTest {
                         .customResourceDefinitions()
                         .list()
                         .getItems())
-                .hasSize(8)
+                .hasSize(11)
                 .allSatisfy(
                         each -> assertThat(notes).contains(each.getMetadata().getName()));
         String release = "app.kubernetes.io/instance=davit";

@@ -34,7 +34,7 @@ public final class Program {
 
     /**
      * Evaluates the expression. A variable is JSON (read in place as its declared type), a {@link Value}, a boolean,
-     * long, double or string, {@link Fields}, an {@link Authorizer}, a {@link ResourceCheck}, an {@link Optional} of
+     * long, double or string, {@link Fields}, a {@link MapValue}, an {@link Authorizer}, a {@link ResourceCheck}, an {@link Optional} of
      * these, or null for JSON null. A variable that is not in the map is missing.
      */
     public Outcome evaluate(Map<String, ?> variables, Budget budget) {
@@ -76,7 +76,7 @@ public final class Program {
             case Authorizer authorizer -> AuthorizerLibrary.value(authorizer);
             case ResourceCheck check -> AuthorizerLibrary.value(check);
             case Integer number -> (long) number;
-            case String _, Boolean _, Long _, Double _, Null _, Opaque _ -> given;
+            case String _, Boolean _, Long _, Double _, Null _, Opaque _, MapValue _ -> given;
             default -> throw new IllegalArgumentException("not a CEL value: " + given.getClass());
         };
     }

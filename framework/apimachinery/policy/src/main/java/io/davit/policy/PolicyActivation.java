@@ -59,7 +59,7 @@ final class PolicyActivation implements Function<String, @Nullable Object> {
             case "namespaceObject" -> orNull(shownNamespace());
             case "authorizer" -> request.authorizer();
             case "authorizer.requestResource" -> requested(request);
-            default -> null;
+            default -> request.variable(name);
         };
     }
 

@@ -70,4 +70,9 @@ public interface PolicyRequest {
 
     /** Returns the authorizer for the requesting user. */
     Authorizer authorizer();
+
+    /** Returns a CEL variable that Kubernetes does not define, or null if there is none of this name. */
+    default @Nullable Object variable(String name) {
+        return null;
+    }
 }

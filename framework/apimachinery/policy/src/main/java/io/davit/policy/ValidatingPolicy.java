@@ -58,6 +58,11 @@ public record ValidatingPolicy(
                 annotations(spec, expressions));
     }
 
+    public ValidatingPolicy withVariables(Map<String, PolicyExpression> others) {
+        return new ValidatingPolicy(
+                name, constraint, params, ignoresFailures, others, conditions, validations, annotations);
+    }
+
     static Map<String, PolicyExpression> variables(JsonNode spec, PolicyExpressions expressions) {
         Map<String, PolicyExpression> variables = new LinkedHashMap<>();
         for (JsonNode variable : spec.path("variables")) {

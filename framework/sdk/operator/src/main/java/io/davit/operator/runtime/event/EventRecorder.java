@@ -72,7 +72,7 @@ public final class EventRecorder {
 
     /** Records an Event, without waiting for the server. */
     public void record(HasMetadata about, String operator, Type type, String reason, String message) {
-        record(about.getMetadata().getUid(), about, operator, type, reason, message);
+        recordWithLimit(about.getMetadata().getUid(), about, operator, type, reason, message);
     }
 
     /**
@@ -80,10 +80,12 @@ public final class EventRecorder {
      * Events.
      */
     public void recordApart(HasMetadata about, String operator, Type type, String reason, String message) {
-        record(about.getMetadata().getUid() + "/" + reason, about, operator, type, reason, message);
+        recordWithLimit(about.getMetadata().getUid() + "/" + reason, about, operator, type, reason, message);
     }
 
-    private void record(String subject, HasMetadata about, String operator, Type type, String reason, String message) {
+    /** Records an Event that shares its rate limit with all others of the same subject. */
+    public void recordWithLimit(
+            String subject, HasMetadata about, String operator, Type type, String reason, String message) {
         String redacted = CredentialRedactor.redact(message);
         String text =
                 redacted.length() <= LONGEST_MESSAGE ? redacted : redacted.substring(0, LONGEST_MESSAGE - 1) + "…";

@@ -1,0 +1,92 @@
+package io.davit.admission.resource;
+
+import io.davit.admission.cluster.ClusterReader;
+import io.davit.admission.manifest.Manifest;
+import io.davit.admission.manifest.UnreadableManifestException;
+import io.davit.admission.resource.Readiness.Reason;
+import io.davit.admission.verdict.PolicySet;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * One policy or exception resource, and its newest revision that could be loaded. That revision is also stored in the
+ * status, from which a replica that never saw it restores it.
+ */
+final class TrackedResource {
+
+    private final Function<Manifest, PolicySet> compiler;
+    private final Consumer<PolicySet> preparer;
+    private @Nullable Revision loaded;
+    private @Nullable PolicySet policies;
+    private @Nullable Revision invalid;
+    private Readiness readiness = Readiness.ACTIVE;
+
+    /** @param preparer caches the objects that policies read, or throws {@link ClusterReader.Refused} */
+    TrackedResource(Function<Manifest, PolicySet> compiler, Consumer<PolicySet> preparer) {
+        this.compiler = compiler;
+        this.preparer = preparer;
+    }
+
+    /** Loads the current revision. If that fails, keeps the newest valid one. */
+    void update(ObjectNode resource) {
+        Revision current = Revision.of(resource);
+        if (current.equals(loaded)) {
+            invalid = null;
+            readiness = Readiness.ACTIVE;
+        } else if (!current.equals(invalid)) {
+            readiness = load(current, resource);
+            invalid = readiness.reason() == Reason.Invalid ? current : null;
+        }
+        if (!readiness.isReady()) {
+            Revision.lastValid(resource)
+                    .filter(stored -> loaded == null || stored.generation() > loaded.generation())
+                    .ifPresent(stored -> load(stored, resource));
+        }
+    }
+
+    private Readiness load(Revision revision, ObjectNode resource) {
+        try {
+            PolicySet compiled = compiler.apply(revision.restored(resource));
+            preparer.accept(compiled);
+            loaded = revision;
+            policies = compiled;
+            return Readiness.ACTIVE;
+        } catch (UnreadableManifestException e) {
+            return new Readiness(
+                    Reason.Invalid, e.why().replaceFirst("^is refused: (\\S+ \"[^\"]*\" is invalid: )?", ""));
+        } catch (ClusterReader.Refused e) {
+            return new Readiness(
+                    Reason.ObjectsUnavailable,
+                    "cannot read its parameters or lookups; check the chart value policies.reads: " + e.getMessage());
+        } catch (RuntimeException | StackOverflowError e) {
+            // No resource may keep the others from being loaded.
+            return new Readiness(Reason.Invalid, "cannot be compiled: " + e);
+        }
+    }
+
+    /** Returns what is in effect, or null if no revision could be loaded. */
+    @Nullable
+    PolicySet policies() {
+        return policies;
+    }
+
+    /** Returns the revision to store, which is never older than the stored one. */
+    @Nullable
+    Revision lastValid(ObjectNode resource) {
+        Revision own = loaded;
+        return Revision.lastValid(resource)
+                .filter(stored -> own == null || (!readiness.isReady() && stored.generation() >= own.generation()))
+                .orElse(own);
+    }
+
+    Readiness readiness() {
+        if (readiness.isReady()) {
+            return readiness;
+        }
+        String effect =
+                loaded == null ? "Not in effect: " : "Generation " + loaded.generation() + " remains in effect: ";
+        return new Readiness(readiness.reason(), effect + readiness.message());
+    }
+}

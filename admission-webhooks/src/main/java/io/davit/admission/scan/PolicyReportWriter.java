@@ -1,0 +1,155 @@
+package io.davit.admission.scan;
+
+import io.davit.admission.cluster.ClusterReader;
+import io.davit.admission.cluster.ServedResource;
+import io.davit.admission.cluster.WatchedObjects;
+import io.davit.model.GroupVersion;
+import io.davit.model.json.Json;
+import io.davit.model.meta.Meta;
+import io.davit.operator.runtime.api.ApiClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.net.HttpURLConnection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * Stores one PolicyReport per namespace and one ClusterPolicyReport. It writes only those whose results have changed,
+ * so replicas that scan the same objects do not repeat each other's writes.
+ */
+public final class PolicyReportWriter {
+
+    private static final Logger LOG = LoggerFactory.getLogger(PolicyReportWriter.class);
+    private static final String MANAGER = "davit-admission-webhooks";
+    private static final String MANAGED_BY = "app.kubernetes.io/managed-by";
+    private static final String MISSED = "davit.io/resources-missed";
+
+    /** A third of etcd's default request limit. */
+    private static final int LARGEST_RESULTS = 512 * 1024;
+
+    private static final GroupVersion VERSION = new GroupVersion("wgpolicyk8s.io", "v1alpha2");
+    private static final ServedResource NAMESPACED =
+            new ServedResource(VERSION.resource("policyreports"), VERSION.kind("PolicyReport"), true);
+    private static final ServedResource CLUSTER =
+            new ServedResource(VERSION.resource("clusterpolicyreports"), VERSION.kind("ClusterPolicyReport"), false);
+
+    private final ApiClient api;
+    private final ClusterReader cluster;
+    private final String name;
+
+    /** @param name the name of the reports, which distinguishes installations */
+    public PolicyReportWriter(ApiClient api, String name) {
+        this.api = api;
+        this.cluster = WatchedObjects.reader(api);
+        this.name = name;
+    }
+
+    /**
+     * Replaces the stored reports. After an incomplete scan, none is deleted.
+     *
+     * @throws ClusterReader.Refused if the reports cannot be listed
+     */
+    public void write(ScanReports reports) {
+        Map<String, ObjectNode> stored = new HashMap<>();
+        for (ServedResource resource : List.of(NAMESPACED, CLUSTER)) {
+            cluster.list(resource, "", "metadata.name=" + name, report -> {
+                if (MANAGER.equals(Meta.of(report).labels().get(MANAGED_BY))) {
+                    stored.put(Meta.of(report).namespace(), content(report));
+                }
+            });
+        }
+        ArrayNode owners = owners();
+        for (JsonNode each : reports.toJson().path("items")) {
+            ObjectNode report = bounded((ObjectNode) each);
+            Meta meta = Meta.of(report);
+            meta.name(name);
+            meta.label(MANAGED_BY, MANAGER);
+            meta.node().set("ownerReferences", owners);
+            if (!reports.missed().isEmpty()) {
+                meta.annotation(MISSED, String.join(",", reports.missed().keySet()));
+            }
+            if (!content(report).equals(stored.remove(meta.namespace()))) {
+                send("PATCH", meta.namespace(), "?force=true&fieldManager=" + MANAGER, report);
+            }
+        }
+        if (reports.missed().isEmpty()) {
+            stored.keySet().forEach(namespace -> send("DELETE", namespace, "", null));
+        }
+    }
+
+    /**
+     * Returns a reference to the ClusterRole that permits writing reports, so that they are garbage-collected when they
+     * are disabled or the service is uninstalled. An installation without the chart has none.
+     */
+    private ArrayNode owners() {
+        ArrayNode owners = Json.array();
+        String role = name + "-reports";
+        try {
+            String uid = Meta.of(cluster.get("/apis/rbac.authorization.k8s.io/v1/clusterroles/" + role))
+                    .uid();
+            owners.addObject()
+                    .put("apiVersion", "rbac.authorization.k8s.io/v1")
+                    .put("kind", "ClusterRole")
+                    .put("name", role)
+                    .put("uid", uid);
+        } catch (ClusterReader.Refused e) {
+            if (!e.isNotFound() && !e.isForbidden()) {
+                throw e;
+            }
+        }
+        return owners;
+    }
+
+    private static ObjectNode bounded(ObjectNode report) {
+        ArrayNode results = report.withArrayProperty("results");
+        int fitting = 0;
+        long bytes = 0;
+        for (JsonNode result : results) {
+            bytes += Json.bytes(result).length;
+            fitting += bytes <= LARGEST_RESULTS ? 1 : 0;
+        }
+        if (fitting < results.size()) {
+            long omitted = Long.parseLong(Meta.of(report).annotations().getOrDefault(ScanReports.OMITTED, "0"));
+            Meta.of(report).annotation(ScanReports.OMITTED, Long.toString(omitted + results.size() - fitting));
+            while (results.size() > fitting) {
+                results.remove(results.size() - 1);
+            }
+        }
+        return report;
+    }
+
+    /** Returns what a write would change, apart from the time of the scan. */
+    private static ObjectNode content(ObjectNode report) {
+        ObjectNode content = Json.parseObject(Json.bytes(report)).retain("summary", "results");
+        content.path("results").forEach(result -> {
+            if (result instanceof ObjectNode fields) {
+                fields.remove("timestamp");
+            }
+        });
+        Map<String, String> annotations = Meta.of(report).annotations();
+        return content.put(ScanReports.OMITTED, annotations.get(ScanReports.OMITTED))
+                .put(MISSED, annotations.get(MISSED))
+                .put("owner", report.at("/metadata/ownerReferences/0/uid").asString(""));
+    }
+
+    private void send(String method, String namespace, String query, @Nullable ObjectNode report) {
+        String path = (namespace.isEmpty() ? CLUSTER : NAMESPACED).path(namespace) + "/" + name;
+        try {
+            api.tell(
+                    method,
+                    path + query,
+                    report == null ? "application/json" : "application/apply-patch+yaml",
+                    report == null ? null : Json.mapper().convertValue(report, Map.class));
+        } catch (KubernetesClientException e) {
+            if (e.getCode() != HttpURLConnection.HTTP_NOT_FOUND) {
+                LOG.warn("Failed to update the report {}: {}", path, e.getMessage());
+            }
+        }
+    }
+}

@@ -1,0 +1,122 @@
+package io.davit.admission.scan;
+
+import io.davit.admission.verdict.Result;
+import io.davit.model.json.Json;
+import io.davit.model.meta.Meta;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * Merges the results of pods, ReplicaSets and Jobs into those of the workload that controls them, and keeps the most
+ * severe one for each workload and policy.
+ */
+public final class WorkloadResults {
+
+    private static final List<Result.Outcome> BY_SEVERITY = List.of(
+            Result.Outcome.ALLOW,
+            Result.Outcome.EXCEPTED,
+            Result.Outcome.AUDIT,
+            Result.Outcome.WARN,
+            Result.Outcome.DENY);
+
+    private final Map<Reference, Map<String, Result>> results = new HashMap<>();
+    private final Map<Reference, Reference> cronJobs = new HashMap<>();
+    private final Map<Reference, String> uids = new HashMap<>();
+
+    private record Reference(String namespace, String kind, String name, String apiVersion) {
+
+        static final Comparator<Reference> ORDER = Comparator.comparing(Reference::namespace)
+                .thenComparing(Reference::kind)
+                .thenComparing(Reference::name)
+                .thenComparing(Reference::apiVersion);
+
+        boolean is(String otherVersion, String otherKind) {
+            return apiVersion.equals(otherVersion) && kind.equals(otherKind);
+        }
+    }
+
+    public void add(ObjectNode object, List<Result> found) {
+        Reference itself = reference(Meta.of(object).namespace(), object, object.path("metadata"));
+        Optional<Reference> controller = controller(object, itself);
+        if (controller.isEmpty()) {
+            uids.put(itself, Meta.of(object).uid());
+        } else if (itself.is("batch/v1", "Job")) {
+            cronJobs.put(itself, controller.get());
+        } else if (itself.is("apps/v1", "ReplicaSet")
+                && object.at("/spec/replicas").asInt(1) == 0) {
+            // A Deployment keeps its earlier revisions, which run no pods.
+            return;
+        }
+        found.forEach(result -> merge(results, controller.orElse(itself), result));
+    }
+
+    private Optional<Reference> controller(ObjectNode object, Reference itself) {
+        if (!itself.is("v1", "Pod") && !itself.is("apps/v1", "ReplicaSet") && !itself.is("batch/v1", "Job")) {
+            return Optional.empty();
+        }
+        return object.at("/metadata/ownerReferences")
+                .valueStream()
+                .filter(owner -> owner.path("controller").asBoolean(false))
+                .findFirst()
+                .map(owner -> withoutReplicaSet(reference(itself.namespace(), owner, owner), object));
+    }
+
+    /** Derives a pod's Deployment from the name of its ReplicaSet, which a policy for pods does not scan. */
+    private static Reference withoutReplicaSet(Reference owner, ObjectNode pod) {
+        String hash = Meta.of(pod).labels().get("pod-template-hash");
+        if (hash == null || !owner.is("apps/v1", "ReplicaSet") || !owner.name().endsWith("-" + hash)) {
+            return owner;
+        }
+        String name = owner.name().substring(0, owner.name().length() - hash.length() - 1);
+        return new Reference(owner.namespace(), "Deployment", name, "apps/v1");
+    }
+
+    private static Reference reference(String namespace, JsonNode type, JsonNode named) {
+        return new Reference(
+                namespace,
+                type.path("kind").asString(""),
+                named.path("name").asString(""),
+                type.path("apiVersion").asString(""));
+    }
+
+    private static void merge(Map<Reference, Map<String, Result>> into, Reference workload, Result result) {
+        into.computeIfAbsent(workload, any -> new TreeMap<>())
+                .merge(
+                        result.policy(),
+                        result,
+                        (first, next) -> BY_SEVERITY.indexOf(next.outcome()) > BY_SEVERITY.indexOf(first.outcome())
+                                ? next
+                                : first);
+    }
+
+    /** Returns one result for each workload and policy, with the time and the missed resources of a scan. */
+    public ScanReports reports(ScanReports scan) {
+        SortedMap<Reference, Map<String, Result>> merged = new TreeMap<>(Reference.ORDER);
+        results.keySet().stream()
+                .sorted(Reference.ORDER)
+                .forEach(each -> results.getOrDefault(each, Map.of())
+                        .values()
+                        .forEach(result -> merge(merged, cronJobs.getOrDefault(each, each), result)));
+        ScanReports reports = scan.withoutResults();
+        merged.forEach((workload, byPolicy) -> reports.add(object(workload), List.copyOf(byPolicy.values())));
+        return reports;
+    }
+
+    private ObjectNode object(Reference workload) {
+        ObjectNode object =
+                Json.object().put("apiVersion", workload.apiVersion()).put("kind", workload.kind());
+        ObjectNode metadata = object.putObject("metadata").put("name", workload.name());
+        if (!workload.namespace().isEmpty()) {
+            metadata.put("namespace", workload.namespace());
+        }
+        Optional.ofNullable(uids.get(workload)).ifPresent(uid -> metadata.put("uid", uid));
+        return object;
+    }
+}

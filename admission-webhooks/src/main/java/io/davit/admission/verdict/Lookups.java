@@ -1,0 +1,134 @@
+package io.davit.admission.verdict;
+
+import io.davit.admission.known.ParamResolver;
+import io.davit.admission.manifest.Manifest;
+import io.davit.cel.Compilation;
+import io.davit.cel.Compiler;
+import io.davit.cel.Declarations;
+import io.davit.cel.Fields;
+import io.davit.cel.Type;
+import io.davit.kinds.codec.YamlBody;
+import io.davit.model.configuration.Section;
+import io.davit.model.error.FieldErrors;
+import io.davit.model.error.FieldPath;
+import io.davit.model.json.Json;
+import io.davit.model.meta.Meta;
+import io.davit.model.name.Names;
+import io.davit.policy.PolicyExpression;
+import io.davit.policy.PolicyRequest;
+import io.davit.policy.ValidatingPolicy;
+import java.nio.charset.StandardCharsets;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * The lookups that a policy declares in {@link PolicyObjects#LOOKUPS}, by variable name.
+ *
+ * <p>Each is added to the policy as a placeholder variable, so that the API server's own validation and type checking
+ * apply to the policy. The placeholder is replaced after compilation.
+ */
+record Lookups(Map<String, Lookup> byName) {
+
+    static final Lookups NONE = new Lookups(Map.of());
+
+    private static final String PLACEHOLDER = "dyn(null)";
+    private static final String VARIABLE = "lookups";
+
+    /** @throws io.davit.admission.manifest.UnreadableManifestException if the annotation is invalid */
+    static Lookups of(Manifest policy) {
+        String text = Meta.of(policy.object()).annotations().get(PolicyObjects.LOOKUPS);
+        if (text == null) {
+            return NONE;
+        }
+        JsonNode declared;
+        try {
+            declared = YamlBody.read(text.getBytes(StandardCharsets.UTF_8)).root();
+        } catch (YamlBody.InvalidYamlException e) {
+            throw PolicyOptions.invalid(policy, PolicyObjects.LOOKUPS, "is not valid YAML: " + e.message());
+        }
+        FieldErrors errors = new FieldErrors();
+        Section all = new Section(declared, FieldPath.of("lookups"), errors);
+        Map<String, Lookup> lookups = new LinkedHashMap<>();
+        declared.propertyNames().forEach(name -> lookups.put(name, lookup(all.section(name))));
+        if (!errors.isEmpty()) {
+            throw PolicyOptions.invalid(policy, PolicyObjects.LOOKUPS, "is invalid: " + errors.inOneLine());
+        }
+        return new Lookups(lookups);
+    }
+
+    private static Lookup lookup(Section section) {
+        ObjectNode type = Json.object()
+                .put("apiVersion", section.requiredText("apiVersion"))
+                .put("kind", section.requiredText("kind"));
+        String namespace = section.text("namespace");
+        if (!namespace.isEmpty() && !namespace.equals(Lookup.ALL)) {
+            Names.dns1123Label(namespace)
+                    .forEach(why -> section.errors().invalid(section.at("namespace"), namespace, why));
+        }
+        section.end();
+        return new Lookup(Manifest.kindOf(type), namespace);
+    }
+
+    /** Returns a validating policy with the placeholders that it lacks, and any other manifest unchanged. */
+    static Manifest declared(Manifest manifest) {
+        Lookups lookups = PolicyObjects.is(manifest.object(), PolicyObjects.VALIDATING) ? of(manifest) : NONE;
+        if (lookups.byName.isEmpty()) {
+            return manifest;
+        }
+        ObjectNode policy = manifest.object().deepCopy();
+        if (policy.get("spec") instanceof ObjectNode spec
+                && (!spec.hasNonNull("variables") || spec.get("variables").isArray())) {
+            ArrayNode variables = spec.withArrayProperty("variables");
+            lookups.byName.keySet().forEach(name -> declare(name, variables, manifest));
+        }
+        return new Manifest(manifest.file(), manifest.line(), policy);
+    }
+
+    private static void declare(String name, ArrayNode variables, Manifest policy) {
+        ObjectNode placeholder = Json.object().put("name", name).put("expression", PLACEHOLDER);
+        if (variables.valueStream().anyMatch(placeholder::equals)) {
+            return;
+        }
+        if (variables.valueStream().anyMatch(each -> each.path("name").equals(placeholder.get("name")))) {
+            throw PolicyOptions.invalid(
+                    policy, PolicyObjects.LOOKUPS, "declares " + name + ", which is also in spec.variables");
+        }
+        variables.insert(0, placeholder);
+    }
+
+    /** Returns the policy with variables that read the lookups of a {@linkplain #provided request}. */
+    ValidatingPolicy connected(ValidatingPolicy policy) {
+        if (byName.isEmpty()) {
+            return policy;
+        }
+        Map<String, PolicyExpression> variables = new LinkedHashMap<>(policy.variables());
+        for (String name : byName.keySet()) {
+            String text = VARIABLE + "[" + Json.quote(name) + "]";
+            Compilation.Compiled compiled = (Compilation.Compiled)
+                    Compiler.compile(text, Declarations.none().with(VARIABLE, Type.DYN));
+            variables.put(name, new PolicyExpression.Compiled(text, compiled.program()));
+        }
+        return policy.withVariables(variables);
+    }
+
+    /** Returns the request with the objects that the policy may read for it. */
+    PolicyRequest provided(PolicyRequest request, ParamResolver known) {
+        if (byName.isEmpty()) {
+            return request;
+        }
+        Fields lookups = name -> {
+            Lookup lookup = byName.get(name);
+            return lookup == null ? null : lookup.objects(known, request.namespace());
+        };
+        return new ForwardingRequest(request) {
+            @Override
+            public @Nullable Object variable(String name) {
+                return name.equals(VARIABLE) ? lookups : null;
+            }
+        };
+    }
+}

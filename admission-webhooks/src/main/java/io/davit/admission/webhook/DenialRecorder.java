@@ -1,0 +1,94 @@
+package io.davit.admission.webhook;
+
+import io.davit.admission.verdict.Action;
+import io.davit.admission.verdict.Result;
+import io.davit.admission.verdict.ReviewedRequest;
+import io.davit.model.json.Json;
+import io.davit.model.meta.Meta;
+import io.davit.operator.RbacRule;
+import io.davit.operator.runtime.event.CredentialRedactor;
+import io.davit.operator.runtime.event.EventRecorder;
+import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
+import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
+import java.util.Objects;
+import java.util.function.BiConsumer;
+import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * Logs each denial, and records an Event for it unless it is a dry run. Events are sent in the background and are
+ * rate-limited per namespace and policy, because each denied creation has a new UID.
+ */
+@RbacRule(
+        resources = "events",
+        verbs = {"create", "patch"})
+public final class DenialRecorder implements BiConsumer<ReviewedRequest, Result> {
+
+    private static final Logger LOG = LoggerFactory.getLogger(DenialRecorder.class);
+    private static final int LONGEST_MESSAGE = 2_000;
+
+    private final EventRecorder events;
+
+    public DenialRecorder(EventRecorder events) {
+        this.events = events;
+    }
+
+    @Override
+    public void accept(ReviewedRequest request, Result result) {
+        String message = result.counting().stream()
+                .filter(each -> each.action() == Action.Deny)
+                .map(Result.Violation::message)
+                .distinct()
+                .collect(Collectors.joining("; "));
+        GenericKubernetesResource object = reference(request);
+        String name = object.getMetadata().getName();
+        String user = request.userInfo().path("username").asString("");
+        // Quoting keeps what a client wrote on one line.
+        LOG.info(
+                "Denied policy={} operation={} kind={} namespace={} name={} user={} dryRun={} message={}",
+                result.policy(),
+                request.operation(),
+                object.getKind(),
+                Json.quote(request.namespace()),
+                Json.quote(name),
+                Json.quote(user),
+                request.dryRun(),
+                Json.quote(
+                        CredentialRedactor.redact(message.substring(0, Math.min(message.length(), LONGEST_MESSAGE)))));
+        // An Event about a denied Event would be denied in turn.
+        if (!request.dryRun() && !object.getKind().equals("Event")) {
+            events.recordWithLimit(
+                    request.namespace() + "/" + result.policy(),
+                    object,
+                    "davit-admission-webhooks",
+                    EventRecorder.Type.Warning,
+                    "PolicyViolation",
+                    "Policy %s denied %s of %s %s by %s: %s"
+                            .formatted(result.policy(), request.operation(), object.getKind(), name, user, message));
+        }
+    }
+
+    /** A new object is identified by its {@code generateName}, if it has one, so that a controller's retries are counted. */
+    private static GenericKubernetesResource reference(ReviewedRequest request) {
+        ObjectNode old = request.oldObject(request.sent());
+        Meta meta = Meta.of(
+                old != null ? old : Objects.requireNonNullElseGet(request.object(request.sent()), Json::object));
+        String name = old == null && !meta.generateName().isEmpty()
+                ? meta.generateName().replaceFirst("[.-]+$", "")
+                : meta.name().isEmpty() ? request.name() : meta.name();
+        GenericKubernetesResource reference = new GenericKubernetesResource();
+        reference.setApiVersion(request.sent().kind().apiVersion());
+        reference.setKind(request.sent().kind().kind());
+        reference.setMetadata(new ObjectMetaBuilder()
+                .withName(name)
+                .withNamespace(
+                        request.namespace().isEmpty() || reference.getKind().equals("Namespace")
+                                ? null
+                                : request.namespace())
+                .withUid(old == null ? null : meta.uid())
+                .build());
+        return reference;
+    }
+}

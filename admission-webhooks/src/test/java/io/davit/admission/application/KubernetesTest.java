@@ -1,0 +1,324 @@
+package io.davit.admission.application;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.davit.admission.application.Installation.Replica;
+import io.davit.admission.cluster.ClusterReader;
+import io.davit.await.Await;
+import io.davit.generator.chart.Helm;
+import io.davit.model.meta.Meta;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer.OrderAnnotation;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestInstance.Lifecycle;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/** Runs the guide's policies behind kube-apiserver, with the chart's CRDs, settings and RBAC rules. */
+@Tag("e2e")
+@TestInstance(Lifecycle.PER_CLASS)
+@TestMethodOrder(OrderAnnotation.class)
+class KubernetesTest {
+
+    private static final String NAMESPACE = "guard";
+    private static final String RELEASE = "davit-admission-webhooks";
+    private static final String NAME = NAMESPACE + "-" + RELEASE;
+    private static final Path CONTROL_PLANE = Path.of("../operators/e2e/src/test/sh/control-plane");
+
+    private Path home;
+    private Cluster cluster;
+    private Installation installation;
+    private String[] settings;
+    private Replica replica;
+
+    @BeforeAll
+    void start(@TempDir Path directory) throws Exception {
+        home = directory;
+        controlPlane("up", "--disable-admission-plugins", "ServiceAccount");
+        cluster = Cluster.of(home.resolve("kubeconfig"));
+        Stream.of(NAMESPACE, "platform", "shop").forEach(cluster::addNamespace);
+        Files.writeString(home.resolve("values.yaml"), """
+                failurePolicy: Fail
+                scan: {policyReports: true, interval: 1s}
+                policies:
+                  ready: {external-addresses: Deny}
+                  reads: [{apiGroups: [""], resources: [configmaps], namespace: platform}]
+                """);
+        new Helm(home)
+                .run(
+                        "install",
+                        RELEASE,
+                        ChartTest.CHART.toString(),
+                        "--namespace=" + NAMESPACE,
+                        "--values=" + home.resolve("values.yaml"));
+        settings = HelmTest.settings(cluster.client(), home);
+        // Only a change of the policies updates the registration.
+        installation = new Installation(cluster, NAMESPACE, NAME, RELEASE + "-webhook").checkingEvery("1h");
+        replica = startReplica();
+    }
+
+    private Replica startReplica() throws IOException {
+        Replica started = installation.start(cluster.config(NAMESPACE, RELEASE), List.of(), settings);
+        started.awaitRegistered();
+        return started;
+    }
+
+    @AfterAll
+    void stop() throws Exception {
+        try {
+            installation.close();
+            cluster.close();
+        } finally {
+            controlPlane("down");
+        }
+    }
+
+    @Test
+    @Order(1)
+    void checksTemplatesAndHonorsExceptions() throws IOException {
+        ObjectNode policy = guide("name: team-label");
+        ObjectNode deployment = Examples.deployment("shop", "cart", "nginx:1");
+        cluster.add(policy);
+        awaitDenial(deployment, "(team-label)");
+        assertThat(awaitReason(policy, "Active").path("status").asString()).isEqualTo("True");
+
+        ObjectNode exception = guide("kind: PolicyException");
+        exception.withObjectProperty("spec").put("until", "2999-01-01");
+        cluster.add(exception);
+        ObjectNode legacy = deployment.deepCopy();
+        legacy.withObject("/spec/template/metadata/labels").put("tier", "legacy");
+        Cluster.await("the exception", () -> cluster.dryRun(legacy).isOk());
+        assertThat(cluster.dryRun(deployment).isOk()).isFalse();
+        Meta.of(legacy).namespace("default");
+        assertThat(cluster.dryRun(legacy).isOk()).isFalse();
+
+        cluster.delete(policy);
+        Cluster.await("the deletion", () -> cluster.dryRun(deployment).isOk());
+        assertThat(awaitReason(exception, "UnknownPolicy").path("message").asString())
+                .contains("team-label");
+    }
+
+    @Test
+    @Order(2)
+    void aNamespaceAdministratorCannotCreateAnException() throws IOException {
+        cluster.add("""
+                {apiVersion: v1, kind: ServiceAccount, metadata: {name: tenant, namespace: shop}}
+                ---
+                apiVersion: rbac.authorization.k8s.io/v1
+                kind: RoleBinding
+                metadata: {name: tenant, namespace: shop}
+                roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: admin}
+                subjects: [{kind: ServiceAccount, name: tenant, namespace: shop}]
+                """);
+        ObjectNode exception = guide("kind: PolicyException");
+        Meta.of(exception).name("own");
+        Meta.of(exception).namespace("shop");
+        try (Cluster tenant = Cluster.of(cluster.config("shop", "tenant"))) {
+            assertThat(tenant.create(exception).code()).isEqualTo(403);
+        }
+    }
+
+    @Test
+    @Order(3)
+    void readsOnlyThePermittedObjects() throws IOException {
+        ObjectNode policy = guide("davit.io/lookups");
+        ObjectNode namespace =
+                Cluster.object("{apiVersion: v1, kind: Namespace, metadata: {name: a, labels: {team: red}}}");
+        cluster.add(policy);
+        awaitDenial(namespace, "(known-team)");
+        cluster.add("{apiVersion: v1, kind: ConfigMap, metadata: {name: teams, namespace: platform}, data: {red: ''}}");
+        Cluster.await("the ConfigMap", () -> cluster.dryRun(namespace).isOk());
+
+        cluster.patch(policy, """
+                {"metadata": {"annotations": {"davit.io/lookups": "configMaps: {apiVersion: v1, kind: Secret}"}}}""");
+        assertThat(awaitReason(policy, "ObjectsUnavailable").path("message").asString())
+                .contains("Generation 1 remains in effect", "policies.reads", "secrets");
+        assertThat(cluster.dryRun(namespace).isOk()).isTrue();
+        cluster.delete(policy);
+        Cluster.await(
+                "the deletion",
+                () -> cluster.dryRun(Cluster.object(
+                                "{apiVersion: v1, kind: Namespace, metadata: {name: a, labels: {team: blue}}}"))
+                        .isOk());
+    }
+
+    @Test
+    @Order(4)
+    void reportsOneResultPerWorkloadAndPolicy() {
+        cluster.add(Examples.deployment("shop", "web", "nginx"));
+        Cluster.await(
+                "the pods",
+                () -> cluster.client()
+                                .pods()
+                                .inNamespace("shop")
+                                .list()
+                                .getItems()
+                                .size()
+                        == 3);
+        cluster.add(
+                "{apiVersion: v1, kind: Pod, metadata: {name: alone, namespace: shop}, spec: {containers: [{name: a, image: nginx}]}}");
+
+        Await.atMost(Duration.ofSeconds(60))
+                .ignoreException(ClusterReader.Refused.class)
+                .untilAsserted(() -> assertThat(cluster.reader()
+                                .get("/apis/wgpolicyk8s.io/v1alpha2/namespaces/shop/policyreports/" + NAME)
+                                .path("results")
+                                .valueStream()
+                                .filter(each -> each.path("policy").asString().equals("image-tags"))
+                                .map(each -> each.at("/resources/0/kind").asString() + " "
+                                        + each.at("/resources/0/name").asString()))
+                        .containsExactly("Deployment web", "Pod alone"));
+
+        cluster.client().apps().deployments().inNamespace("shop").delete();
+        cluster.client().pods().inNamespace("shop").withName("alone").delete();
+        Await.atMost(Duration.ofSeconds(60))
+                .untilAsserted(() -> assertThat(cluster.reader()
+                                .get("/apis/wgpolicyk8s.io/v1alpha2/namespaces/shop/policyreports")
+                                .toString())
+                        .doesNotContain("image-tags"));
+    }
+
+    @Test
+    @Order(5)
+    void mutatesTheSidecarOfALaterWebhook() throws IOException {
+        Path policies = Files.createDirectory(home.resolve("injector"));
+        Files.writeString(policies.resolve("sidecar"), mutating("sidecar", "Never", """
+                [JSONPatch{op: 'add', path: '/spec/containers/-', value: {'name': 'proxy', 'image': 'envoy:1'}}]"""));
+        cluster.add(mutating("directory", "IfNeeded", """
+                object.spec.containers.transformList(i, c,
+                  JSONPatch{op: 'add', path: '/spec/containers/' + string(i) + '/workingDir', value: '/app'})"""));
+        cluster.add(mutating("once", "Never", """
+                [JSONPatch{op: 'add', path: '/spec/containers/0/args/-', value: 'once'}]"""));
+        ObjectNode pod = Cluster.object(
+                "{apiVersion: v1, kind: Pod, metadata: {name: a}, spec: {containers: [{name: a, image: 'a:1', args: [run]}]}}");
+        try (Installation injector = new Installation(cluster, "injector", "later", "injector")) {
+            injector.start("--davit.admission.directory=" + policies, "--davit.admission.resources=false");
+
+            Await.atMost(Duration.ofSeconds(60)).untilAsserted(() -> {
+                JsonNode containers = cluster.dryRun(pod).body().at("/spec/containers");
+                assertThat(containers.findValuesAsString("workingDir")).containsExactly("/app", "/app");
+                assertThat(containers.at("/0/args").toString()).isEqualTo("[\"run\",\"once\"]");
+            });
+        }
+    }
+
+    private static String mutating(String name, String reinvocation, String patch) {
+        return """
+                apiVersion: davit.io/v1
+                kind: MutatingPolicy
+                metadata: {name: %s}
+                spec:
+                  reinvocationPolicy: %s
+                  matchConstraints:
+                    resourceRules: [{apiGroups: [""], apiVersions: [v1], operations: [CREATE], resources: [pods], resourceNames: [a]}]
+                  mutations: [{patchType: JSONPatch, jsonPatch: {expression: "%s"}}]
+                """.formatted(name, reinvocation, patch.replace('\n', ' '));
+    }
+
+    @Test
+    @Order(6)
+    void limitsScalingAndKeepsTheLimitAfterABrokenEdit() throws IOException {
+        ObjectNode policy =
+                guide("name: replica-limit").put("apiVersion", "davit.io/v1").put("kind", "ValidatingPolicy");
+        policy.withArray("/spec/validationActions").add("Deny");
+        cluster.add(Examples.deployment("default", "web", "nginx:1"));
+        cluster.add(policy);
+        Cluster.await("the limit", () -> scale(6).contains("at most 5 replicas"));
+        assertThat(scale(0)).isEmpty();
+        Cluster.await(
+                "the Event",
+                () -> cluster.client().v1().events().inNamespace("default").list().getItems().stream()
+                        .anyMatch(each -> each.getReason().equals("PolicyViolation")
+                                && each.getMessage().contains("replica-limit denied UPDATE of Scale web by admin")));
+        awaitReason(policy, "Active");
+
+        cluster.patch(policy, "{\"spec\": {\"validations\": [{\"expression\": \"object.spec.replicas <=\"}]}}");
+        assertThat(awaitReason(policy, "Invalid").path("message").asString())
+                .contains("Generation 1 remains in effect", "spec.validations[0].expression");
+        assertThat(scale(7)).contains("at most 5 replicas");
+
+        installation.kill(replica);
+        replica = startReplica();
+        Cluster.await("the new replica", () -> scale(8).contains("at most 5 replicas"));
+
+        cluster.patch(policy, "{\"spec\": {\"validations\": [{\"expression\": \"true\"}]}}");
+        Cluster.await("the fix", () -> scale(9).isEmpty());
+        awaitReason(policy, "Active");
+    }
+
+    /** Returns the error, or an empty string. */
+    private String scale(int replicas) {
+        return cluster.patch(
+                        Examples.deployment("default", "web/scale", "nginx:1"),
+                        "{\"spec\": {\"replicas\": %d}}".formatted(replicas))
+                .message();
+    }
+
+    @Test
+    @Order(7)
+    void aTerminatingObjectIsCheckedButLosesItsFinalizerDuringAnOutage() {
+        ObjectNode service = Cluster.object("""
+                {apiVersion: v1, kind: Service, metadata: {name: held, finalizers: [example.com/keep]}, spec: {ports: [{port: 80}]}}""");
+        cluster.add(service);
+        cluster.delete(service);
+        assertThat(cluster.patch(service, "{\"spec\": {\"externalIPs\": [\"192.0.2.1\"]}}")
+                        .message())
+                .contains("(external-addresses)");
+
+        installation.kill(replica);
+        assertThat(cluster.patch(service, "{\"metadata\": {\"labels\": {\"a\": \"b\"}}}")
+                        .message())
+                .contains("failed calling webhook");
+        assertThat(cluster.patch(service, "{\"metadata\": {\"finalizers\": null}}")
+                        .isOk())
+                .isTrue();
+    }
+
+    private void awaitDenial(ObjectNode object, String message) {
+        Await.atMost(Duration.ofSeconds(60))
+                .untilAsserted(
+                        () -> assertThat(cluster.dryRun(object).message()).contains(message));
+    }
+
+    /** Returns the resource's condition once it has the reason. */
+    private JsonNode awaitReason(ObjectNode resource, String reason) {
+        Await.atMost(Duration.ofSeconds(60))
+                .untilAsserted(() -> assertThat(
+                                cluster.get(resource).at("/status/conditions/0").toString())
+                        .contains("\"reason\":\"" + reason + "\""));
+        return cluster.get(resource).at("/status/conditions/0");
+    }
+
+    /** Returns the first manifest of the guide that contains a string. */
+    private static ObjectNode guide(String part) throws IOException {
+        return Stream.of(Files.readString(Path.of("../src-docs/guide/webhook-service.md"))
+                        .split("```"))
+                .filter(block -> block.startsWith("yaml\napiVersion") && block.contains(part))
+                .map(block -> Cluster.object(block.substring("yaml".length())))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    private void controlPlane(String verb, String... flags) throws IOException, InterruptedException {
+        Process process = new ProcessBuilder(
+                        Stream.concat(Stream.of(CONTROL_PLANE.toString(), verb, home.toString()), Stream.of(flags))
+                                .toList())
+                .redirectErrorStream(true)
+                .start();
+        String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        assertThat(process.waitFor()).as(output).isZero();
+    }
+}

@@ -1,0 +1,56 @@
+package io.davit.admission.scan;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.davit.admission.manifest.Manifest;
+import io.davit.admission.manifest.Manifests;
+import io.davit.admission.verdict.Action;
+import io.davit.admission.verdict.Result;
+import io.davit.model.error.Reason;
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+class WorkloadResultsTest {
+
+    private final WorkloadResults results = new WorkloadResults();
+
+    @Test
+    void keepsTheMostSevereResultOfEachWorkload() {
+        add("v1", "Pod", "web-1f-a", "apps/v1", "ReplicaSet", "web-1f", 1, Action.Warn);
+        add("v1", "Pod", "web-1f-b", "apps/v1", "ReplicaSet", "web-1f", 1, Action.Deny);
+        add("apps/v1", "ReplicaSet", "web-1f", "apps/v1", "Deployment", "web", 1, Action.Warn);
+        add("apps/v1", "ReplicaSet", "fixed-0a", "apps/v1", "Deployment", "fixed", 0, Action.Deny);
+        add("v1", "Pod", "nightly-1-a", "batch/v1", "Job", "nightly-1", 1, Action.Warn);
+        add("batch/v1", "Job", "nightly-1", "batch/v1", "CronJob", "nightly", 1, Action.Warn);
+        add("batch/v1", "Job", "nightly-2", "batch/v1", "CronJob", "nightly", 1, Action.Warn);
+
+        assertThat(results.reports(new ScanReports(ScanReports.Limits.NONE, Instant.EPOCH))
+                        .listed())
+                .map(each -> Manifest.titleOf(each.object()) + " " + each.status())
+                .containsExactly("CronJob shop/nightly warn", "Deployment shop/web fail");
+    }
+
+    private void add(
+            String apiVersion,
+            String kind,
+            String name,
+            String ownerVersion,
+            String ownerKind,
+            String owner,
+            int replicas,
+            Action action) {
+        String yaml = """
+                {apiVersion: %s, kind: %s, metadata: {name: %s, namespace: shop, labels: {pod-template-hash: 1f},
+                 ownerReferences: [{apiVersion: %s, kind: %s, name: %s, controller: true}]}, spec: {replicas: %d}}
+                """.formatted(apiVersion, kind, name, ownerVersion, ownerKind, owner, replicas);
+        results.add(
+                Manifests.read("test.yaml", yaml.getBytes(StandardCharsets.UTF_8))
+                        .getFirst()
+                        .object(),
+                List.of(new Result(
+                        "images", List.of(new Result.Violation(action, "bad", Reason.INVALID)), "", Map.of(), 0)));
+    }
+}
