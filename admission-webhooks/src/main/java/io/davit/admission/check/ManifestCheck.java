@@ -10,6 +10,7 @@ import io.davit.admission.verdict.Action;
 import io.davit.admission.verdict.PolicyException;
 import io.davit.admission.verdict.PolicyFiles;
 import io.davit.admission.verdict.PolicyObjects;
+import io.davit.admission.verdict.PolicyResources;
 import io.davit.admission.verdict.PolicySet;
 import io.davit.admission.verdict.ReviewedRequest;
 import io.davit.model.GroupVersionResource;
@@ -40,6 +41,11 @@ public final class ManifestCheck implements AutoCloseable {
      * @throws io.davit.admission.manifest.UnreadableManifestException if one of the policies is invalid
      */
     public List<CheckedManifest> check(Collection<Manifest> policies, Collection<Manifest> manifests) {
+        return checkExpanded(
+                PolicyResources.expanded(policies, Action.Deny), PolicyResources.expanded(manifests, Action.Deny));
+    }
+
+    private List<CheckedManifest> checkExpanded(List<Manifest> policies, List<Manifest> manifests) {
         List<Manifest> given =
                 Stream.concat(policies.stream(), manifests.stream()).toList();
         List<Manifest> bindings = PolicyObjects.missingBindings(given, Action.Deny);

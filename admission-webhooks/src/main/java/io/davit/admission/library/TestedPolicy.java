@@ -3,7 +3,9 @@ package io.davit.admission.library;
 import io.davit.admission.manifest.Manifest;
 import io.davit.admission.manifest.Manifests;
 import io.davit.admission.manifest.UnreadableManifestException;
+import io.davit.admission.verdict.Action;
 import io.davit.admission.verdict.PolicyObjects;
+import io.davit.admission.verdict.PolicyResources;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.FileVisitOption;
@@ -85,6 +87,7 @@ public record TestedPolicy(
                         .addAll(Manifests.read(file.toString(), Files.readAllBytes(file)));
             }
         }
-        return new TestedPolicy(directory.toString(), manifests, good, bad, expected);
+        return new TestedPolicy(
+                directory.toString(), PolicyResources.expanded(manifests, Action.Deny), good, bad, expected);
     }
 }

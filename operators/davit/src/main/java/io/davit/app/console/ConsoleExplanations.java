@@ -160,6 +160,8 @@ public record ConsoleExplanations(
     private static void addAll(ClusterReader cluster, String resource, String kind, List<Manifest> to) {
         for (JsonNode item : cluster.get("/apis/" + POLICIES + "/" + resource, "application/json")
                 .path("items")) {
+            // The API server evaluates these policies, and it ignores the annotations of the webhook service.
+            ((ObjectNode) item).withObjectProperty("metadata").remove("annotations");
             to.add(new Manifest(
                     resource, 1, ((ObjectNode) item).put("apiVersion", POLICIES).put("kind", kind)));
         }

@@ -7,6 +7,7 @@ import io.davit.admission.verdict.Action;
 import io.davit.admission.verdict.PolicyException;
 import io.davit.admission.verdict.PolicyFiles;
 import io.davit.admission.verdict.PolicyObjects;
+import io.davit.admission.verdict.PolicyResources;
 import io.davit.admission.verdict.PolicySet;
 import io.davit.app.cli.CommandException;
 import java.nio.file.Files;
@@ -54,7 +55,7 @@ public final class PolicySelection {
         List<Manifest> own = new ArrayList<>();
         for (String each : named) {
             if (!BuiltInPolicies.names().contains(each) && Files.exists(Path.of(each))) {
-                own.addAll(read(each));
+                own.addAll(read(each, action));
             } else if (!each.equals(NONE)) {
                 ready.put(each, action);
             }
@@ -65,8 +66,8 @@ public final class PolicySelection {
                 action);
     }
 
-    private static List<Manifest> read(String place) {
-        List<Manifest> found = TestedPolicy.withoutExamples(Path.of(place));
+    private static List<Manifest> read(String place, Action action) {
+        List<Manifest> found = PolicyResources.expanded(TestedPolicy.withoutExamples(Path.of(place)), action);
         if (found.stream()
                 .map(Manifest::kind)
                 .noneMatch(kind -> PolicyObjects.contain(kind) || kind.equals(PolicyException.KIND))) {

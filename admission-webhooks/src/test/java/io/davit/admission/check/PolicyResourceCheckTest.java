@@ -1,0 +1,55 @@
+package io.davit.admission.check;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.davit.admission.manifest.Manifest;
+import io.davit.admission.manifest.Manifests;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class PolicyResourceCheckTest {
+
+    private static final String POLICY = """
+            apiVersion: davit.io/v1
+            kind: ValidatingPolicy
+            metadata:
+              name: account-exists
+              annotations:
+                davit.io/lookups: "accounts: {apiVersion: v1, kind: ServiceAccount}"
+            spec:
+              matchConstraints:
+                resourceRules: [{apiGroups: [""], apiVersions: [v1], operations: [CREATE], resources: [configmaps]}]
+              variables: [{name: found, expression: object.metadata.name in variables.accounts}]
+              validations: [{expression: variables.found, message: no such account}]
+            """;
+
+    private static final String OBJECTS = """
+            {apiVersion: v1, kind: ServiceAccount, metadata: {name: web}}
+            ---
+            {apiVersion: v1, kind: ConfigMap, metadata: {name: web}}
+            ---
+            {apiVersion: v1, kind: ConfigMap, metadata: {name: web, namespace: shop}}
+            """;
+
+    @Test
+    void looksUpObjectsInTheGivenFiles() {
+        try (ManifestCheck check = new ManifestCheck()) {
+            assertThat(findings(check.check(manifests(POLICY), manifests(OBJECTS))))
+                    .containsExactly("ConfigMap shop/web: no such account");
+            assertThat(findings(check.check(List.of(), manifests(POLICY + "---\n" + OBJECTS))))
+                    .containsExactly("ConfigMap shop/web: no such account");
+        }
+    }
+
+    private static List<String> findings(List<CheckedManifest> checked) {
+        return checked.stream()
+                .flatMap(each ->
+                        each.findings().stream().map(finding -> each.manifest().title() + ": " + finding.message()))
+                .toList();
+    }
+
+    private static List<Manifest> manifests(String yaml) {
+        return Manifests.read("test.yaml", yaml.getBytes(StandardCharsets.UTF_8));
+    }
+}
