@@ -118,6 +118,8 @@ final class ConfiguredPolicies {
                             && !file.getFileName().toString().startsWith("."))
                     .sorted()
                     .flatMap(file -> required(file).stream())
+                    // A kustomization yields the files that it lists once more.
+                    .distinct()
                     .toList();
         } catch (IOException e) {
             throw new UnreadableManifestException(directory.toString(), "is not a readable directory");

@@ -39,6 +39,7 @@ import tools.jackson.databind.node.ObjectNode;
 final class DryRunApiServer implements AutoCloseable {
 
     private static final String CONTENT_TYPE = "Content-Type";
+    private static final String MANAGER = "check";
     private static final String JSON = "application/json";
     private static final String DEFINITIONS = "/apis/apiextensions.k8s.io/v1/customresourcedefinitions";
     private static final int CONFLICT = 409;
@@ -144,16 +145,16 @@ final class DryRunApiServer implements AutoCloseable {
     Answer rehearse(String path, ObjectNode object) {
         String rehearsal = "dryRun=All&fieldValidation=Strict";
         Answer created = send("POST", path + "?" + rehearsal, CONTENT_TYPE, JSON, object);
-        return created.code() == CONFLICT ? apply(path, object, rehearsal) : created;
+        return created.code() == CONFLICT ? apply(path, object, MANAGER, rehearsal) : created;
     }
 
     /** Creates or updates the object. */
     Answer apply(String path, ObjectNode object) {
-        return apply(path, object, "fieldValidation=Strict");
+        return apply(path, object, MANAGER, "fieldValidation=Strict");
     }
 
-    private Answer apply(String path, ObjectNode object, String how) {
-        String one = path + "/" + segment(Meta.of(object).name()) + "?fieldManager=check&force=true&" + how;
+    Answer apply(String path, ObjectNode object, String manager, String how) {
+        String one = path + "/" + segment(Meta.of(object).name()) + "?fieldManager=" + manager + "&force=true&" + how;
         return send("PATCH", one, CONTENT_TYPE, "application/apply-patch+yaml", object);
     }
 

@@ -96,6 +96,10 @@ public final class BuiltInPolicies {
         List<Manifest> all = new ArrayList<>();
         actions.forEach((name, action) -> {
             List<ObjectNode> objects = new ArrayList<>(bound(name, action));
+            Action baseline = actions.get(BASELINE);
+            if (name.equals(RESTRICTED) && (baseline == action || baseline == Action.Deny)) {
+                omitBaseline(objects.getFirst());
+            }
             Optional.ofNullable(parameters.get(POD_SECURITY_VERSION))
                     .ifPresent(version -> setVersion(objects.getFirst(), version));
             parameter(name).filter(parameters::containsKey).ifPresent(parameter -> {
@@ -106,6 +110,14 @@ public final class BuiltInPolicies {
             objects.forEach(object -> all.add(new Manifest(name, 1, object)));
         });
         return all;
+    }
+
+    /** Leaves the baseline's validations to its own policy, so that each violation is reported once. */
+    private static void omitBaseline(ObjectNode restricted) {
+        JsonNode baseline = policy(BASELINE).at("/spec/validations");
+        restricted
+                .withArray("/spec/validations")
+                .removeIf(each -> baseline.valueStream().anyMatch(each::equals));
     }
 
     private static void refuseUnknown(Set<String> parameters) {

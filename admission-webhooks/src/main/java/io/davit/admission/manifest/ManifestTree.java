@@ -99,12 +99,21 @@ public final class ManifestTree {
                 files.putIfAbsent(Kustomization.real(path), path);
             } else if (!Files.exists(path)) {
                 skip(path, "is a broken symbolic link", Manifests.isManifest(path));
+            } else if (isChartValues(path)) {
+                skip(path, "contains the values of a Helm chart", false);
             } else if (Files.isRegularFile(path) && Manifests.isManifest(path)) {
                 files.putIfAbsent(path.toRealPath(), path);
             }
         } catch (IOException e) {
             skip(path, "cannot be read: " + e, true);
         }
+    }
+
+    /** Values may have any fields, including those of an object. */
+    private static boolean isChartValues(Path file) {
+        return file.getFileName().toString().startsWith("values")
+                && Manifests.isManifest(file)
+                && Files.exists(file.resolveSibling("Chart.yaml"));
     }
 
     private void visitDirectory(Path directory) throws IOException {

@@ -11,6 +11,7 @@ import io.davit.admission.scan.ScanReports;
 import io.davit.admission.verdict.Action;
 import io.davit.admission.verdict.PolicyFiles;
 import io.davit.admission.verdict.PolicySet;
+import io.davit.model.json.Json;
 import java.nio.charset.StandardCharsets;
 import java.time.Clock;
 import java.time.Instant;
@@ -105,6 +106,35 @@ class ReadyPoliciesTest {
                 .containsExactly(
                         "each image must come from docker.io/library or ghcr.io/acme/web: violated by"
                                 + " container other with image ghcr.io/acme/website:1, container setup with image acme/setup:1");
+    }
+
+    @Test
+    void reportABaselineViolationOnce() {
+        String pod = BuiltInPolicies.tested("pod-security-baseline")
+                .bad()
+                .getFirst()
+                .object()
+                .toString();
+        String message = "hostNetwork, hostPID and hostIPC must not be true";
+        assertThat(messages(List.of("pod-security-restricted"), Map.of(), pod)).containsOnlyOnce(message);
+        assertThat(messages(List.of("pod-security-baseline", "pod-security-restricted"), Map.of(), pod))
+                .containsOnlyOnce(message);
+    }
+
+    @Test
+    void letTheControllerAggregateRoles() {
+        try (DryRunApiServer api = new DryRunApiServer()) {
+            chosen(List.of("escalating-rights", "wildcard-rights"), Map.of())
+                    .forEach(each -> create(api, each.object()));
+            String roles = "/apis/rbac.authorization.k8s.io/v1/clusterroles";
+            ObjectNode edit = (ObjectNode) Json.parse("""
+                    {"apiVersion": "rbac.authorization.k8s.io/v1", "kind": "ClusterRole", "metadata": {"name": "edit"},
+                     "rules": [{"apiGroups": [""], "resources": ["*"], "verbs": ["impersonate"]}]}""");
+            assertThat(api.apply(roles, edit).message()).contains("denied request");
+            assertThat(api.apply(roles, edit, "clusterrole-aggregation-controller", "")
+                            .isOk())
+                    .isTrue();
+        }
     }
 
     @Test

@@ -24,6 +24,7 @@ class ManifestTreeTest {
         write("b.json", "{\"apiVersion\":\"v1\",\"kind\":\"PodList\",\"items\":[{\"metadata\":{\"name\":\"b\"}}]}");
         write("chart/Chart.yaml", "apiVersion: v2\nname: web\n");
         write("chart/templates/web.yaml", "{{ include \"web\" . }}");
+        write("chart/values.yaml", "kind: DaemonSet\nspec: {}\n");
         write("empty.yaml", "apiVersion: v1\nkind: List\nitems:\n");
         write("tsconfig.json", "{\"a\": [}");
 
@@ -33,6 +34,7 @@ class ManifestTreeTest {
         assertThat(skipped(documents))
                 .satisfiesExactly(
                         each -> assertThat(each).startsWith("chart/templates:1 contains Helm templates"),
+                        each -> assertThat(each).isEqualTo("chart/values.yaml:1 contains the values of a Helm chart"),
                         each -> assertThat(each)
                                 .isEqualTo("invalid a.yaml:1 has no kind; its fields are apiVersion, knid, metadata"),
                         each -> assertThat(each).startsWith("invalid a.yaml:5 has duplicate keys"),
