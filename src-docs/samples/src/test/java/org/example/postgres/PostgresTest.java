@@ -144,7 +144,11 @@ class PostgresTest {
         cluster.awaitGone(server);
         assertThat(cluster.find(Service.class, "main")).isEmpty();
         assertThat(cluster.find(Secret.class, "main-superuser")).isPresent();
-        assertThat(cluster.find(PersistentVolumeClaim.class, "data-main-0")).isPresent();
+        PersistentVolumeClaim claim = cluster.get(PersistentVolumeClaim.class, "data-main-0");
+
+        // A bound PersistentVolume could not be cleaned up.
+        cluster.delete(claim);
+        cluster.awaitGone(claim);
     }
 
     @ExploreFaults
