@@ -17,6 +17,23 @@
       <groupId>io.davit</groupId>
       <artifactId>davit-operator</artifactId>
     </dependency>
+    <dependency>
+      <groupId>io.davit</groupId>
+      <artifactId>davit-crds</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.davit</groupId>
+      <artifactId>davit-pki</artifactId>
+    </dependency>
+    <!-- Unlike the JDK's client, it lets the allowlist check the addresses that it connects to. -->
+    <dependency>
+      <groupId>org.apache.httpcomponents.client5</groupId>
+      <artifactId>httpclient5</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>com.fasterxml.jackson.dataformat</groupId>
+      <artifactId>jackson-dataformat-csv</artifactId>
+    </dependency>
 
     <!-- Only for the standalone application: health and metrics. Applications that embed the controller bring their own. -->
     <dependency>

@@ -32,6 +32,21 @@
     <dependency>
       <groupId>io.davit</groupId>
       <artifactId>davit-hpa</artifactId>
+      <!-- The HPA controller does not need these. Tests would install the CRDs, and Spring Boot would switch to that HTTP client. -->
+      <exclusions>
+        <exclusion>
+          <groupId>io.davit</groupId>
+          <artifactId>davit-crds</artifactId>
+        </exclusion>
+        <exclusion>
+          <groupId>org.apache.httpcomponents.client5</groupId>
+          <artifactId>httpclient5</artifactId>
+        </exclusion>
+        <exclusion>
+          <groupId>com.fasterxml.jackson.dataformat</groupId>
+          <artifactId>jackson-dataformat-csv</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
     <dependency>
       <groupId>org.springframework.boot</groupId>

@@ -1,5 +1,6 @@
 package io.davit.hpa.application;
 
+import io.davit.operator.runtime.event.CredentialRedactor;
 import io.davit.hpa.HpaController;
 import io.davit.hpa.application.HpaProperties.PrometheusServer;
 import io.davit.hpa.prometheus.DirectMetrics;
@@ -73,10 +74,10 @@ public class HpaApplication {
         }
         if (!isAddress(url.replace("{namespace}", "default"))) {
             throw new StartFailure(
-                    "davit.hpa.prometheus.url is not a valid server URL: " + url,
+                    "davit.hpa.prometheus.url is not a valid server URL: " + CredentialRedactor.redact(url),
                     "Set it to a URL such as http://prometheus.monitoring:9090.");
         }
-        return new Prometheus(url, server.timeout(), server.maxAge(), server.tokenFile());
+        return new Prometheus(url, server.timeout(), server.maxAge(), server.tokenFile(), server.headers());
     }
 
     private static boolean isAddress(String url) {

@@ -1,5 +1,6 @@
 package io.davit.hpa.application;
 
+import java.util.Map;
 import io.davit.hpa.decision.HpaSettings;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -34,12 +35,14 @@ public record HpaProperties(
      * @param timeout Query timeout.
      * @param maxAge Maximum age of a sample.
      * @param tokenFile File that contains a bearer token.
+     * @param headers Headers of each query, such as X-Scope-OrgID. {namespace} is replaced in their values.
      */
     public record PrometheusServer(
             @Nullable String url,
             @DefaultValue("5s") Duration timeout,
             @DefaultValue("1m") Duration maxAge,
-            @Nullable Path tokenFile) {}
+            @Nullable Path tokenFile,
+ @DefaultValue Map<String, String> headers) {}
 
     HpaSettings settings() {
         return new HpaSettings(tolerance, downscaleStabilization, cpuInitializationPeriod, initialReadinessDelay);

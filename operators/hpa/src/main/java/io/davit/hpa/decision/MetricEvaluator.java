@@ -1,5 +1,7 @@
 package io.davit.hpa.decision;
 
+import java.util.Collection;
+import java.util.Optional;
 import io.fabric8.kubernetes.api.model.LabelSelector;
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.autoscaling.v2.ExternalMetricSource;
@@ -120,9 +122,20 @@ final class MetricEvaluator {
 
     private Proposal ofPods(PodGroups groups, Map<String, Sample> samples, ReplicaCalculator.Usage usage)
             throws Metrics.MissingException {
-        return mode == Mode.SAFE
-                ? math.ofSettledPods(workload.specReplicas(), groups, samples, usage)
-                : math.ofPods(workload.specReplicas(), groups, samples, usage);
+        return justified(
+                mode == Mode.SAFE
+                        ? math.ofSettledPods(workload.specReplicas(), groups, samples, usage)
+                        : math.ofPods(workload.specReplicas(), groups, samples, usage),
+                samples.values());
+    }
+
+    /** Incomplete data is a lower bound of the load: it justifies a scale-up, but never a scale-down. */
+    private Proposal justified(Proposal proposal, Collection<Sample> samples) throws Metrics.MissingException {
+        Optional<String> gap = Sample.gapIn(samples);
+        if (gap.isPresent() && proposal.replicas() < workload.specReplicas()) {
+            throw new Metrics.MissingException("not scaling down on incomplete data: " + gap.get());
+        }
+        return proposal;
     }
 
     private PodGroups groups(Map<String, Sample> samples, String resource) throws Metrics.MissingException {
@@ -185,12 +198,10 @@ final class MetricEvaluator {
         String name = source.getDescribedObject().getKind() + " metric "
                 + source.getMetric().getName();
         try {
-            long used = unless(
-                            () -> metrics.ofObject(
-                                    workload.namespace(), source.getDescribedObject(), source.getMetric()),
-                            "unable to get metric " + source.getMetric().getName())
-                    .milli();
-            Proposal proposal = shared(target, used, "invalid object metric source: " + NO_TARGET);
+            Sample sample = unless(
+                    () -> metrics.ofObject(workload.namespace(), source.getDescribedObject(), source.getMetric()),
+                    "unable to get metric " + source.getMetric().getName());
+            Proposal proposal = justified(shared(target, sample.milli(), "invalid object metric source: " + NO_TARGET), List.of(sample));
             MetricStatus status = new MetricStatusBuilder()
                     .withType("Object")
                     .withNewObject()
@@ -217,7 +228,7 @@ final class MetricEvaluator {
                     () -> metrics.external(workload.namespace(), source.getMetric()),
                     "unable to get external metric " + workload.namespace() + "/" + name + "/" + selector);
             long used = samples.stream().mapToLong(Sample::milli).reduce(0, ReplicaCalculator::sum);
-            Proposal proposal = shared(target, used, "invalid external metric source: " + NO_TARGET);
+            Proposal proposal = justified(shared(target, used, "invalid external metric source: " + NO_TARGET), samples);
             MetricStatus status = new MetricStatusBuilder()
                     .withType("External")
                     .withNewExternal()

@@ -1,5 +1,9 @@
 package io.davit.hpa.decision;
 
+import java.util.Collection;
+import org.jspecify.annotations.Nullable;
+import java.util.Optional;
+import java.util.stream.Stream;
 import io.fabric8.kubernetes.api.model.Quantity;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
@@ -12,8 +16,24 @@ import java.time.Instant;
  * @param milli the value in milli-units
  * @param at the end of the measurement window
  * @param window the length of the measurement window
+ * @param gap describes the data that is missing from the measurement, which then cannot justify a scale-down; null if
+ *     it is complete
  */
-public record Sample(long milli, Instant at, Duration window) {
+public record Sample(long milli, Instant at, Duration window, @Nullable String gap) {
+
+    /** Creates a complete sample. */
+    public Sample(long milli, Instant at, Duration window) {
+        this(milli, at, window, null);
+    }
+
+    public Sample withGap(@Nullable String missing) {
+        return new Sample(milli, at, window, missing);
+    }
+
+    /** Returns the first gap among the samples. */
+    public static Optional<String> gapIn(Collection<Sample> samples) {
+        return samples.stream().flatMap(each -> Stream.ofNullable(each.gap())).findFirst();
+    }
 
     /** Converts a quantity to milli-units, rounding up as Kubernetes does. */
     public static long milli(Quantity quantity) {

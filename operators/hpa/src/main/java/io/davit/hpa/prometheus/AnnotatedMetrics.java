@@ -1,5 +1,6 @@
 package io.davit.hpa.prometheus;
 
+import java.util.HashSet;
 import io.davit.hpa.decision.Metrics;
 import io.davit.hpa.decision.Sample;
 import io.davit.operator.runtime.match.Selectors;
@@ -50,25 +51,37 @@ record AnnotatedMetrics(
         }
     }
 
-    private Map<String, Sample> byPod(String namespace, List<PrometheusSeries> series) throws MissingException {
+    private Map<String, Sample> byPod(String namespace, QueryResult result) throws MissingException {
         Set<String> names =
                 pods.stream().map(pod -> pod.getMetadata().getName()).collect(Collectors.toSet());
         Map<String, Sample> samples = new HashMap<>();
-        for (PrometheusSeries each : series) {
+        Set<String> seen = new HashSet<>();
+        String gap = result.gap();
+        for (PrometheusSeries each : result.series()) {
             String pod = each.labels().get("pod");
             if (pod == null) {
                 throw new MissingException(
                         "the query returned a series without a pod label: " + each.labels() + "; end it with by (pod)");
             }
             boolean here = namespace.equals(each.labels().getOrDefault("namespace", namespace));
-            if (here && names.contains(pod) && samples.put(pod, each.sample()) != null) {
+            if (!here || !names.contains(pod)) {
+                continue;
+            }
+            if (!seen.add(pod)) {
                 throw new MissingException(
                         "the query returned multiple series for pod " + pod + "; aggregate them with sum(…) by (pod)");
+            }
+            if (each.isNumber()) {
+                samples.put(pod, each.sample());
+            } else {
+                gap = each.describeNonFinite();
             }
         }
         if (samples.isEmpty()) {
             throw new MissingException("the query returned no value for any of " + names.size() + " pods");
         }
+        String missing = gap;
+        samples.replaceAll((_, sample) -> sample.withGap(missing));
         return samples;
     }
 
@@ -79,12 +92,12 @@ record AnnotatedMetrics(
         if (query == null) {
             return apis.ofObject(namespace, object, metric);
         }
-        List<PrometheusSeries> series = ask(namespace, query, metric);
+        List<Sample> series = ask(namespace, query, metric).samples();
         if (series.size() > 1) {
             throw new MissingException(
                     "the query returned " + series.size() + " series instead of one; aggregate them with sum(…)");
         }
-        return series.getFirst().sample();
+        return series.getFirst();
     }
 
     @Override
@@ -92,39 +105,14 @@ record AnnotatedMetrics(
         String query = annotations.get(DirectMetrics.QUERY + metric.getName());
         return query == null
                 ? apis.external(namespace, metric)
-                : ask(namespace, query, metric).stream()
-                        .map(PrometheusSeries::sample)
-                        .toList();
+                : ask(namespace, query, metric).samples();
     }
 
-    /** Runs the query and returns its finite values, of which there is at least one. */
-    private List<PrometheusSeries> ask(String namespace, String query, MetricIdentifier metric)
-            throws MissingException {
+    /** Runs the query and returns the series that the metric selects, of which at least one is finite. */
+    private QueryResult ask(String namespace, String query, MetricIdentifier metric) throws MissingException {
         if (prometheus == null) {
             throw new MissingException("no Prometheus is configured: set davit.hpa.prometheus.url");
         }
-        List<PrometheusSeries> all;
-        try {
-            all = prometheus.query(namespace, query);
-        } catch (MissingException e) {
-            throw new MissingException("unable to fetch metrics from Prometheus: " + e.getMessage());
-        }
-        List<PrometheusSeries> numbers = all.stream()
-                .filter(PrometheusSeries::isNumber)
-                .filter(each -> metric.getSelector() == null || Selectors.match(metric.getSelector(), each.labels()))
-                .toList();
-        if (numbers.isEmpty()) {
-            throw new MissingException(missing(all));
-        }
-        return numbers;
-    }
-
-    private static String missing(List<PrometheusSeries> all) {
-        if (all.isEmpty()) {
-            return "no metrics returned from Prometheus";
-        }
-        return all.stream().anyMatch(PrometheusSeries::isNumber)
-                ? "the query returned no series that matches the metric's selector"
-                : "Prometheus returned a non-finite value: " + all.getFirst().value();
+        return prometheus.query(namespace, query).select(metric.getSelector());
     }
 }

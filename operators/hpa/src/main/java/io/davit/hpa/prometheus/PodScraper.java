@@ -1,5 +1,9 @@
 package io.davit.hpa.prometheus;
 
+import io.davit.hpa.http.BoundedHttpClient;
+import io.davit.hpa.http.Endpoint;
+import java.util.concurrent.Future;
+import io.fabric8.kubernetes.client.readiness.Readiness;
 import io.davit.hpa.decision.Metrics.MissingException;
 import io.davit.hpa.decision.Sample;
 import io.davit.model.name.Simulation;
@@ -57,7 +61,7 @@ final class PodScraper {
     Map<String, Sample> read(String reader, String place, Collection<Pod> pods, MetricIdentifier metric)
             throws MissingException {
         counts.values().removeIf(each -> each.at().plus(FORGOTTEN).isBefore(clock.get()));
-        Map<Pod, CompletableFuture<HttpResponse<String>>> pages = new LinkedHashMap<>();
+        Map<Pod, Future<BoundedHttpClient.Response>> pages = new LinkedHashMap<>();
         String problem = "no running pod has its own IP address";
         for (Pod pod : pods) {
             if (isSimulated(pod)) {
@@ -66,13 +70,13 @@ final class PodScraper {
             } else if (isReadable(pod)) {
                 pages.put(
                         pod,
-                        BoundedHttpClient.begin(
-                                HttpRequest.newBuilder(page(place, pod)).header("Accept", "text/plain")));
+                        BoundedHttpClient.TRUSTED.begin(new Endpoint(page(place, pod), Map.of("Accept", "text/plain"), Endpoint.Tls.DEFAULT), null));
             }
         }
         Instant deadline = Instant.now().plus(timeout);
         Map<String, Sample> samples = new HashMap<>();
-        for (Map.Entry<Pod, CompletableFuture<HttpResponse<String>>> page : pages.entrySet()) {
+        String gap = null;
+        for (Map.Entry<Pod, Future<BoundedHttpClient.Response>> page : pages.entrySet()) {
             String name = page.getKey().getMetadata().getName();
             try {
                 Duration left = Duration.between(Instant.now(), deadline);
@@ -83,10 +87,15 @@ final class PodScraper {
                 problem = "a counter needs two scrapes before its rate is known";
             } catch (MissingException e) {
                 problem = "pod " + name + " at " + place + ": " + e.getMessage();
+                gap = Readiness.isPodReady(page.getKey()) ? problem : gap;
             }
         }
         if (samples.isEmpty()) {
             throw new MissingException(problem);
+        }
+        String missing = gap;
+        if (missing != null) {
+            samples.replaceAll((_, sample) -> sample.withGap(missing));
         }
         return samples;
     }
@@ -122,19 +131,19 @@ final class PodScraper {
         }
     }
 
-    private static String text(HttpResponse<String> response) throws MissingException {
-        if (response.statusCode() != 200) {
-            throw new MissingException("HTTP status " + response.statusCode());
+    private static String text(BoundedHttpClient.Response response) throws MissingException {
+        if (response.status() != 200) {
+            throw new MissingException("HTTP status " + response.status());
         }
         return response.body();
     }
 
     private Optional<Sample> sample(String key, String page, MetricIdentifier metric) throws MissingException {
         PrometheusText found = PrometheusText.of(page, metric.getName());
-        List<PrometheusText.Value> chosen = found.values().stream()
+        List<PrometheusText.Value> selected = found.values().stream()
                 .filter(each -> metric.getSelector() == null || Selectors.match(metric.getSelector(), each.labels()))
-                .filter(each -> Double.isFinite(each.number()))
                 .toList();
+        List<PrometheusText.Value> chosen = selected.stream().filter(each -> Double.isFinite(each.number())).toList();
         if (chosen.isEmpty()) {
             throw new MissingException(
                     found.values().isEmpty()
@@ -143,10 +152,15 @@ final class PodScraper {
         }
         double sum = chosen.stream().mapToDouble(PrometheusText.Value::number).sum();
         Instant now = clock.get();
-        return found.isCounter()
-                ? Optional.ofNullable(counts.merge(key, new Count(sum, now, null), PodScraper::next)
-                        .speed())
-                : Optional.of(new Sample(Math.round(sum * 1000), now, Duration.ZERO));
+        boolean isComplete = chosen.size() == selected.size();
+        String gap = "a sample of " + metric.getName() + " is not finite";
+        if (!found.isCounter()) {
+            return Optional.of(new Sample(Math.round(sum * 1000), now, Duration.ZERO, isComplete ? null : gap));
+        }
+        if (!isComplete) {
+            throw new MissingException(gap); // a partial sum would look like a counter reset
+        }
+        return Optional.ofNullable(counts.merge(key, new Count(sum, now, null), PodScraper::next).speed());
     }
 
     private static Count next(Count before, Count now) {

@@ -1,5 +1,6 @@
 package io.davit.hpa.prometheus;
 
+import java.util.TreeMap;
 import io.davit.hpa.decision.Sample;
 import java.time.Duration;
 import java.time.Instant;
@@ -11,26 +12,14 @@ record PrometheusSeries(Map<String, String> labels, double value, Instant at) {
 
     private static final Duration WINDOW = Duration.ofMinutes(1);
 
-    private static final String NAME = "__name__";
-
-    /** Returns whether this is a raw sample, which may be stale, rather than a computed value. */
-    boolean isStored() {
-        return labels.containsKey(NAME);
-    }
-
-    Map<String, String> withoutName() {
-        Map<String, String> others = new HashMap<>(labels);
-        others.remove(NAME);
-        return others;
-    }
-
-    PrometheusSeries at(Instant time) {
-        return new PrometheusSeries(labels, value, time);
-    }
 
     /** Returns whether the value is finite. */
     boolean isNumber() {
         return Double.isFinite(value);
+    }
+
+    String describeNonFinite() {
+        return "the series " + new TreeMap<>(labels) + " is " + value;
     }
 
     Sample sample() {

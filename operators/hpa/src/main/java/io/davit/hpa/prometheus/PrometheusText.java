@@ -68,15 +68,7 @@ record PrometheusText(boolean isCounter, List<Value> values) {
                 at++;
             }
             String[] rest = text.substring(Math.min(at, text.length())).strip().split("\\s+");
-            return new Value(labels, number(rest[0]));
-        }
-
-        private static double number(String text) {
-            try {
-                return Prometheus.number(text);
-            } catch (NumberFormatException e) {
-                return Double.NaN;
-            }
+            return new Value(labels, PrometheusApi.number(rest[0]));
         }
 
         /** Parses {@code name="value"} and a trailing comma. */

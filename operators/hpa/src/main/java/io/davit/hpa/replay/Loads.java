@@ -16,7 +16,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.DoubleUnaryOperator;
 
-/** Generates synthetic loads and reads loads from CSV. */
+/** Generates synthetic loads. */
 final class Loads {
 
     private static final Instant START = Instant.parse("2000-01-01T00:00:00Z");
@@ -69,54 +69,5 @@ final class Loads {
             loads.put(metric, new Load(requests.getOrDefault(metric, 0L), points));
         });
         return loads;
-    }
-
-    /**
-     * Parses CSV with one line per change.
-     *
-     * @param lines each has a timestamp or seconds since the start, then the total usage for each metric of the spec,
-     *     as a quantity such as {@code 1500m}
-     */
-    static Map<String, Load> table(List<String> lines, HorizontalPodAutoscalerSpec spec, Map<String, Long> requests) {
-        List<String> metrics = spec.getMetrics().stream().map(Load::id).toList();
-        Map<String, List<Point>> points = new LinkedHashMap<>();
-        for (int number = 1; number <= lines.size(); number++) {
-            String[] cells = lines.get(number - 1).split(",", -1);
-            boolean isHead = number == 1
-                    && !Character.isDigit(
-                            cells[0].strip().isEmpty() ? ' ' : cells[0].strip().charAt(0));
-            if (isHead || lines.get(number - 1).isBlank()) {
-                continue;
-            }
-            if (cells.length != metrics.size() + 1) {
-                throw new ReplayException(
-                        "line %d of the load has %d columns: expected a time and one column for each of %s"
-                                .formatted(number, cells.length, metrics));
-            }
-            for (int column = 1; column < cells.length; column++) {
-                points.computeIfAbsent(metrics.get(column - 1), any -> new ArrayList<>())
-                        .add(point(cells[0].strip(), cells[column].strip(), number));
-            }
-        }
-        if (points.isEmpty()) {
-            throw new ReplayException("the load is empty");
-        }
-        Map<String, Load> loads = new LinkedHashMap<>();
-        points.forEach((metric, each) -> {
-            each.sort(Comparator.comparing(Point::at));
-            loads.put(metric, new Load(requests.getOrDefault(metric, 0L), each));
-        });
-        return loads;
-    }
-
-    private static Point point(String time, String value, int line) {
-        try {
-            Instant at = time.contains("T") ? Instant.parse(time) : START.plusSeconds(Long.parseLong(time));
-            return new Point(at, Sample.milli(new Quantity(value)));
-        } catch (DateTimeException | IllegalArgumentException e) {
-            throw new ReplayException(
-                    "line %d of the load has \"%s,%s\": expected a time such as 60 or 2026-01-31T12:00:00Z and a quantity such as 1500m"
-                            .formatted(line, time, value));
-        }
     }
 }

@@ -87,7 +87,7 @@ public final class Replay {
             return Loads.generated(load, autoscaler.getSpec(), requests);
         }
         try {
-            return Loads.table(Files.readAllLines(Path.of(load)), autoscaler.getSpec(), requests);
+            return LoadFile.read(Files.readAllBytes(Path.of(load)), autoscaler.getSpec().getMetrics().stream().map(Load::id).toList(), requests);
         } catch (IOException e) {
             throw new ReplayException("unknown load \"" + load + "\": use steps, spike, daily or a CSV file");
         }

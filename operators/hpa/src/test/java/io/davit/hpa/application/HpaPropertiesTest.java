@@ -19,6 +19,6 @@ class HpaPropertiesTest {
         assertThat(properties.settings()).isEqualTo(HpaSettings.USUAL);
         assertThat(properties.scrapeTimeout()).isEqualTo(Duration.ofSeconds(3));
         assertThat(properties.prometheus())
-                .isEqualTo(new PrometheusServer(null, Duration.ofSeconds(5), Duration.ofMinutes(1), null));
+                .isEqualTo(new PrometheusServer(null, Duration.ofSeconds(5), Duration.ofMinutes(1), null, java.util.Map.of()));
     }
 }

@@ -1,5 +1,17 @@
 package io.davit.hpa.prometheus;
 
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.params.provider.CsvSource;
+import io.davit.hpa.decision.DesiredReplicas;
+import io.davit.hpa.http.Endpoint;
+import io.fabric8.kubernetes.api.model.autoscaling.v2.HorizontalPodAutoscalerSpec;
+import io.davit.hpa.decision.HpaSettings;
+import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
+import java.util.List;
+import io.davit.hpa.decision.Mode;
+import org.junit.jupiter.params.ParameterizedTest;
+import io.davit.hpa.decision.ScalingHistory;
+import io.davit.hpa.decision.Workload;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -171,9 +183,51 @@ class DirectMetricsTest {
                 .hasMessage("unable to fetch metrics from Prometheus: timed out after 500 ms");
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            NaN  | []                     | 10  | 4
+            +Inf | []                     | 10  | 4
+            0    | ["store 2 is down"]    | 10  | 4
+            NaN  | []                     | 60  | 6
+            0    | ["PromQL info: a hint"] | 10  | 1
+            """)
+    void scalesUpButNotDownOnIncompleteData(String first, String warnings, int second, int replicas) {
+        page = """
+                {"status": "success", "warnings": %s, "data": {"resultType": "vector", "result": [
+                  {"metric": {"queue": "a"}, "value": [1, "%s"]}, {"metric": {"queue": "b"}, "value": [1, "%d"]}]}}
+                """.formatted(warnings, first, second);
+        HorizontalPodAutoscalerSpec spec = new KubernetesSerialization().unmarshal("""
+                maxReplicas: 9
+                behavior: {scaleDown: {stabilizationWindowSeconds: 0}}
+                metrics: [{type: External, external: {metric: {name: jobs}, target: {averageValue: 10}}}]
+                """, HorizontalPodAutoscalerSpec.class);
+
+        DesiredReplicas decision = DesiredReplicas.of(spec, new Workload("default", 4, 4, ALL, List.of()), queried(url()),
+                ScalingHistory.NONE, HpaSettings.USUAL, Mode.USUAL, false, now);
+
+        assertThat(decision.replicas()).isEqualTo(replicas);
+    }
+
+    @Test
+    void sendsTheCredentialsInTheUrl() {
+        List<String> received = new CopyOnWriteArrayList<>();
+        server.createContext("/protected", exchange -> {
+            received.add(exchange.getRequestHeaders().getFirst("Authorization"));
+            exchange.sendResponseHeaders(401, -1);
+            exchange.close();
+        });
+
+        assertThatThrownBy(() -> jobs(url().replace("//", "//me:a%40b+c@") + "/protected"))
+                .hasMessageEndingWith("HTTP status 401");
+        assertThat(received).containsExactly(Endpoint.basic("me", "a@b+c"));
+    }
+
     private void jobs(String url) throws MissingException {
-        Prometheus prometheus = new Prometheus(url, timeout, Duration.ofMinutes(1), null);
-        Scaled.with(new DirectMetrics(prometheus, timeout, () -> now), Map.of(DirectMetrics.QUERY + "jobs", "jobs"))
-                .external("default", new MetricIdentifier("jobs", null));
+        queried(url).external("default", new MetricIdentifier("jobs", null));
+    }
+
+    private Metrics queried(String url) {
+        Prometheus prometheus = new Prometheus(url, timeout, Duration.ofMinutes(1), null, Map.of());
+        return Scaled.with(new DirectMetrics(prometheus, timeout, () -> now), Map.of(DirectMetrics.QUERY + "jobs", "jobs"));
     }
 }

@@ -43,6 +43,8 @@ class PrometheusTest {
             requests{pod="web-1",namespace="other"} 1000
             requests{pod="db-0",namespace="default"} 1000
             broken{pod="web-0"} NaN
+            lag 10
+            backlog 20
             old 7 %d
             """.formatted(Instant.now().minusSeconds(150).toEpochMilli());
 
@@ -80,7 +82,7 @@ class PrometheusTest {
                 .redirectErrorStream(true)
                 .redirectOutput(folder.resolve("prometheus.log").toFile())
                 .start();
-        client = new Prometheus("http://" + address, Duration.ofSeconds(10), Duration.ofMinutes(1), null);
+        client = new Prometheus("http://" + address, Duration.ofSeconds(10), Duration.ofMinutes(1), null, Map.of());
         Await.atMost(Duration.ofSeconds(30))
                 .pollInterval(Duration.ofMillis(100))
                 .untilAsserted(() -> assertThat(hasBegun())
@@ -97,7 +99,7 @@ class PrometheusTest {
 
     private static boolean hasBegun() {
         try {
-            return !client.query("default", "requests").isEmpty();
+            return !client.query("default", "lag offset 200ms").series().isEmpty();
         } catch (MissingException e) {
             return false;
         }
@@ -171,6 +173,15 @@ class PrometheusTest {
     @Test
     void leavesOldValuesOut() throws MissingException {
         assertThatThrownBy(() -> external("old")).hasMessage("no metrics returned from Prometheus");
+        assertThatThrownBy(() -> external("sum(old)")).hasMessage("no metrics returned from Prometheus");
+        assertThat(ofObject("sum({__name__=~\"old|lag\"})").milli()).isEqualTo(10_000);
         assertThat(external("last_over_time(old[5m])")).hasSize(1);
+    }
+
+    @Test
+    void acceptsOffsetsAndSeveralMetricNames() throws MissingException {
+        assertThat(ofObject("old offset 2m").milli()).isEqualTo(7000);
+        assertThat(external("{__name__=~\"lag|backlog\"}")).extracting(Sample::milli).containsExactlyInAnyOrder(10_000L, 20_000L);
+        assertThat(ofObject("max_over_time((lag + on (job) group_left backlog)[1m:100ms] @ end())").milli()).isEqualTo(30_000);
     }
 }

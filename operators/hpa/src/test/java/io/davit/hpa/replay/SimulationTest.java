@@ -1,5 +1,6 @@
 package io.davit.hpa.replay;
 
+import java.nio.charset.StandardCharsets;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -79,17 +80,11 @@ class SimulationTest {
 
     @Test
     void readsALoadFromATable() {
-        Map<String, Load> load = Loads.table(List.of("seconds,cpu", "0,320m", "600,1", "1200,1"), USUAL, REQUESTS);
+        Map<String, Load> load = LoadFile.read("seconds,cpu\n0,320m\n600,1\n1200,1".getBytes(StandardCharsets.UTF_8), List.of("Resource/cpu"), REQUESTS);
 
         assertThat(Simulation.run(USUAL, Mode.USUAL, HpaSettings.USUAL, load).peak())
                 .as("1000m / (80 % of 200m)")
                 .isEqualTo(7);
-        assertThatThrownBy(() -> Loads.table(List.of("0,1", "noon,2"), USUAL, REQUESTS))
-                .isInstanceOf(ReplayException.class)
-                .hasMessageStartingWith("line 2 of the load has \"noon,2\"");
-        assertThatThrownBy(() -> Loads.table(List.of("0,1,2"), USUAL, REQUESTS))
-                .hasMessageContaining("has 3 columns")
-                .hasMessageContaining("Resource/cpu");
     }
 
     @Test

@@ -1,0 +1,247 @@
+package io.davit.hpa.http;
+
+import java.util.Arrays;
+import java.io.ByteArrayOutputStream;
+import java.net.ConnectException;
+import java.time.Duration;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import java.security.GeneralSecurityException;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.io.InputStream;
+import org.jspecify.annotations.Nullable;
+import java.util.Objects;
+import io.davit.pki.PkiException;
+import java.util.function.Predicate;
+import java.util.concurrent.Semaphore;
+import java.nio.charset.StandardCharsets;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.net.URI;
+import io.davit.hpa.decision.Metrics.MissingException;
+import java.net.ProxySelector;
+import java.net.Socket;
+import java.util.concurrent.FutureTask;
+import org.apache.hc.client5.http.ClientProtocolException;
+import org.apache.hc.client5.http.config.RequestConfig;
+import org.apache.hc.client5.http.impl.io.ManagedHttpClientConnectionFactory;
+import org.apache.hc.core5.http.config.Http1Config;
+import org.apache.hc.core5.io.CloseMode;
+import java.net.SocketTimeoutException;
+import java.net.URLDecoder;
+import java.net.UnknownHostException;
+import javax.net.ssl.SSLException;
+import javax.net.ssl.SSLSocket;
+import org.apache.hc.client5.http.SystemDefaultDnsResolver;
+import org.apache.hc.client5.http.classic.methods.HttpUriRequestBase;
+import org.apache.hc.client5.http.config.ConnectionConfig;
+import org.apache.hc.client5.http.impl.classic.CloseableHttpClient;
+import org.apache.hc.client5.http.impl.classic.HttpClients;
+import org.apache.hc.client5.http.impl.io.PoolingHttpClientConnectionManagerBuilder;
+import org.apache.hc.client5.http.protocol.HttpClientContext;
+import org.apache.hc.client5.http.ssl.DefaultClientTlsStrategy;
+import org.apache.hc.core5.http.ClassicHttpResponse;
+import org.apache.hc.core5.http.ContentType;
+import org.apache.hc.core5.http.io.entity.StringEntity;
+import org.apache.hc.core5.http.protocol.HttpContext;
+import org.apache.hc.core5.util.TimeValue;
+
+/**
+ * An HTTP client for servers that may be slow, unavailable or hostile. It limits the duration of a request and the size
+ * of its response, follows no redirects and uses no proxy. Requests do not wait for each other's connections.
+ */
+public final class BoundedHttpClient implements AutoCloseable {
+
+    /** The client for pods and for servers that the administrator has configured. */
+    public static final BoundedHttpClient TRUSTED = new BoundedHttpClient(_ -> true, Integer.MAX_VALUE);
+
+    private static final int MAX_BYTES = 2 << 20;
+    private static final int SMALL_BYTES = 32 << 10;
+    private static final int MAX_LARGE_RESPONSES = 8;
+
+    private final CloseableHttpClient client;
+    private final Semaphore largeResponses;
+
+    /** A response, with its body decoded as UTF-8. */
+    public record Response(int status, String body) {
+
+        /** Describes the status for an error message. */
+        public String describeStatus() {
+            return "HTTP status " + status + (status / 100 == 3 ? " (redirects are not followed)" : "");
+        }
+    }
+
+    /** Creates a client that connects only to addresses that the allowlist permits. */
+    public BoundedHttpClient(EndpointAllowlist allowlist) {
+        this(allowlist::allows, MAX_LARGE_RESPONSES);
+    }
+
+    private BoundedHttpClient(Predicate<InetAddress> isAllowed, int maxLargeResponses) {
+        this.largeResponses = new Semaphore(maxLargeResponses);
+        this.client = HttpClients.custom()
+                .setConnectionManager(PoolingHttpClientConnectionManagerBuilder.create()
+                        .setDnsResolver(new CheckingResolver(isAllowed))
+                        .setTlsSocketStrategy(BoundedHttpClient::handshake)
+                        .setConnectionFactory(ManagedHttpClientConnectionFactory.builder()
+                                .http1Config(Http1Config.custom().setMaxLineLength(8192).setMaxHeaderCount(64).build())
+                                .build())
+                        .setMaxConnTotal(Integer.MAX_VALUE)
+                        .setMaxConnPerRoute(Integer.MAX_VALUE)
+                        .setDefaultConnectionConfig(ConnectionConfig.custom()
+                                .setValidateAfterInactivity(TimeValue.ofSeconds(1))
+                                .setTimeToLive(TimeValue.ofMinutes(5))
+                                .build())
+                        .build())
+                .evictIdleConnections(TimeValue.ofSeconds(30))
+                .disableRedirectHandling()
+                .disableAutomaticRetries()
+                .disableCookieManagement()
+                .disableAuthCaching()
+                .disableContentCompression()
+                .setProxySelector(ProxySelector.of(null))
+                .setDefaultRequestConfig(RequestConfig.custom().setProtocolUpgradeEnabled(false).setAuthenticationEnabled(false).build())
+                .setUserAgent("davit-hpa")
+                .build();
+    }
+
+    /** The client connects to the addresses that were checked, so a second DNS response cannot replace them. */
+    private static final class CheckingResolver extends SystemDefaultDnsResolver {
+
+        private final Predicate<InetAddress> isAllowed;
+
+        CheckingResolver(Predicate<InetAddress> isAllowed) {
+            this.isAllowed = isAllowed;
+        }
+
+        @Override
+        public InetAddress[] resolve(String host) throws UnknownHostException {
+            InetAddress[] all;
+            try {
+                all = super.resolve(host);
+            } catch (UnknownHostException e) {
+                throw new UnknownHostException("unknown host " + host);
+            }
+            InetAddress[] allowed = Arrays.stream(all).filter(isAllowed).toArray(InetAddress[]::new);
+            if (allowed.length == 0) {
+                throw new UnknownHostException("the address %s of %s is not allowed: an administrator must add it to davit.hpa.allowed-networks"
+                        .formatted(all[0].getHostAddress(), host));
+            }
+            return allowed;
+        }
+    }
+
+    private static SSLSocket handshake(Socket socket, String host, int port, @Nullable Object attachment, HttpContext context) throws IOException {
+        Endpoint.Tls tls = (Endpoint.Tls) HttpClientContext.cast(context).getUserToken();
+        try {
+            return new DefaultClientTlsStrategy(tls.context()).upgrade(socket, host, port, attachment, context);
+        } catch (GeneralSecurityException | PkiException e) {
+            throw new SSLException("invalid ca.crt, tls.crt or tls.key: " + e.getMessage(), e);
+        }
+    }
+
+    /**
+     * Sends a request and waits for the whole response.
+     *
+     * @param form the URL-encoded body of a POST request; null for a GET request
+     */
+    public Response send(Endpoint endpoint, @Nullable String form, Duration timeout) throws MissingException {
+        return await(begin(endpoint, form), timeout);
+    }
+
+    /** Starts a request, which the caller must {@linkplain #await await}. */
+    public Future<Response> begin(Endpoint endpoint, @Nullable String form) {
+        FutureTask<Response> response = new FutureTask<>(() -> exchange(endpoint, form));
+        // Interrupting a virtual thread closes the socket on which it is blocked.
+        Thread.ofVirtual().name("metrics-request").start(response);
+        return response;
+    }
+
+    private Response exchange(Endpoint endpoint, @Nullable String form) throws IOException {
+        URI url = endpoint.url();
+        HttpUriRequestBase request = new HttpUriRequestBase(
+                form == null ? "GET" : "POST", URI.create(endpoint + (url.getRawQuery() == null ? "" : "?" + url.getRawQuery())));
+        if (url.getRawUserInfo() != null) {
+            String[] parts = url.getRawUserInfo().split(":", 2);
+            request.setHeader("Authorization", Endpoint.basic(decoded(parts[0]), parts.length > 1 ? decoded(parts[1]) : ""));
+        }
+        endpoint.headers().forEach(request::setHeader);
+        if (form != null) {
+            request.setEntity(new StringEntity(form, ContentType.create("application/x-www-form-urlencoded")));
+        }
+        HttpClientContext context = HttpClientContext.create();
+        context.setUserToken(endpoint.tls()); // the pool leases a connection only to an equal token
+        return client.execute(request, context, response -> read(request, response));
+    }
+
+    private static String decoded(String text) {
+        return URLDecoder.decode(text.replace("+", "%2B"), StandardCharsets.UTF_8);
+    }
+
+    private Response read(HttpUriRequestBase request, ClassicHttpResponse response) throws IOException {
+        if (response.getEntity() == null) {
+            return new Response(response.getCode(), "");
+        }
+        InputStream content = response.getEntity().getContent();
+        ByteArrayOutputStream body = new ByteArrayOutputStream();
+        body.writeBytes(content.readNBytes(SMALL_BYTES));
+        if (body.size() == SMALL_BYTES) {
+            try {
+                readLarge(content, body);
+            } catch (IOException e) {
+                request.cancel(); // closing the response would read the rest
+                throw e;
+            }
+        }
+        return new Response(response.getCode(), body.toString(StandardCharsets.UTF_8));
+    }
+
+    /** Only a few large responses are read at a time, so that they cannot exhaust the heap. */
+    private void readLarge(InputStream content, ByteArrayOutputStream body) throws IOException {
+        try {
+            largeResponses.acquire();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new IOException("interrupted", e);
+        }
+        try {
+            body.writeBytes(content.readNBytes(MAX_BYTES - SMALL_BYTES + 1));
+        } finally {
+            largeResponses.release();
+        }
+        if (body.size() > MAX_BYTES) {
+            throw new IOException("the response is larger than 2 MiB");
+        }
+    }
+
+    /** Waits for a response, and cancels the request if it takes longer. */
+    public static Response await(Future<Response> response, Duration timeout) throws MissingException {
+        try {
+            return response.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
+        } catch (TimeoutException e) {
+            throw new MissingException("timed out after " + timeout.toMillis() + " ms");
+        } catch (ExecutionException e) {
+            throw new MissingException(reason(Objects.requireNonNullElse(e.getCause(), e)));
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new MissingException("interrupted");
+        } finally {
+            response.cancel(true); // no effect if the response has arrived
+        }
+    }
+
+    private static String reason(Throwable failure) {
+        return switch (failure) {
+            case ConnectException _ -> "connection refused";
+            case SSLException _ -> "TLS failed: " + failure.getMessage();
+            // The message would quote what a server of another protocol has sent.
+            case ClientProtocolException _ -> "not an HTTP response";
+            default -> Objects.requireNonNullElse(failure.getMessage(), failure.toString());
+        };
+    }
+
+    @Override
+    public void close() {
+        client.close(CloseMode.IMMEDIATE);
+    }
+}

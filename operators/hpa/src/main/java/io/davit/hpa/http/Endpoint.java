@@ -1,0 +1,87 @@
+package io.davit.hpa.http;
+
+import java.util.Base64;
+import io.davit.pki.ClientTls;
+import java.security.GeneralSecurityException;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import javax.net.ssl.SSLContext;
+import java.nio.charset.StandardCharsets;
+import java.net.URI;
+import java.net.URISyntaxException;
+import io.davit.pki.Credential;
+import io.davit.pki.Pem;
+
+/**
+ * A URL with the headers and TLS settings of requests to it.
+ *
+ * @param url an HTTP or HTTPS URL; its user information is sent as basic authentication
+ */
+public record Endpoint(URI url, Map<String, String> headers, Tls tls) {
+
+    public Endpoint {
+        headers = Map.copyOf(headers);
+    }
+
+    /**
+     * TLS settings in PEM format. Connections are shared only among requests with equal settings.
+     *
+     * @param authorities the trusted CAs; null for those of the JDK
+     * @param certificate the client certificate; null for none
+     */
+    public record Tls(@Nullable String authorities, @Nullable String certificate, @Nullable String key) {
+
+        public static final Tls DEFAULT = new Tls(null, null, null);
+
+        SSLContext context() throws GeneralSecurityException {
+            return ClientTls.trusting(
+                    authorities == null ? List.of() : Pem.certificates(bytes(authorities)),
+                    certificate == null || key == null ? null : Credential.fromPem(bytes(certificate), bytes(key)));
+        }
+
+        @Override
+        public String toString() {
+            return "Tls";
+        }
+    }
+
+    /**
+     * Parses an absolute HTTP or HTTPS URL.
+     *
+     * @throws IllegalArgumentException if the string is not one; the message contains no credentials
+     */
+    public static URI parse(String url) {
+        try {
+            URI uri = new URI(url);
+            if (uri.getHost() == null || !("http".equals(uri.getScheme()) || "https".equals(uri.getScheme()))) {
+                throw new IllegalArgumentException("must be a URL such as http://prometheus.monitoring:9090");
+            }
+            return uri;
+        } catch (URISyntaxException e) {
+            throw new IllegalArgumentException("is not a valid URL: " + e.getReason() + " at index " + e.getIndex());
+        }
+    }
+
+    /** Returns the value of an {@code Authorization} header for basic authentication (RFC 7617). */
+    public static String basic(String user, String password) {
+        return "Basic " + Base64.getEncoder().encodeToString(bytes(user + ":" + password));
+    }
+
+    private static byte[] bytes(String text) {
+        return text.getBytes(StandardCharsets.UTF_8);
+    }
+
+    /** Returns the endpoint with a suffix, such as {@code /api/v1/query}, appended to the URL's path. */
+    public Endpoint below(String suffix) {
+        String query = url.getRawQuery() == null ? "" : "?" + url.getRawQuery();
+        String path = url.getRawPath().replaceAll("/+$", "");
+        return new Endpoint(URI.create(url.getScheme() + "://" + url.getRawAuthority() + path + suffix + query), headers, tls);
+    }
+
+    /** Returns the URL without its user information and query, for messages. */
+    @Override
+    public String toString() {
+        return url.getScheme() + "://" + url.getHost() + (url.getPort() < 0 ? "" : ":" + url.getPort()) + url.getRawPath();
+    }
+}

@@ -1,0 +1,111 @@
+package io.davit.hpa.prometheus;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.regex.Pattern;
+import java.util.Set;
+import java.util.regex.MatchResult;
+
+/**
+ * Limits the age of the samples that a PromQL query selects, for servers that ignore the {@code lookback_delta}
+ * parameter.
+ *
+ * <p>Each instant vector selector {@code x} becomes {@code (last_over_time(x[60s]) and x)}. The first operand drops old
+ * samples, and the second drops series that are marked as stale.
+ *
+ * @see <a href="https://prometheus.io/docs/prometheus/latest/querying/basics/#staleness">Staleness</a>
+ */
+final class PromQl {
+
+    private static final String STRING = "\"(?:[^\"\\\\]++|\\\\.)*+\"|'(?:[^'\\\\]++|\\\\.)*+'|`[^`]*+`";
+    private static final String COMMENT = "#[^\\n]*+";
+
+    /** Label matchers and ranges are single tokens. Whitespace is skipped. */
+    private static final Pattern TOKEN = Pattern.compile(String.join("|",
+            COMMENT,
+            STRING,
+            "\\{(?:" + STRING + "|" + COMMENT + "|[^}])*+}",
+            "\\[[^\\]]*+]",
+            "[0-9.]++[eE][-+][0-9]++",
+            "[\\w:.]++",
+            "\\S"));
+
+    private static final Set<String> KEYWORDS = Set.of("and", "or", "unless", "atan2", "bool", "offset", "inf", "nan", "anchored", "smoothed");
+    private static final Set<String> BEFORE_LABELS = Set.of("by", "without", "on", "ignoring", "group_left", "group_right");
+
+    /** Functions that inspect the selector itself, not only its values. */
+    private static final Set<String> OF_SELECTORS = Set.of("timestamp", "absent");
+
+    private final String query;
+    private final List<MatchResult> tokens;
+
+    private PromQl(String query) {
+        this.query = query;
+        this.tokens = TOKEN.matcher(query).results().filter(token -> !token.group().startsWith("#")).toList();
+    }
+
+    static String withMaxAge(String query, Duration maxAge) {
+        return new PromQl(query).rewrite("[" + maxAge.toMillis() + "ms]");
+    }
+
+    private String rewrite(String range) {
+        StringBuilder result = new StringBuilder();
+        int copied = 0;
+        int next = 0;
+        while (next < tokens.size()) {
+            int first = next;
+            if (BEFORE_LABELS.contains(word(first))) {
+                next = word(first + 1).equals("(") ? afterParenthesis(first + 1) : first + 1;
+            } else if (!startsSelector(first)) {
+                next++;
+            } else {
+                int modifiers = !word(first).startsWith("{") && word(first + 1).startsWith("{") ? first + 2 : first + 1;
+                next = afterModifiers(modifiers);
+                boolean isInspected = word(first - 1).equals("(") && OF_SELECTORS.contains(word(first - 2));
+                if (!word(modifiers).startsWith("[") && !isInspected) {
+                    int start = tokens.get(first).start();
+                    int middle = tokens.get(modifiers - 1).end();
+                    int end = tokens.get(next - 1).end();
+                    result.append(query, copied, start)
+                            .append("(last_over_time(%s%s%s) and %s)"
+                                    .formatted(query.substring(start, middle), range, query.substring(middle, end), query.substring(start, end)));
+                    copied = end;
+                }
+            }
+        }
+        return result.append(query, copied, query.length()).toString();
+    }
+
+    private boolean startsSelector(int at) {
+        char first = word(at).charAt(0);
+        boolean isCall = Set.of("(", "by", "without").contains(word(at + 1));
+        return first == '{' || ((Character.isLetter(first) || first == '_' || first == ':') && !KEYWORDS.contains(word(at)) && !isCall);
+    }
+
+    /** Skips modifiers such as {@code offset -5m} and {@code @ end()}. */
+    private int afterModifiers(int from) {
+        int at = from;
+        while (word(at).equals("offset") || word(at).equals("@")) {
+            at += word(at + 1).equals("-") || word(at + 1).equals("+") ? 2 : 1;
+            at += word(at).equals("(") ? 0 : 1;
+            at = word(at).equals("(") ? afterParenthesis(at) : at;
+        }
+        return Math.min(at, tokens.size());
+    }
+
+    private int afterParenthesis(int open) {
+        int at = open;
+        int depth = 0;
+        do {
+            depth += word(at).equals("(") ? 1 : word(at).equals(")") ? -1 : 0;
+            at++;
+        } while (depth > 0 && at < tokens.size());
+        return at;
+    }
+
+    /** Returns the token in lower case, because keywords ignore case; empty beyond either end. */
+    private String word(int at) {
+        return at < 0 || at >= tokens.size() ? "" : tokens.get(at).group().toLowerCase(Locale.ROOT);
+    }
+}

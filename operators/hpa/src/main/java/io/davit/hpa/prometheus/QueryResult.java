@@ -1,0 +1,61 @@
+package io.davit.hpa.prometheus;
+
+import io.fabric8.kubernetes.api.model.LabelSelector;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import io.davit.hpa.decision.Sample;
+import io.davit.operator.runtime.match.Selectors;
+import io.davit.hpa.decision.Metrics.MissingException;
+
+/** The series that an instant query returned. */
+public final class QueryResult {
+
+    private final List<PrometheusSeries> series;
+    private final @Nullable String gap;
+
+    /**
+     * @param gap the reason why series may be missing; null if the response is complete
+     */
+    QueryResult(List<PrometheusSeries> series, @Nullable String gap) {
+        this.series = series;
+        this.gap = gap;
+    }
+
+    List<PrometheusSeries> series() {
+        return series;
+    }
+
+    @Nullable String gap() {
+        return gap;
+    }
+
+    /**
+     * Returns the series that match the selector, or all if it is null.
+     *
+     * @throws MissingException unless at least one of them is finite
+     */
+    public QueryResult select(@Nullable LabelSelector selector) throws MissingException {
+        if (series.isEmpty()) {
+            throw new MissingException("no metrics returned from Prometheus");
+        }
+        List<PrometheusSeries> selected =
+                series.stream().filter(each -> selector == null || Selectors.match(selector, each.labels())).toList();
+        if (selected.isEmpty()) {
+            throw new MissingException("the query returned no series that matches the metric's selector");
+        }
+        if (selected.stream().noneMatch(PrometheusSeries::isNumber)) {
+            throw new MissingException("Prometheus returned a non-finite value: " + selected.getFirst().value());
+        }
+        return new QueryResult(selected, gap);
+    }
+
+    /** Returns the finite values. They have a {@linkplain Sample#gap gap} if another series is not finite. */
+    public List<Sample> samples() {
+        String missing = series.stream()
+                .filter(each -> !each.isNumber())
+                .map(PrometheusSeries::describeNonFinite)
+                .findFirst()
+                .orElse(gap);
+        return series.stream().filter(PrometheusSeries::isNumber).map(each -> each.sample().withGap(missing)).toList();
+    }
+}

@@ -1,0 +1,175 @@
+package io.davit.hpa.replay;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.time.Duration;
+import java.io.IOException;
+import java.time.Instant;
+import java.util.stream.IntStream;
+import com.fasterxml.jackson.core.JsonToken;
+import java.util.LinkedHashMap;
+import java.util.List;
+import io.davit.hpa.recording.Load;
+import java.util.Locale;
+import java.util.Map;
+import java.nio.charset.StandardCharsets;
+import com.fasterxml.jackson.dataformat.csv.CsvFactory;
+import com.fasterxml.jackson.dataformat.csv.CsvParser;
+import com.fasterxml.jackson.dataformat.csv.CsvSchema;
+import io.davit.hpa.recording.Load.Point;
+
+/**
+ * Reads a load from CSV as Grafana and spreadsheets export it. The first column is the time. The others hold the total
+ * usage for each metric, and are matched by their headings or else by their order.
+ */
+final class LoadFile {
+
+    /** The comma comes last, because the other formats use it as a decimal separator. */
+    private static final List<Character> DELIMITERS = List.of('\t', ';', '|', ',');
+
+    private static final Duration LONGEST = Duration.ofDays(366);
+
+    private final char delimiter;
+    private final List<Row> rows;
+
+    private record Row(int line, List<String> cells) {
+
+        String cell(int column) {
+            return column < cells.size() ? cells.get(column) : "";
+        }
+
+        boolean isData() {
+            return cells.size() > 1 && TimeColumn.isTime(cell(0));
+        }
+    }
+
+    private LoadFile(char delimiter, List<Row> rows) {
+        this.delimiter = delimiter;
+        this.rows = rows;
+    }
+
+    /**
+     * @param metrics the {@linkplain Load#id metrics} of the spec, in order
+     * @param requests the per-pod request by metric
+     */
+    static Map<String, Load> read(byte[] content, List<String> metrics, Map<String, Long> requests) {
+        String text = decode(content).replaceFirst("^\uFEFF", "").replaceFirst("^\"?sep=.\"?", "");
+        LoadFile best = null;
+        ReplayException malformed = null;
+        for (char delimiter : DELIMITERS) {
+            try {
+                LoadFile file = new LoadFile(delimiter, rows(text, delimiter));
+                best = file.dataRows() > (best == null ? 0 : best.dataRows()) ? file : best;
+            } catch (IOException e) {
+                malformed = delimiter != ',' ? null : new ReplayException(
+                        "the load is not valid CSV: " + String.valueOf(e.getMessage()).lines().findFirst().orElse(""));
+            }
+        }
+        if (best == null) {
+            throw malformed != null ? malformed : new ReplayException(
+                    text.isBlank() ? "the load is empty" : "the load has no line with " + TimeColumn.EXPECTED + " and a value");
+        }
+        return best.loads(metrics, requests);
+    }
+
+    private static String decode(byte[] content) {
+        boolean isUtf16 = content.length > 1 && (content[0] == -1 || content[0] == -2);
+        String text = new String(content, isUtf16 ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8);
+        return text.contains("\uFFFD") ? new String(content, StandardCharsets.ISO_8859_1) : text;
+    }
+
+    /** Returns the rows without comments, blank rows and blank margins. */
+    private static List<Row> rows(String text, char delimiter) throws IOException {
+        List<Row> rows = new ArrayList<>();
+        try (CsvParser parser = new CsvFactory().createParser(text)) {
+            parser.setSchema(CsvSchema.emptySchema().withColumnSeparator(delimiter));
+            while (parser.nextToken() == JsonToken.START_ARRAY) {
+                List<String> cells = new ArrayList<>();
+                int line = parser.currentLocation().getLineNr();
+                while (parser.nextToken() == JsonToken.VALUE_STRING) {
+                    cells.add(parser.getText().replaceAll("\\h", " ").strip().replaceFirst("^\"(.*)\"$", "$1"));
+                }
+                while (!cells.isEmpty() && cells.getLast().isEmpty()) {
+                    cells.removeLast();
+                }
+                if (!cells.isEmpty() && !cells.getFirst().startsWith("#")) {
+                    rows.add(new Row(line, cells));
+                }
+            }
+        }
+        while (!rows.isEmpty() && rows.stream().allMatch(row -> row.cell(0).isEmpty())) {
+            rows.replaceAll(row -> new Row(row.line(), row.cells().subList(1, row.cells().size())));
+        }
+        return rows;
+    }
+
+    private long dataRows() {
+        return rows.stream().filter(Row::isData).count();
+    }
+
+    private Map<String, Load> loads(List<String> metrics, Map<String, Long> requests) {
+        // A row with a mistyped time is an error, not a title.
+        List<Row> preamble = rows.stream()
+                .takeWhile(row -> !row.isData() && !(row.cell(0).matches("\\d.*") && row.cell(1).matches("\\d.*")))
+                .toList();
+        List<String> headings = preamble.isEmpty() ? List.of() : preamble.getLast().cells();
+        List<Row> data = rows.stream().skip(preamble.size()).filter(row -> !row.cells().equals(headings)).toList();
+        List<Integer> columns = columns(headings, metrics, data);
+        TimeColumn times = new TimeColumn(headings.isEmpty() ? "" : headings.getFirst(), data.stream().map(row -> row.cell(0)).toList());
+        ValueFormat values = new ValueFormat(delimiter, data.stream().flatMap(row -> columns.stream().map(row::cell)).toList());
+        Map<String, Load> loads = new LinkedHashMap<>();
+        for (int index = 0; index < metrics.size(); index++) {
+            String metric = metrics.get(index);
+            loads.put(metric, new Load(requests.getOrDefault(metric, 0L), points(metric, data, columns.get(index), times, values)));
+        }
+        checkLength(loads.values().stream().flatMap(load -> load.points().stream()).map(Point::at).sorted().toList());
+        return loads;
+    }
+
+    private static List<Integer> columns(List<String> headings, List<String> metrics, List<Row> data) {
+        List<String> lowerCase = headings.stream().map(heading -> heading.toLowerCase(Locale.ROOT)).toList();
+        List<Integer> named = metrics.stream()
+                .map(metric -> metric.toLowerCase(Locale.ROOT))
+                .map(metric -> Math.max(lowerCase.indexOf(metric), lowerCase.indexOf(metric.substring(metric.indexOf('/') + 1))))
+                .toList();
+        boolean areNamed = named.stream().filter(column -> column > 0).distinct().count() == metrics.size();
+        int width = areNamed ? headings.size() : metrics.size() + 1;
+        Row widest = Collections.max(data, Comparator.comparingInt(row -> row.cells().size()));
+        if (widest.cells().size() > width || (!areNamed && widest.cells().size() < width)) {
+            throw new ReplayException("line %d of the load has %d columns: expected a time and one column for each of %s"
+                    .formatted(widest.line(), widest.cells().size(), metrics));
+        }
+        return areNamed ? named : IntStream.range(1, width).boxed().toList();
+    }
+
+    /** A missing value leaves the previous one in effect. */
+    private static List<Point> points(String metric, List<Row> data, int column, TimeColumn times, ValueFormat values) {
+        List<Point> points = new ArrayList<>();
+        for (Row row : data) {
+            try {
+                Instant time = times.parse(row.cell(0));
+                values.milli(row.cell(column)).ifPresent(milli -> points.add(new Point(time, milli)));
+            } catch (IllegalArgumentException e) {
+                throw new ReplayException("line %d of the load has \"%s,%s\": %s".formatted(row.line(), row.cell(0), row.cell(column), e.getMessage()));
+            }
+        }
+        if (points.isEmpty()) {
+            throw new ReplayException("the load has no value for " + metric);
+        }
+        points.sort(Comparator.comparing(Point::at));
+        return points;
+    }
+
+    private static void checkLength(List<Instant> times) {
+        Duration length = Duration.between(times.getFirst(), times.getLast());
+        if (length.compareTo(LONGEST) > 0) {
+            throw new ReplayException("the load spans %d days, but at most %d can be simulated: check that all times have the same unit"
+                    .formatted(length.toDays(), LONGEST.toDays()));
+        }
+        if (length.isPositive() && length.compareTo(Simulation.PERIOD) < 0) {
+            throw new ReplayException("the load spans only %d ms, less than one evaluation period: numbers in the first column are read as seconds, so format dates as 2026-01-31 12:00:00"
+                    .formatted(length.toMillis()));
+        }
+    }
+}

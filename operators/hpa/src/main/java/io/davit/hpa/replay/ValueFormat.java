@@ -1,0 +1,77 @@
+package io.davit.hpa.replay;
+
+import java.math.BigDecimal;
+import java.util.stream.Collectors;
+import java.util.List;
+import java.util.Locale;
+import java.util.regex.Matcher;
+import java.util.Objects;
+import java.util.OptionalLong;
+import java.util.regex.Pattern;
+import io.fabric8.kubernetes.api.model.Quantity;
+import io.davit.hpa.decision.Sample;
+import java.util.Set;
+import java.util.stream.Stream;
+/** Parses the values of a {@link LoadFile}: quantities with either decimal separator and optional digit grouping. */
+final class ValueFormat {
+
+    private static final Set<String> MISSING = Set.of("", "-", "null", "nan", "na", "n/a", "#n/a", "none", "undefined");
+    private static final Pattern VALUE =
+            Pattern.compile("\\+?(?<digits>[0-9.,' ’]*[0-9])(?<exponent>[eE][-+]?\\d{1,2})? ?(?:(?<suffix>[numkKMGT]|[KMGT]i)B?)?");
+    private static final Pattern WITH_POINT = Pattern.compile("(?:\\d*|[1-9]\\d{0,2}(?:[,' ’]\\d{3})+)(?:\\.\\d+)?");
+    private static final Pattern WITH_COMMA = Pattern.compile("(?:\\d*|[1-9]\\d{0,2}(?:[.' ’]\\d{3})+)(?:,\\d+)?");
+
+    private final char delimiter;
+
+    /** The decimal separators that the file's unambiguous values use. */
+    private final Set<Character> separators;
+
+    ValueFormat(char delimiter, List<String> cells) {
+        this.delimiter = delimiter;
+        this.separators = cells.stream()
+                .map(VALUE::matcher)
+                .filter(Matcher::matches)
+                .map(value -> possibleSeparators(value.group("digits")))
+                .filter(possible -> possible.size() == 1)
+                .map(List::getFirst)
+                .collect(Collectors.toSet());
+    }
+
+    private static List<Character> possibleSeparators(String digits) {
+        return Stream.of('.', ',').filter(separator -> (separator == '.' ? WITH_POINT : WITH_COMMA).matcher(digits).matches()).toList();
+    }
+
+    /**
+     * Returns the value in milli-units, or empty if the cell marks a missing value.
+     *
+     * @throws IllegalArgumentException if the cell is not a quantity, or is ambiguous
+     */
+    OptionalLong milli(String cell) {
+        if (MISSING.contains(cell.toLowerCase(Locale.ROOT))) {
+            return OptionalLong.empty();
+        }
+        Matcher value = VALUE.matcher(cell);
+        if (!value.matches() || possibleSeparators(value.group("digits")).isEmpty()) {
+            throw new IllegalArgumentException("expected a non-negative quantity such as 45, 0.5 or 1500m");
+        }
+        String digits = value.group("digits");
+        String plain = separator(digits) == '.' ? digits.replaceAll("[^0-9.]", "") : digits.replaceAll("[^0-9,]", "").replace(',', '.');
+        String amount = new BigDecimal(plain + Objects.toString(value.group("exponent"), "")).toPlainString();
+        String suffix = Objects.toString(value.group("suffix"), "");
+        return OptionalLong.of(Sample.milli(new Quantity(amount, suffix.equals("K") ? "k" : suffix)));
+    }
+
+    private char separator(String digits) {
+        List<Character> possible = possibleSeparators(digits);
+        if (possible.size() == 1) {
+            return possible.getFirst();
+        }
+        if (separators.size() == 1) {
+            return separators.iterator().next();
+        }
+        if (digits.contains(",") || (digits.contains(".") && delimiter == ';')) {
+            throw new IllegalArgumentException("%s may be a fraction or have a thousands separator: export the values without digit grouping, and with other than three decimals".formatted(digits));
+        }
+        return '.';
+    }
+}
