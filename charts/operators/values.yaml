@@ -15,7 +15,7 @@ backup:
   enabled: true
 etcd-snapshot:
   enabled: true
-# Stands by while another controller, such as kube-controller-manager's, writes to HorizontalPodAutoscalers.
+# Manages Autoscalers, and also HorizontalPodAutoscalers unless another controller, such as kube-controller-manager's, does.
 hpa:
   enabled: true
 # Only warns by default; see admission-webhooks.policies.action.

@@ -1,4 +1,4 @@
-# HpaController, @RbacRule
+# AutoscalerOperator; HpaController, @RbacRule
 - apiGroups: ['']
   resources: [events]
   verbs: [create, patch]
@@ -6,7 +6,11 @@
 - apiGroups: ['']
   resources: [pods]
   verbs: [list, watch]
-# HpaController, @RbacRule
+# AutoscalerOperator, @RbacRule
+- apiGroups: ['']
+  resources: [secrets]
+  verbs: [get]
+# AutoscalerOperator, @RbacRule; HpaController, @RbacRule
 - apiGroups: ['*']
   resources: ['*/scale']
   verbs: [get, update]
@@ -22,6 +26,14 @@
 - apiGroups: [custom.metrics.k8s.io]
   resources: ['*']
   verbs: [get]
+# AutoscalerOperator
+- apiGroups: [davit.io]
+  resources: [autoscalers]
+  verbs: [list, watch]
+# AutoscalerOperator
+- apiGroups: [davit.io]
+  resources: [autoscalers/status]
+  verbs: [patch]
 # HpaController, @RbacRule
 - apiGroups: [external.metrics.k8s.io]
   resources: ['*']

@@ -26,7 +26,7 @@ class ManifestsTest {
         }
         make(folder);
 
-        assertThat(texts(MANIFESTS)).isEqualTo(texts(folder)).hasSize(8);
+        assertThat(texts(MANIFESTS)).isEqualTo(texts(folder)).hasSize(9);
     }
 
     private static void make(Path definitions) {

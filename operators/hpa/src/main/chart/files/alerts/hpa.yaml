@@ -1,13 +1,13 @@
 - name: davit-hpa
   rules:
   - alert: HpaOperatorInactive
-    expr: max(davit_hpa_active) == 0
+    expr: max(davit_hpa_active) == 0 unless on () sum(rate(davit_autoscaler_evaluation_duration_seconds_count[10m])) > 0
     for: 10m
     labels: {severity: warning}
     annotations:
       summary: The HPA operator is not scaling workloads.
       description: >-
-        Another controller scales this cluster's workloads. Start kube-controller-manager with
+        Another controller manages this cluster's HPAs, and there are no Autoscalers. Start kube-controller-manager with
         --controllers=*,-horizontal-pod-autoscaler-controller, or uninstall the operator.
   - alert: HpaOperatorDown
     expr: absent(leader_election_master_status == 1 and on (job, instance) davit_hpa_active)
@@ -25,6 +25,13 @@
     annotations:
       summary: "{{ $value | humanizePercentage }} of scaling decisions fail."
       description: See the ScalingActive condition in kubectl describe hpa for the cause.
+  - alert: AutoscalersFailing
+    expr: sum by (error) (rate(davit_autoscaler_evaluation_duration_seconds_count{error!="none"}[10m])) > 0
+    for: 15m
+    labels: {severity: warning}
+    annotations:
+      summary: Autoscalers fail with {{ $labels.error }}.
+      description: See the Ready condition in kubectl get autoscalers --all-namespaces.
   - alert: HpaSlow
     expr: >-
       histogram_quantile(0.99,

@@ -46,7 +46,7 @@ enum Room {
     TEST("io.davit.test", APISERVER, CLIENT, WEBHOOK, GENERATOR),
     BENCH("io.davit.bench", PKI),
     SCHEDULER("io.davit.scheduler", OPERATOR, CEL),
-    HPA("io.davit.hpa", OPERATOR),
+    HPA("io.davit.hpa", OPERATOR, CRDS, PKI),
     METRICS("io.davit.metrics", OPERATOR, PKI),
     NETWORK("io.davit.network", OPERATOR, MODEL),
     DNS("io.davit.dns", NETWORK),

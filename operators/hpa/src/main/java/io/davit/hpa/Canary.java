@@ -30,6 +30,12 @@ final class Canary {
 
     private Canary() {}
 
+    static boolean is(HorizontalPodAutoscaler autoscaler) {
+        return new CrossVersionObjectReference(
+                        "v1", "ReplicationController", autoscaler.getMetadata().getName() + SUFFIX)
+                .equals(autoscaler.getSpec().getScaleTargetRef());
+    }
+
     /** Without conditions, Argo CD shows an autoscaler as Progressing. */
     static boolean hasConditions(HorizontalPodAutoscaler canary) {
         return canary.getStatus() != null && !canary.getStatus().getConditions().isEmpty();
@@ -50,7 +56,7 @@ final class Canary {
     /** Resets the status and stores the time in {@code lastScaleTime}, which the canary does not otherwise use. */
     static void reset(ApiClient api, HorizontalPodAutoscaler canary, Instant time) {
         String timestamp = time.truncatedTo(ChronoUnit.SECONDS).toString();
-        Autoscaler.writeStatus(
+        HpaReconciler.writeStatus(
                 api,
                 new HorizontalPodAutoscalerBuilder(canary)
                         .withNewStatus()

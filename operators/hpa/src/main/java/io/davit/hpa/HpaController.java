@@ -4,14 +4,13 @@ import io.davit.hpa.decision.HpaSettings;
 import io.davit.hpa.metrics.MetricsApis;
 import io.davit.hpa.metrics.MetricsSource;
 import io.davit.hpa.metrics.RestMapper;
+import io.davit.hpa.scale.PodIndex;
 import io.davit.hpa.scale.SelectorTracker;
 import io.davit.operator.RbacRule;
 import io.davit.operator.runtime.controller.Cluster;
 import io.davit.operator.runtime.controller.Controller;
 import io.davit.operator.runtime.informer.InformerCache;
-import io.davit.operator.runtime.match.SelectorKeys;
 import io.davit.operator.runtime.watch.Key;
-import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.autoscaling.v2.HorizontalPodAutoscaler;
 import java.time.Duration;
 import java.time.Instant;
@@ -75,16 +74,18 @@ public final class HpaController implements Controller {
     @Override
     public Reconcile start(Cluster cluster) {
         InformerCache<HorizontalPodAutoscaler> autoscalers = cluster.watch(HorizontalPodAutoscaler.class, Key::of);
-        InformerCache<Pod> pods = cluster.indexed(Pod.class, AutoscalerContext.LABELS, SelectorKeys::ofObject);
+        PodIndex pods = new PodIndex(cluster);
         RestMapper restMapper = new RestMapper(cluster.api());
         MetricsApis metrics = new MetricsApis(cluster.api(), restMapper, cluster::now);
         AutoscalerContext around =
                 new AutoscalerContext(cluster, restMapper, metrics, source, pods, new SelectorTracker());
-        Map<Key, Autoscaler> known = new ConcurrentHashMap<>();
+        Map<Key, HpaReconciler> known = new ConcurrentHashMap<>();
         AutoscalerMeters meters = new AutoscalerMeters(cluster.telemetry());
         cluster.onStop(meters);
         OwnershipCheck others = canary == null ? null : new OwnershipCheck(cluster, canary);
         Pause pause = new Pause(cluster);
+        IgnoredAnnotations ignored = new IgnoredAnnotations(cluster);
+        ControllerInCharge self = others == null ? ControllerInCharge.CONTROL_PLANE : ControllerInCharge.OPERATOR;
         return key -> {
             // Also called for the canary's key, which is requeued every period and keeps the check running without
             // other HPAs.
@@ -93,6 +94,11 @@ public final class HpaController implements Controller {
                 return Next.after(PERIOD);
             }
             Optional<HorizontalPodAutoscaler> found = autoscalers.get(key);
+            if (found.isEmpty()) {
+                ignored.forget(key);
+            } else if (mine || (others != null && others.hasFoundOther())) {
+                ignored.report(found.get(), mine ? self : ControllerInCharge.OTHER);
+            }
             if (found.isEmpty() || !mine) {
                 known.remove(key);
                 around.claims().remove(key);
@@ -103,11 +109,11 @@ public final class HpaController implements Controller {
                 pause.tell(found.get());
                 return Next.after(PERIOD);
             }
-            Autoscaler autoscaler = known.compute(
+            HpaReconciler autoscaler = known.compute(
                     key,
                     (any, before) -> before != null && before.isOf(found.get())
                             ? before
-                            : new Autoscaler(around, settings, found.get()));
+                            : new HpaReconciler(around, settings, found.get()));
             Instant now = cluster.now();
             if (autoscaler.isDue(found.get(), now)) {
                 long began = System.nanoTime();

@@ -36,6 +36,7 @@ final class OwnershipCheck {
     private final Key key;
     private Instant looked = Instant.MIN;
     private volatile boolean alone;
+    private volatile boolean foundOther;
     private String logged = "";
 
     /** The result of the check. */
@@ -86,6 +87,11 @@ final class OwnershipCheck {
         return alone;
     }
 
+    /** Returns whether the last check saw another controller. */
+    boolean hasFoundOther() {
+        return foundOther;
+    }
+
     private void look(Instant now) {
         Optional<HorizontalPodAutoscaler> canary = cluster.api().get(KIND, key.namespace(), key.name());
         if (canary.isEmpty()) {
@@ -101,6 +107,7 @@ final class OwnershipCheck {
         }
         Finding finding = finding(canary.get(), now);
         alone = finding == Finding.ALONE;
+        foundOther = finding == Finding.OTHER || finding == Finding.OUTDATED;
         switch (finding) {
             case ALONE -> log(Level.INFO, "No other autoscaling controller is running: this operator scales workloads");
             case EARLY -> {
@@ -112,7 +119,7 @@ final class OwnershipCheck {
                 log(
                         Level.INFO,
                         "Another autoscaling controller is running, such as kube-controller-manager's: this operator"
-                                + " stands by until kube-controller-manager runs with --controllers=*,-horizontal-pod-autoscaler-controller");
+                                + " stands by for HorizontalPodAutoscalers until kube-controller-manager runs with --controllers=*,-horizontal-pod-autoscaler-controller");
         }
         if (finding == Finding.OUTDATED) {
             Canary.reset(cluster.api(), canary.get(), now);

@@ -1,6 +1,7 @@
 package io.davit.hpa;
 
 import io.davit.operator.runtime.controller.Cluster;
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.autoscaling.v2.HorizontalPodAutoscaler;
 import io.fabric8.kubernetes.api.model.autoscaling.v2.HorizontalPodAutoscalerBuilder;
 import io.fabric8.kubernetes.api.model.autoscaling.v2.HorizontalPodAutoscalerCondition;
@@ -22,8 +23,8 @@ public final class Pause {
         this.cluster = cluster;
     }
 
-    /** Returns whether the HPA is paused. Any annotation value other than {@code false} pauses it. */
-    public static boolean isWanted(HorizontalPodAutoscaler autoscaler) {
+    /** Returns whether the autoscaler is paused. Any annotation value other than {@code false} pauses it. */
+    public static boolean isWanted(HasMetadata autoscaler) {
         Map<String, String> annotations = autoscaler.getMetadata().getAnnotations();
         return annotations != null
                 && !"false".equals(annotations.getOrDefault(ANNOTATION, "false").strip());
@@ -50,6 +51,6 @@ public final class Pause {
                 .withConditions(conditions)
                 .endStatus()
                 .build();
-        Autoscaler.writeStatus(cluster.api(), told);
+        HpaReconciler.writeStatus(cluster.api(), told);
     }
 }

@@ -20,6 +20,7 @@ import java.util.stream.Stream;
 final class CrdReference {
 
     private static final String API = "https://kubernetes.io/docs/reference/kubernetes-api/";
+    private static final String HPA = API + "workload-resources/horizontal-pod-autoscaler-v2/";
 
     /** Kubernetes' own types, recognized by their fields. The page links to their documentation. */
     private static final Map<Set<String>, String> KUBERNETES_TYPES = Map.of(
@@ -30,7 +31,19 @@ final class CrdReference {
             Set.of("name", "value", "valueFrom"),
             "[EnvVar](" + API + "workload-resources/pod-v1/#environment-variables)",
             Set.of("lastTransitionTime", "message", "observedGeneration", "reason", "status", "type"),
-            "[Condition](concepts.md)");
+            "[Condition](concepts.md)",
+            Set.of("name", "target"),
+            "[ResourceMetricSource](" + HPA + ")",
+            Set.of("container", "name", "target"),
+            "[ContainerResourceMetricSource](" + HPA + ")",
+            Set.of("metric", "target"),
+            "[PodsMetricSource or ExternalMetricSource](" + HPA + ")",
+            Set.of("describedObject", "metric", "target"),
+            "[ObjectMetricSource](" + HPA + ")",
+            Set.of("scaleDown", "scaleUp"),
+            "[HorizontalPodAutoscalerBehavior](" + HPA + ")",
+            Set.of("containerResource", "external", "object", "pods", "resource", "type"),
+            "[MetricStatus](" + HPA + ")");
 
     private CrdReference() {}
 

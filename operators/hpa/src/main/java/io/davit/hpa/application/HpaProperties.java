@@ -1,9 +1,14 @@
 package io.davit.hpa.application;
 
-import java.util.Map;
 import io.davit.hpa.decision.HpaSettings;
+import io.davit.hpa.http.Endpoint;
+import io.davit.hpa.prometheus.Prometheus;
+import io.davit.operator.runtime.boot.StartFailure;
+import io.davit.operator.runtime.event.CredentialRedactor;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
@@ -17,7 +22,10 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param cpuInitializationPeriod Period after pod start during which CPU samples may be skipped.
  * @param initialReadinessDelay Period after pod start during which a pod that has never been ready counts as starting.
  * @param scrapeTimeout Timeout for scraping all pods of an HPA.
- * @param prometheus Prometheus server that evaluates the queries in HPA annotations.
+ * @param prometheus Prometheus server that evaluates the queries in HPA annotations, and in triggers without a URL.
+ * @param triggerTimeout Timeout for a request to the URL of an Autoscaler's trigger.
+ * @param allowedEndpoints URL patterns that triggers may use, such as https://mimir.example.com/prometheus. By default, none are allowed.
+ * @param allowedNetworks CIDRs to which the hosts of those URLs may resolve. Defaults to all except loopback, link-local and cloud metadata addresses.
  */
 @ConfigurationProperties("davit.hpa")
 public record HpaProperties(
@@ -26,7 +34,10 @@ public record HpaProperties(
         @DefaultValue("5m") Duration cpuInitializationPeriod,
         @DefaultValue("30s") Duration initialReadinessDelay,
         @DefaultValue("3s") Duration scrapeTimeout,
-        @DefaultValue PrometheusServer prometheus) {
+        @DefaultValue PrometheusServer prometheus,
+        @DefaultValue("5s") Duration triggerTimeout,
+        @DefaultValue List<String> allowedEndpoints,
+        @DefaultValue List<String> allowedNetworks) {
 
     /**
      * A Prometheus-compatible server.
@@ -42,7 +53,24 @@ public record HpaProperties(
             @DefaultValue("5s") Duration timeout,
             @DefaultValue("1m") Duration maxAge,
             @Nullable Path tokenFile,
- @DefaultValue Map<String, String> headers) {}
+            @DefaultValue Map<String, String> headers) {
+
+        /** Returns null if no server is configured. */
+        @Nullable
+        Prometheus client() {
+            if (url == null || url.isBlank()) {
+                return null;
+            }
+            try {
+                Endpoint.parse(url.replace("{namespace}", "default"));
+            } catch (IllegalArgumentException e) {
+                throw new StartFailure(
+                        "davit.hpa.prometheus.url is not a valid server URL: " + CredentialRedactor.redact(url),
+                        "Set it to a URL such as http://prometheus.monitoring:9090.");
+            }
+            return new Prometheus(url, timeout, maxAge, tokenFile, headers);
+        }
+    }
 
     HpaSettings settings() {
         return new HpaSettings(tolerance, downscaleStabilization, cpuInitializationPeriod, initialReadinessDelay);

@@ -1,7 +1,5 @@
 package io.davit.hpa.decision;
 
-import java.util.Collection;
-import java.util.Optional;
 import io.fabric8.kubernetes.api.model.LabelSelector;
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.autoscaling.v2.ExternalMetricSource;
@@ -13,9 +11,12 @@ import io.fabric8.kubernetes.api.model.autoscaling.v2.MetricValueStatus;
 import io.fabric8.kubernetes.api.model.autoscaling.v2.ObjectMetricSource;
 import io.fabric8.kubernetes.api.model.autoscaling.v2.PodsMetricSource;
 import java.math.BigDecimal;
+import java.time.Duration;
 import java.time.Instant;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Evaluates each metric of an HPA independently. */
@@ -111,7 +112,14 @@ final class MetricEvaluator {
                             ? ReplicaCalculator.utilization(requests, target.getAverageUtilization())
                             : ReplicaCalculator.average(Sample.milli(target.getAverageValue())));
             return new MetricResult.Asked(
-                    spec, name, proposal, status(resource, container, proposal), groups.standings(), samples, requests);
+                    spec,
+                    name,
+                    proposal,
+                    status(resource, container, proposal),
+                    groups.standings(),
+                    samples,
+                    requests,
+                    null);
         } catch (Metrics.MissingException e) {
             throw new MetricEvaluationException(
                     reason,
@@ -186,7 +194,7 @@ final class MetricEvaluator {
                     .endPods()
                     .build();
             return new MetricResult.Asked(
-                    spec, "pods metric " + name, proposal, status, groups.standings(), samples, Map.of());
+                    spec, "pods metric " + name, proposal, status, groups.standings(), samples, Map.of(), null);
         } catch (Metrics.MissingException e) {
             throw new MetricEvaluationException(
                     "FailedGetPodsMetric", String.valueOf(e.getMessage()), "failed to get pods metric value");
@@ -201,7 +209,8 @@ final class MetricEvaluator {
             Sample sample = unless(
                     () -> metrics.ofObject(workload.namespace(), source.getDescribedObject(), source.getMetric()),
                     "unable to get metric " + source.getMetric().getName());
-            Proposal proposal = justified(shared(target, sample.milli(), "invalid object metric source: " + NO_TARGET), List.of(sample));
+            Proposal proposal = justified(
+                    shared(target, sample.milli(), "invalid object metric source: " + NO_TARGET), List.of(sample));
             MetricStatus status = new MetricStatusBuilder()
                     .withType("Object")
                     .withNewObject()
@@ -210,7 +219,7 @@ final class MetricEvaluator {
                     .withCurrent(current(target, proposal))
                     .endObject()
                     .build();
-            return new MetricResult.Asked(spec, name, proposal, status, Map.of(), Map.of(), Map.of());
+            return new MetricResult.Asked(spec, name, proposal, status, Map.of(), Map.of(), Map.of(), sample);
         } catch (Metrics.MissingException e) {
             throw new MetricEvaluationException(
                     "FailedGetObjectMetric",
@@ -228,7 +237,8 @@ final class MetricEvaluator {
                     () -> metrics.external(workload.namespace(), source.getMetric()),
                     "unable to get external metric " + workload.namespace() + "/" + name + "/" + selector);
             long used = samples.stream().mapToLong(Sample::milli).reduce(0, ReplicaCalculator::sum);
-            Proposal proposal = justified(shared(target, used, "invalid external metric source: " + NO_TARGET), samples);
+            Proposal proposal =
+                    justified(shared(target, used, "invalid external metric source: " + NO_TARGET), samples);
             MetricStatus status = new MetricStatusBuilder()
                     .withType("External")
                     .withNewExternal()
@@ -243,7 +253,8 @@ final class MetricEvaluator {
                     status,
                     Map.of(),
                     Map.of(),
-                    Map.of());
+                    Map.of(),
+                    new Sample(used, now, Duration.ZERO, Sample.gapIn(samples).orElse(null)));
         } catch (Metrics.MissingException e) {
             throw new MetricEvaluationException(
                     "FailedGetExternalMetric",

@@ -21,6 +21,7 @@ public sealed interface MetricResult {
      * @param pods how each pod was classified; empty unless the metric is per pod
      * @param samples the samples by pod
      * @param requests the resource requests in milli-units by pod, for a utilization target
+     * @param total the value of an object or external metric; null if the metric is per pod
      */
     record Asked(
             MetricSpec spec,
@@ -29,7 +30,8 @@ public sealed interface MetricResult {
             MetricStatus status,
             Map<String, PodClassification> pods,
             Map<String, Sample> samples,
-            Map<String, Long> requests)
+            Map<String, Long> requests,
+            @Nullable Sample total)
             implements MetricResult {}
 
     /** A metric that could not be evaluated. */

@@ -1,14 +1,14 @@
 package io.davit.hpa.decision;
 
-import java.util.Collection;
-import org.jspecify.annotations.Nullable;
-import java.util.Optional;
-import java.util.stream.Stream;
 import io.fabric8.kubernetes.api.model.Quantity;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collection;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A metric sample.
@@ -19,7 +19,8 @@ import java.time.Instant;
  * @param gap describes the data that is missing from the measurement, which then cannot justify a scale-down; null if
  *     it is complete
  */
-public record Sample(long milli, Instant at, Duration window, @Nullable String gap) {
+public record Sample(
+        long milli, Instant at, Duration window, @Nullable String gap) {
 
     /** Creates a complete sample. */
     public Sample(long milli, Instant at, Duration window) {

@@ -1,5 +1,7 @@
 package io.davit.hpa.explanation;
 
+import io.davit.hpa.ControllerInCharge;
+import io.davit.hpa.IgnoredAnnotations;
 import io.davit.hpa.Pause;
 import io.davit.hpa.decision.DesiredReplicas;
 import io.davit.hpa.decision.HpaConditions;
@@ -19,6 +21,8 @@ import io.fabric8.kubernetes.api.model.LabelSelector;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.autoscaling.v2.CrossVersionObjectReference;
 import io.fabric8.kubernetes.api.model.autoscaling.v2.HorizontalPodAutoscaler;
+import io.fabric8.kubernetes.api.model.autoscaling.v2.HorizontalPodAutoscalerBuilder;
+import io.fabric8.kubernetes.api.model.autoscaling.v2.HorizontalPodAutoscalerSpec;
 import io.fabric8.kubernetes.api.model.autoscaling.v2.MetricSpec;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.net.URLEncoder;
@@ -28,7 +32,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Computes the decision that the controller would make now, without changing anything. */
 public final class DecisionDryRun {
@@ -52,6 +58,25 @@ public final class DecisionDryRun {
 
     /** Explains the current decision. */
     public String explain(HorizontalPodAutoscaler autoscaler) {
+        ControllerInCharge controller = ControllerInCharge.detect(api, now);
+        boolean isOther = controller == ControllerInCharge.OTHER;
+        HorizontalPodAutoscaler effective = isOther
+                ? new HorizontalPodAutoscalerBuilder(autoscaler)
+                        .editMetadata()
+                        .withAnnotations(Map.<String, String>of())
+                        .endMetadata()
+                        .build()
+                : autoscaler;
+        return "%s%nIn charge: %s.%n%s"
+                .formatted(
+                        decision(effective, !isOther),
+                        controller.description(),
+                        IgnoredAnnotations.of(autoscaler, controller).stream()
+                                .map("%s.%n"::formatted)
+                                .collect(Collectors.joining()));
+    }
+
+    private String decision(HorizontalPodAutoscaler autoscaler, boolean canRecord) {
         CrossVersionObjectReference reference = autoscaler.getSpec().getScaleTargetRef();
         String of = "%s scales %s %s".formatted(Key.of(autoscaler), reference.getKind(), reference.getName());
         ScaleTarget target;
@@ -71,8 +96,8 @@ public final class DecisionDryRun {
                         target.replicas(),
                         autoscaler.getSpec().getMinReplicas(),
                         autoscaler.getSpec().getMaxReplicas(),
-                        new Explanation(decision, tolerances).text(),
-                        Recording.isWanted(autoscaler)
+                        Explanation.of(decision, tolerances),
+                        Recording.isWanted(autoscaler) || !canRecord
                                 ? ""
                                 : "%nOnly the history in the status is available. Set the annotation %s=true to record the full history.%n"
                                         .formatted(Recording.RECORD));
@@ -92,17 +117,28 @@ public final class DecisionDryRun {
 
     /** Returns the per-pod request for each utilization target, by {@linkplain Load#id metric}. */
     public Map<String, Long> requests(HorizontalPodAutoscaler autoscaler) {
+        return requests(autoscaler.getSpec(), decide(autoscaler, ScaleTarget.read(api, restMapper, autoscaler)), now);
+    }
+
+    static Map<String, Long> requests(
+            HorizontalPodAutoscalerSpec spec, @Nullable DesiredReplicas decision, Instant now) {
         Map<String, Long> requests = new HashMap<>();
-        DesiredReplicas decision = decide(autoscaler, ScaleTarget.read(api, restMapper, autoscaler));
-        for (MetricSpec metric : autoscaler.getSpec().getMetrics()) {
+        for (MetricSpec metric : spec.getMetrics()) {
             requests.put(Load.id(metric), USUAL_REQUEST);
         }
-        Recording.NONE.with(decision, now).load().forEach((metric, load) -> {
-            if (load.request() > 0) {
-                requests.put(metric, load.request());
-            }
-        });
+        (decision == null ? Recording.NONE : Recording.NONE.with(decision, now))
+                .load()
+                .forEach((metric, load) -> {
+                    if (load.request() > 0) {
+                        requests.put(metric, load.request());
+                    }
+                });
         return requests;
+    }
+
+    static List<Pod> pods(ApiClient api, String namespace, LabelSelector selector) {
+        String query = "?labelSelector=" + URLEncoder.encode(Selectors.format(selector), StandardCharsets.UTF_8);
+        return api.list(Kind.of(Pod.class).path(namespace) + query, Pod.class).items();
     }
 
     private ScalingHistory past(HorizontalPodAutoscaler autoscaler) {
@@ -121,9 +157,7 @@ public final class DecisionDryRun {
 
         @Override
         public List<Pod> selected(LabelSelector selector) {
-            String path = Kind.of(Pod.class).path(autoscaler.getMetadata().getNamespace()) + "?labelSelector="
-                    + URLEncoder.encode(Selectors.format(selector), StandardCharsets.UTF_8);
-            return api.list(path, Pod.class).items();
+            return pods(api, autoscaler.getMetadata().getNamespace(), selector);
         }
 
         @Override

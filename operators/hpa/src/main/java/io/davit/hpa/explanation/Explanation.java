@@ -1,5 +1,6 @@
 package io.davit.hpa.explanation;
 
+import io.davit.hpa.autoscaler.AutoscalerDecision;
 import io.davit.hpa.decision.DesiredReplicas;
 import io.davit.hpa.decision.DesiredReplicas.Outcome;
 import io.davit.hpa.decision.LimitedReplicas;
@@ -23,37 +24,55 @@ import java.util.TreeMap;
 /** Renders a decision as text: each metric with its pods, then each limit in the order applied. */
 final class Explanation {
 
-    private final DesiredReplicas decision;
     private final Tolerances tolerances;
     private final StringBuilder text = new StringBuilder();
+    private final boolean isAutoscaler;
     private int step;
 
-    Explanation(DesiredReplicas decision, Tolerances tolerances) {
-        this.decision = decision;
+    private Explanation(Tolerances tolerances, boolean isAutoscaler) {
+        this.isAutoscaler = isAutoscaler;
         this.tolerances = tolerances;
     }
 
-    String text() {
+    static String of(DesiredReplicas decision, Tolerances tolerances) {
+        Explanation explanation = new Explanation(tolerances, false);
+        explanation.steps(decision);
+        return explanation.result("Result", decision.current(), decision.replicas());
+    }
+
+    static String of(AutoscalerDecision decision, Tolerances tolerances, boolean isRecommendation) {
+        Explanation explanation = new Explanation(tolerances, true);
+        if (decision.measured() != null) {
+            explanation.steps(decision.measured());
+        }
+        decision.adjustments().forEach(explanation::step);
+        return explanation.result(
+                isRecommendation ? "Recommendation" : "Result", decision.current(), decision.replicas());
+    }
+
+    private void steps(DesiredReplicas decision) {
         decision.answers().forEach(this::metric);
         switch (decision.outcome()) {
             case Outcome.Disabled disabled ->
                 step(
                         "The target was scaled to zero by something other than the autoscaler: autoscaling is disabled until it has a replica.");
             case Outcome.OutOfBounds bounds -> step(decision.reason() + ": metrics are not evaluated.");
-            case Outcome.Unknown unknown -> unknown(unknown);
+            case Outcome.Unknown unknown -> unknown(decision, unknown);
             case Outcome.Measured measured -> {
                 if (decision.answers().size() > 1) {
                     step("The highest recommendation wins: " + replicas(decision.asked()) + ", from "
-                            + measured.metric() + ".");
+                            + measured.metric().replace("(nil)", "") + ".");
                 }
                 decision.limits().forEach(this::limit);
             }
         }
+    }
+
+    private String result(String label, int current, int replicas) {
         text.append(
-                decision.isChange()
-                        ? "%nResult: scale from %d to %s.%n"
-                                .formatted(decision.current(), replicas(decision.replicas()))
-                        : "%nResult: stay at %s.%n".formatted(replicas(decision.replicas())));
+                current != replicas
+                        ? "%n%s: scale from %d to %s.%n".formatted(label, current, replicas(replicas))
+                        : "%n%s: stay at %s.%n".formatted(label, replicas(replicas)));
         return text.toString();
     }
 
@@ -66,7 +85,7 @@ final class Explanation {
         text.append("   ").append(line).append(System.lineSeparator());
     }
 
-    private void unknown(Outcome.Unknown unknown) {
+    private void unknown(DesiredReplicas decision, Outcome.Unknown unknown) {
         boolean isSomeKnown = decision.answers().stream().anyMatch(MetricResult.Asked.class::isInstance);
         step(
                 isSomeKnown
@@ -84,7 +103,8 @@ final class Explanation {
                 line(String.valueOf(failed.why()));
             }
             case MetricResult.Asked asked -> {
-                step(asked.name() + " recommends " + replicas(asked.proposal().replicas()) + ".");
+                step(asked.name().replace("(nil)", "") + " recommends "
+                        + replicas(asked.proposal().replicas()) + ".");
                 calculation(asked);
                 pods(asked);
             }
@@ -107,6 +127,18 @@ final class Explanation {
     private void calculation(MetricResult.Asked asked) {
         Proposal proposal = asked.proposal();
         String metric = resource(asked.spec());
+        Sample total = asked.total();
+        if (total != null && total.gap() != null) {
+            line("The value is incomplete: " + total.gap() + ".");
+        }
+        if (total != null && proposal.multiplier() == 0 && proposal.rule() == Proposal.Rule.SHARED) {
+            line("The total of %s divided by the target per pod, %s, rounded up: %d."
+                    .formatted(
+                            MetricFormat.text(metric, total.milli()),
+                            wanted(metric, Load.target(asked.spec())),
+                            proposal.replicas()));
+            return;
+        }
         line("Current %s, target %s: the ratio is %s."
                 .formatted(
                         measured(metric, proposal),
@@ -205,7 +237,10 @@ final class Explanation {
                 limited.applied()
                         ? "%s: %d becomes %d.".formatted(what, limited.before(), limited.replicas())
                         : "%s: %d is unchanged.".formatted(what, limited.replicas()));
-        line(capital(limited.because()) + ".");
+        line(
+                isAutoscaler && limited.reason().equals("TooFewReplicas")
+                        ? "Metrics do not scale below minReplicas, the replicas of an open schedule, or 1."
+                        : capital(limited.because()) + ".");
     }
 
     private static String replicas(int replicas) {

@@ -1,51 +1,50 @@
 package io.davit.hpa.http;
 
-import java.util.Arrays;
-import java.io.ByteArrayOutputStream;
-import java.net.ConnectException;
-import java.time.Duration;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.Future;
-import java.security.GeneralSecurityException;
-import java.io.IOException;
-import java.net.InetAddress;
-import java.io.InputStream;
-import org.jspecify.annotations.Nullable;
-import java.util.Objects;
-import io.davit.pki.PkiException;
-import java.util.function.Predicate;
-import java.util.concurrent.Semaphore;
-import java.nio.charset.StandardCharsets;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
-import java.net.URI;
 import io.davit.hpa.decision.Metrics.MissingException;
+import io.davit.pki.PkiException;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.ConnectException;
+import java.net.InetAddress;
 import java.net.ProxySelector;
 import java.net.Socket;
-import java.util.concurrent.FutureTask;
-import org.apache.hc.client5.http.ClientProtocolException;
-import org.apache.hc.client5.http.config.RequestConfig;
-import org.apache.hc.client5.http.impl.io.ManagedHttpClientConnectionFactory;
-import org.apache.hc.core5.http.config.Http1Config;
-import org.apache.hc.core5.io.CloseMode;
-import java.net.SocketTimeoutException;
+import java.net.URI;
 import java.net.URLDecoder;
 import java.net.UnknownHostException;
+import java.nio.charset.StandardCharsets;
+import java.security.GeneralSecurityException;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.Objects;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Predicate;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLSocket;
+import org.apache.hc.client5.http.ClientProtocolException;
 import org.apache.hc.client5.http.SystemDefaultDnsResolver;
 import org.apache.hc.client5.http.classic.methods.HttpUriRequestBase;
 import org.apache.hc.client5.http.config.ConnectionConfig;
+import org.apache.hc.client5.http.config.RequestConfig;
 import org.apache.hc.client5.http.impl.classic.CloseableHttpClient;
 import org.apache.hc.client5.http.impl.classic.HttpClients;
+import org.apache.hc.client5.http.impl.io.ManagedHttpClientConnectionFactory;
 import org.apache.hc.client5.http.impl.io.PoolingHttpClientConnectionManagerBuilder;
 import org.apache.hc.client5.http.protocol.HttpClientContext;
 import org.apache.hc.client5.http.ssl.DefaultClientTlsStrategy;
 import org.apache.hc.core5.http.ClassicHttpResponse;
 import org.apache.hc.core5.http.ContentType;
+import org.apache.hc.core5.http.config.Http1Config;
 import org.apache.hc.core5.http.io.entity.StringEntity;
 import org.apache.hc.core5.http.protocol.HttpContext;
+import org.apache.hc.core5.io.CloseMode;
 import org.apache.hc.core5.util.TimeValue;
+import org.jspecify.annotations.Nullable;
 
 /**
  * An HTTP client for servers that may be slow, unavailable or hostile. It limits the duration of a request and the size
@@ -84,7 +83,10 @@ public final class BoundedHttpClient implements AutoCloseable {
                         .setDnsResolver(new CheckingResolver(isAllowed))
                         .setTlsSocketStrategy(BoundedHttpClient::handshake)
                         .setConnectionFactory(ManagedHttpClientConnectionFactory.builder()
-                                .http1Config(Http1Config.custom().setMaxLineLength(8192).setMaxHeaderCount(64).build())
+                                .http1Config(Http1Config.custom()
+                                        .setMaxLineLength(8192)
+                                        .setMaxHeaderCount(64)
+                                        .build())
                                 .build())
                         .setMaxConnTotal(Integer.MAX_VALUE)
                         .setMaxConnPerRoute(Integer.MAX_VALUE)
@@ -100,7 +102,10 @@ public final class BoundedHttpClient implements AutoCloseable {
                 .disableAuthCaching()
                 .disableContentCompression()
                 .setProxySelector(ProxySelector.of(null))
-                .setDefaultRequestConfig(RequestConfig.custom().setProtocolUpgradeEnabled(false).setAuthenticationEnabled(false).build())
+                .setDefaultRequestConfig(RequestConfig.custom()
+                        .setProtocolUpgradeEnabled(false)
+                        .setAuthenticationEnabled(false)
+                        .build())
                 .setUserAgent("davit-hpa")
                 .build();
     }
@@ -124,14 +129,16 @@ public final class BoundedHttpClient implements AutoCloseable {
             }
             InetAddress[] allowed = Arrays.stream(all).filter(isAllowed).toArray(InetAddress[]::new);
             if (allowed.length == 0) {
-                throw new UnknownHostException("the address %s of %s is not allowed: an administrator must add it to davit.hpa.allowed-networks"
-                        .formatted(all[0].getHostAddress(), host));
+                throw new UnknownHostException(
+                        "the address %s of %s is not allowed: an administrator must add it to davit.hpa.allowed-networks"
+                                .formatted(all[0].getHostAddress(), host));
             }
             return allowed;
         }
     }
 
-    private static SSLSocket handshake(Socket socket, String host, int port, @Nullable Object attachment, HttpContext context) throws IOException {
+    private static SSLSocket handshake(
+            Socket socket, String host, int port, @Nullable Object attachment, HttpContext context) throws IOException {
         Endpoint.Tls tls = (Endpoint.Tls) HttpClientContext.cast(context).getUserToken();
         try {
             return new DefaultClientTlsStrategy(tls.context()).upgrade(socket, host, port, attachment, context);
@@ -146,7 +153,7 @@ public final class BoundedHttpClient implements AutoCloseable {
      * @param form the URL-encoded body of a POST request; null for a GET request
      */
     public Response send(Endpoint endpoint, @Nullable String form, Duration timeout) throws MissingException {
-        return await(begin(endpoint, form), timeout);
+        return await(begin(endpoint, form), timeout, timeout);
     }
 
     /** Starts a request, which the caller must {@linkplain #await await}. */
@@ -160,10 +167,12 @@ public final class BoundedHttpClient implements AutoCloseable {
     private Response exchange(Endpoint endpoint, @Nullable String form) throws IOException {
         URI url = endpoint.url();
         HttpUriRequestBase request = new HttpUriRequestBase(
-                form == null ? "GET" : "POST", URI.create(endpoint + (url.getRawQuery() == null ? "" : "?" + url.getRawQuery())));
+                form == null ? "GET" : "POST",
+                URI.create(endpoint + (url.getRawQuery() == null ? "" : "?" + url.getRawQuery())));
         if (url.getRawUserInfo() != null) {
             String[] parts = url.getRawUserInfo().split(":", 2);
-            request.setHeader("Authorization", Endpoint.basic(decoded(parts[0]), parts.length > 1 ? decoded(parts[1]) : ""));
+            request.setHeader(
+                    "Authorization", Endpoint.basic(decoded(parts[0]), parts.length > 1 ? decoded(parts[1]) : ""));
         }
         endpoint.headers().forEach(request::setHeader);
         if (form != null) {
@@ -214,10 +223,14 @@ public final class BoundedHttpClient implements AutoCloseable {
         }
     }
 
-    /** Waits for a response, and cancels the request if it takes longer. */
-    public static Response await(Future<Response> response, Duration timeout) throws MissingException {
+    /**
+     * Waits for a response, and cancels the request if it takes longer.
+     *
+     * @param remaining the time that is left of the timeout
+     */
+    public static <T> T await(Future<T> response, Duration remaining, Duration timeout) throws MissingException {
         try {
-            return response.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
+            return response.get(remaining.toMillis(), TimeUnit.MILLISECONDS);
         } catch (TimeoutException e) {
             throw new MissingException("timed out after " + timeout.toMillis() + " ms");
         } catch (ExecutionException e) {

@@ -1,17 +1,19 @@
 package io.davit.hpa.http;
 
-import java.util.Base64;
 import io.davit.pki.ClientTls;
-import java.security.GeneralSecurityException;
-import java.util.List;
-import java.util.Map;
-import org.jspecify.annotations.Nullable;
-import javax.net.ssl.SSLContext;
-import java.nio.charset.StandardCharsets;
-import java.net.URI;
-import java.net.URISyntaxException;
 import io.davit.pki.Credential;
 import io.davit.pki.Pem;
+import java.net.URI;
+import java.net.URISyntaxException;
+import java.nio.charset.StandardCharsets;
+import java.security.GeneralSecurityException;
+import java.util.Base64;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import javax.net.ssl.SSLContext;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A URL with the headers and TLS settings of requests to it.
@@ -19,6 +21,9 @@ import io.davit.pki.Pem;
  * @param url an HTTP or HTTPS URL; its user information is sent as basic authentication
  */
 public record Endpoint(URI url, Map<String, String> headers, Tls tls) {
+
+    private static final Set<String> RESERVED_HEADERS = Set.of(
+            "host", "connection", "content-length", "content-type", "expect", "te", "transfer-encoding", "upgrade");
 
     public Endpoint {
         headers = Map.copyOf(headers);
@@ -30,7 +35,10 @@ public record Endpoint(URI url, Map<String, String> headers, Tls tls) {
      * @param authorities the trusted CAs; null for those of the JDK
      * @param certificate the client certificate; null for none
      */
-    public record Tls(@Nullable String authorities, @Nullable String certificate, @Nullable String key) {
+    public record Tls(
+            @Nullable String authorities,
+            @Nullable String certificate,
+            @Nullable String key) {
 
         public static final Tls DEFAULT = new Tls(null, null, null);
 
@@ -63,6 +71,20 @@ public record Endpoint(URI url, Map<String, String> headers, Tls tls) {
         }
     }
 
+    /**
+     * Checks that a header is well-formed and affects neither the routing nor the framing of a request.
+     *
+     * @throws IllegalArgumentException otherwise; the message does not contain the value
+     */
+    public static void checkHeader(String name, String value) {
+        if (!name.matches("[-A-Za-z0-9_.]+") || RESERVED_HEADERS.contains(name.toLowerCase(Locale.ROOT))) {
+            throw new IllegalArgumentException("the header '" + name + "' cannot be set");
+        }
+        if (value.chars().anyMatch(each -> each < ' ' || each > '~')) {
+            throw new IllegalArgumentException("the header " + name + " must contain only printable ASCII characters");
+        }
+    }
+
     /** Returns the value of an {@code Authorization} header for basic authentication (RFC 7617). */
     public static String basic(String user, String password) {
         return "Basic " + Base64.getEncoder().encodeToString(bytes(user + ":" + password));
@@ -76,12 +98,14 @@ public record Endpoint(URI url, Map<String, String> headers, Tls tls) {
     public Endpoint below(String suffix) {
         String query = url.getRawQuery() == null ? "" : "?" + url.getRawQuery();
         String path = url.getRawPath().replaceAll("/+$", "");
-        return new Endpoint(URI.create(url.getScheme() + "://" + url.getRawAuthority() + path + suffix + query), headers, tls);
+        return new Endpoint(
+                URI.create(url.getScheme() + "://" + url.getRawAuthority() + path + suffix + query), headers, tls);
     }
 
     /** Returns the URL without its user information and query, for messages. */
     @Override
     public String toString() {
-        return url.getScheme() + "://" + url.getHost() + (url.getPort() < 0 ? "" : ":" + url.getPort()) + url.getRawPath();
+        return url.getScheme() + "://" + url.getHost() + (url.getPort() < 0 ? "" : ":" + url.getPort())
+                + url.getRawPath();
     }
 }

@@ -1,17 +1,17 @@
 package io.davit.hpa.http;
 
-import io.davit.operator.runtime.event.CredentialRedactor;
-import java.net.InetAddress;
-import java.util.List;
-import java.util.Locale;
-import java.util.regex.Matcher;
-import java.util.Objects;
-import java.util.regex.Pattern;
-import java.util.stream.Stream;
-import java.net.URI;
 import io.davit.hpa.decision.Metrics.MissingException;
 import io.davit.model.name.Cidr;
 import io.davit.model.name.Ip;
+import io.davit.operator.runtime.event.CredentialRedactor;
+import java.net.InetAddress;
+import java.net.URI;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * The endpoints that Autoscalers may specify. A URL must match a pattern, and each address that its host resolves to
@@ -26,8 +26,18 @@ public final class EndpointAllowlist {
 
     /** Unspecified, loopback, link-local and multicast addresses, and the cloud metadata services outside of those. */
     private static final List<Cidr> RESTRICTED = Stream.of(
-                    "0.0.0.0/8", "127.0.0.0/8", "169.254.0.0/16", "224.0.0.0/4", "100.100.100.200/32", "168.63.129.16/32",
-                    "::/127", "fe80::/10", "ff00::/8", "fd00:ec2::/64", "fd20:ce::254/128", "64:ff9b::a9fe:0/112")
+                    "0.0.0.0/8",
+                    "127.0.0.0/8",
+                    "169.254.0.0/16",
+                    "224.0.0.0/4",
+                    "100.100.100.200/32",
+                    "168.63.129.16/32",
+                    "::/127",
+                    "fe80::/10",
+                    "ff00::/8",
+                    "fd00:ec2::/64",
+                    "fd20:ce::254/128",
+                    "64:ff9b::a9fe:0/112")
             .map(EndpointAllowlist::network)
             .toList();
 
@@ -39,8 +49,9 @@ public final class EndpointAllowlist {
         static UrlPattern of(String text) {
             Matcher parts = ENTRY.matcher(text);
             if (!parts.matches() || text.replace(NAMESPACE, "").contains("{")) {
-                throw new IllegalArgumentException("allowed-endpoints: '%s' is not a URL pattern such as https://mimir.example.com/prometheus or http://*.{namespace}.svc:*"
-                        .formatted(CredentialRedactor.redact(text)));
+                throw new IllegalArgumentException(
+                        "allowed-endpoints: '%s' is not a URL pattern such as https://mimir.example.com/prometheus or http://*.{namespace}.svc:*"
+                                .formatted(CredentialRedactor.redact(text)));
             }
             String scheme = parts.group("scheme");
             String port = parts.group("port");
@@ -78,8 +89,9 @@ public final class EndpointAllowlist {
         this.patterns = endpoints.stream().map(UrlPattern::of).toList();
         this.networks = networks.stream().map(EndpointAllowlist::network).toList();
         if (networks.isEmpty() && patterns.stream().anyMatch(UrlPattern::hasVariableHost)) {
-            throw new IllegalArgumentException("allowed-networks is required if a host in allowed-endpoints contains * or {namespace},"
-                    + " because tenants can point such a name at any address");
+            throw new IllegalArgumentException(
+                    "allowed-networks is required if a host in allowed-endpoints contains * or {namespace},"
+                            + " because tenants can point such a name at any address");
         }
     }
 
@@ -96,18 +108,24 @@ public final class EndpointAllowlist {
         // A server may decode and normalize such a path to one outside of the allowed prefix.
         String path = endpoint.url().getPath();
         if (path.contains("..") || path.contains("\\") || path.contains("%")) {
-            throw new MissingException("the path of %s must not contain '..', a backslash or an encoded '%%'".formatted(endpoint));
+            throw new MissingException(
+                    "the path of %s must not contain '..', a backslash or an encoded '%%'".formatted(endpoint));
         }
         if (patterns.stream().noneMatch(pattern -> pattern.matches(endpoint.url(), namespace))) {
             throw new MissingException(
-                    "%s is not an allowed endpoint: an administrator must add it to davit.hpa.allowed-endpoints".formatted(endpoint));
+                    "%s is not an allowed endpoint: an administrator must add it to davit.hpa.allowed-endpoints"
+                            .formatted(endpoint));
         }
     }
 
     /** A restricted address is allowed only by a network within its range, not by one such as {@code 0.0.0.0/0}. */
     boolean allows(InetAddress address) {
         Ip ip = new Ip(address.getAddress());
-        int leastLength = RESTRICTED.stream().filter(range -> range.contains(ip)).mapToInt(Cidr::length).max().orElse(0);
+        int leastLength = RESTRICTED.stream()
+                .filter(range -> range.contains(ip))
+                .mapToInt(Cidr::length)
+                .max()
+                .orElse(0);
         return networks.isEmpty()
                 ? leastLength == 0
                 : networks.stream().anyMatch(network -> network.contains(ip) && network.length() >= leastLength);

@@ -1,15 +1,14 @@
 package io.davit.hpa.prometheus;
 
-import java.util.HashSet;
 import io.davit.hpa.decision.Metrics;
 import io.davit.hpa.decision.Sample;
-import io.davit.operator.runtime.match.Selectors;
 import io.fabric8.kubernetes.api.model.LabelSelector;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.autoscaling.v2.CrossVersionObjectReference;
 import io.fabric8.kubernetes.api.model.autoscaling.v2.MetricIdentifier;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;

@@ -1,18 +1,15 @@
 package io.davit.hpa.prometheus;
 
-import io.davit.hpa.http.BoundedHttpClient;
-import io.davit.hpa.http.Endpoint;
-import java.util.concurrent.Future;
-import io.fabric8.kubernetes.client.readiness.Readiness;
 import io.davit.hpa.decision.Metrics.MissingException;
 import io.davit.hpa.decision.Sample;
+import io.davit.hpa.http.BoundedHttpClient;
+import io.davit.hpa.http.Endpoint;
 import io.davit.model.name.Simulation;
 import io.davit.operator.runtime.match.Selectors;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.autoscaling.v2.MetricIdentifier;
+import io.fabric8.kubernetes.client.readiness.Readiness;
 import java.net.URI;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
@@ -21,8 +18,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Future;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -70,7 +67,9 @@ final class PodScraper {
             } else if (isReadable(pod)) {
                 pages.put(
                         pod,
-                        BoundedHttpClient.TRUSTED.begin(new Endpoint(page(place, pod), Map.of("Accept", "text/plain"), Endpoint.Tls.DEFAULT), null));
+                        BoundedHttpClient.TRUSTED.begin(
+                                new Endpoint(page(place, pod), Map.of("Accept", "text/plain"), Endpoint.Tls.DEFAULT),
+                                null));
             }
         }
         Instant deadline = Instant.now().plus(timeout);
@@ -80,7 +79,7 @@ final class PodScraper {
             String name = page.getKey().getMetadata().getName();
             try {
                 Duration left = Duration.between(Instant.now(), deadline);
-                String text = text(BoundedHttpClient.await(page.getValue(), left.isNegative() ? Duration.ZERO : left));
+                String text = text(BoundedHttpClient.await(page.getValue(), left, timeout));
                 String key = reader + " " + page.getKey().getMetadata().getUid() + " " + metric;
                 Optional<Sample> sample = sample(key, text, metric);
                 sample.ifPresent(found -> samples.put(name, found));
@@ -143,7 +142,8 @@ final class PodScraper {
         List<PrometheusText.Value> selected = found.values().stream()
                 .filter(each -> metric.getSelector() == null || Selectors.match(metric.getSelector(), each.labels()))
                 .toList();
-        List<PrometheusText.Value> chosen = selected.stream().filter(each -> Double.isFinite(each.number())).toList();
+        List<PrometheusText.Value> chosen =
+                selected.stream().filter(each -> Double.isFinite(each.number())).toList();
         if (chosen.isEmpty()) {
             throw new MissingException(
                     found.values().isEmpty()
@@ -160,7 +160,8 @@ final class PodScraper {
         if (!isComplete) {
             throw new MissingException(gap); // a partial sum would look like a counter reset
         }
-        return Optional.ofNullable(counts.merge(key, new Count(sum, now, null), PodScraper::next).speed());
+        return Optional.ofNullable(
+                counts.merge(key, new Count(sum, now, null), PodScraper::next).speed());
     }
 
     private static Count next(Count before, Count now) {

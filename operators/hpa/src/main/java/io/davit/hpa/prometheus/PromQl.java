@@ -3,9 +3,9 @@ package io.davit.hpa.prometheus;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
-import java.util.regex.Pattern;
 import java.util.Set;
 import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 
 /**
  * Limits the age of the samples that a PromQL query selects, for servers that ignore the {@code lookback_delta}
@@ -22,7 +22,8 @@ final class PromQl {
     private static final String COMMENT = "#[^\\n]*+";
 
     /** Label matchers and ranges are single tokens. Whitespace is skipped. */
-    private static final Pattern TOKEN = Pattern.compile(String.join("|",
+    private static final Pattern TOKEN = Pattern.compile(String.join(
+            "|",
             COMMENT,
             STRING,
             "\\{(?:" + STRING + "|" + COMMENT + "|[^}])*+}",
@@ -31,8 +32,10 @@ final class PromQl {
             "[\\w:.]++",
             "\\S"));
 
-    private static final Set<String> KEYWORDS = Set.of("and", "or", "unless", "atan2", "bool", "offset", "inf", "nan", "anchored", "smoothed");
-    private static final Set<String> BEFORE_LABELS = Set.of("by", "without", "on", "ignoring", "group_left", "group_right");
+    private static final Set<String> KEYWORDS =
+            Set.of("and", "or", "unless", "atan2", "bool", "offset", "inf", "nan", "anchored", "smoothed");
+    private static final Set<String> BEFORE_LABELS =
+            Set.of("by", "without", "on", "ignoring", "group_left", "group_right");
 
     /** Functions that inspect the selector itself, not only its values. */
     private static final Set<String> OF_SELECTORS = Set.of("timestamp", "absent");
@@ -42,7 +45,10 @@ final class PromQl {
 
     private PromQl(String query) {
         this.query = query;
-        this.tokens = TOKEN.matcher(query).results().filter(token -> !token.group().startsWith("#")).toList();
+        this.tokens = TOKEN.matcher(query)
+                .results()
+                .filter(token -> !token.group().startsWith("#"))
+                .toList();
     }
 
     static String withMaxAge(String query, Duration maxAge) {
@@ -69,7 +75,11 @@ final class PromQl {
                     int end = tokens.get(next - 1).end();
                     result.append(query, copied, start)
                             .append("(last_over_time(%s%s%s) and %s)"
-                                    .formatted(query.substring(start, middle), range, query.substring(middle, end), query.substring(start, end)));
+                                    .formatted(
+                                            query.substring(start, middle),
+                                            range,
+                                            query.substring(middle, end),
+                                            query.substring(start, end)));
                     copied = end;
                 }
             }
@@ -80,7 +90,10 @@ final class PromQl {
     private boolean startsSelector(int at) {
         char first = word(at).charAt(0);
         boolean isCall = Set.of("(", "by", "without").contains(word(at + 1));
-        return first == '{' || ((Character.isLetter(first) || first == '_' || first == ':') && !KEYWORDS.contains(word(at)) && !isCall);
+        return first == '{'
+                || ((Character.isLetter(first) || first == '_' || first == ':')
+                        && !KEYWORDS.contains(word(at))
+                        && !isCall);
     }
 
     /** Skips modifiers such as {@code offset -5m} and {@code @ end()}. */

@@ -1,16 +1,16 @@
 package io.davit.hpa.prometheus;
 
+import io.davit.hpa.decision.Metrics.MissingException;
 import io.davit.hpa.http.BoundedHttpClient;
-import java.time.Duration;
 import io.davit.hpa.http.Endpoint;
-import java.nio.file.Files;
-import java.util.HashMap;
 import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
-import java.nio.file.Path;
-import java.net.URI;
-import io.davit.hpa.decision.Metrics.MissingException;
 
 /**
  * The Prometheus server that the administrator has configured.
@@ -21,7 +21,12 @@ import io.davit.hpa.decision.Metrics.MissingException;
  * @param tokenFile a file with a bearer token, which may be rotated; null for none
  * @param headers the headers of each query; <code>{namespace}</code> is replaced in their values
  */
-public record Prometheus(String url, Duration timeout, Duration maxAge, @Nullable Path tokenFile, Map<String, String> headers) {
+public record Prometheus(
+        String url,
+        Duration timeout,
+        Duration maxAge,
+        @Nullable Path tokenFile,
+        Map<String, String> headers) {
 
     private static final String NAMESPACE = "{namespace}";
 

@@ -1,19 +1,19 @@
 package io.davit.hpa.prometheus;
 
-import io.davit.hpa.http.BoundedHttpClient;
-import java.util.stream.Collectors;
-import java.time.Duration;
-import io.davit.hpa.http.Endpoint;
-import java.time.Instant;
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.davit.hpa.decision.Metrics.MissingException;
+import io.davit.hpa.http.BoundedHttpClient;
+import io.davit.hpa.http.Endpoint;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import java.nio.charset.StandardCharsets;
-import java.net.URLEncoder;
-import io.davit.hpa.decision.Metrics.MissingException;
 
 /**
  * A client for the Prometheus query API.
@@ -54,12 +54,18 @@ public record PrometheusApi(BoundedHttpClient http, Endpoint server, Duration ti
         }
         if (!"success".equals(body.path("status").asText())) {
             throw new MissingException(
-                    body.has("error") ? body.path("errorType").asText() + ": " + body.path("error").asText() : foreign);
+                    body.has("error")
+                            ? body.path("errorType").asText() + ": "
+                                    + body.path("error").asText()
+                            : foreign);
         }
         JsonNode result = body.path("data").path("result");
         String type = body.path("data").path("resultType").asText();
         List<PrometheusSeries> series = switch (type) {
-            case "vector" -> result.valueStream().map(each -> series(each.path("metric"), each.path("value"))).toList();
+            case "vector" ->
+                result.valueStream()
+                        .map(each -> series(each.path("metric"), each.path("value")))
+                        .toList();
             case "scalar" -> List.of(series(JSON.createObjectNode(), result));
             default -> throw new MissingException("the query returned a " + type + " instead of one value per series");
         };
@@ -71,7 +77,8 @@ public record PrometheusApi(BoundedHttpClient http, Endpoint server, Duration ti
      * that start with "PromQL" concern the query instead.
      */
     private static @Nullable String gap(JsonNode body) {
-        return body.path("warnings").valueStream()
+        return body.path("warnings")
+                .valueStream()
                 .map(JsonNode::asText)
                 .filter(warning -> !warning.startsWith("PromQL "))
                 .findFirst()
@@ -81,9 +88,12 @@ public record PrometheusApi(BoundedHttpClient http, Endpoint server, Duration ti
 
     private static PrometheusSeries series(JsonNode metric, JsonNode value) {
         Map<String, String> labels = metric.properties().stream()
-                .collect(Collectors.toMap(Map.Entry::getKey, label -> label.getValue().asText()));
+                .collect(Collectors.toMap(
+                        Map.Entry::getKey, label -> label.getValue().asText()));
         return new PrometheusSeries(
-                labels, number(value.path(1).asText()), Instant.ofEpochMilli(Math.round(value.path(0).asDouble() * 1000)));
+                labels,
+                number(value.path(1).asText()),
+                Instant.ofEpochMilli(Math.round(value.path(0).asDouble() * 1000)));
     }
 
     /** Parses a Go floating-point number. Anything else, such as the absent value of a histogram, is NaN. */

@@ -1,17 +1,15 @@
 package io.davit.hpa.prometheus;
 
-import java.util.TreeMap;
 import io.davit.hpa.decision.Sample;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.HashMap;
 import java.util.Map;
+import java.util.TreeMap;
 
 /** A Prometheus sample with its labels. */
 record PrometheusSeries(Map<String, String> labels, double value, Instant at) {
 
     private static final Duration WINDOW = Duration.ofMinutes(1);
-
 
     /** Returns whether the value is finite. */
     boolean isNumber() {

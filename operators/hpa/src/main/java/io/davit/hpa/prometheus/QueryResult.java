@@ -1,11 +1,11 @@
 package io.davit.hpa.prometheus;
 
+import io.davit.hpa.decision.Metrics.MissingException;
+import io.davit.hpa.decision.Sample;
+import io.davit.operator.runtime.match.Selectors;
 import io.fabric8.kubernetes.api.model.LabelSelector;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import io.davit.hpa.decision.Sample;
-import io.davit.operator.runtime.match.Selectors;
-import io.davit.hpa.decision.Metrics.MissingException;
 
 /** The series that an instant query returned. */
 public final class QueryResult {
@@ -25,7 +25,8 @@ public final class QueryResult {
         return series;
     }
 
-    @Nullable String gap() {
+    @Nullable
+    String gap() {
         return gap;
     }
 
@@ -38,13 +39,15 @@ public final class QueryResult {
         if (series.isEmpty()) {
             throw new MissingException("no metrics returned from Prometheus");
         }
-        List<PrometheusSeries> selected =
-                series.stream().filter(each -> selector == null || Selectors.match(selector, each.labels())).toList();
+        List<PrometheusSeries> selected = series.stream()
+                .filter(each -> selector == null || Selectors.match(selector, each.labels()))
+                .toList();
         if (selected.isEmpty()) {
             throw new MissingException("the query returned no series that matches the metric's selector");
         }
         if (selected.stream().noneMatch(PrometheusSeries::isNumber)) {
-            throw new MissingException("Prometheus returned a non-finite value: " + selected.getFirst().value());
+            throw new MissingException("Prometheus returned a non-finite value: "
+                    + selected.getFirst().value());
         }
         return new QueryResult(selected, gap);
     }
@@ -56,6 +59,9 @@ public final class QueryResult {
                 .map(PrometheusSeries::describeNonFinite)
                 .findFirst()
                 .orElse(gap);
-        return series.stream().filter(PrometheusSeries::isNumber).map(each -> each.sample().withGap(missing)).toList();
+        return series.stream()
+                .filter(PrometheusSeries::isNumber)
+                .map(each -> each.sample().withGap(missing))
+                .toList();
     }
 }

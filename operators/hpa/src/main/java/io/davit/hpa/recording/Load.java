@@ -69,6 +69,9 @@ public record Load(long request, List<Point> points) {
     }
 
     private static long total(MetricResult.Asked answer, int replicas) {
+        if (answer.total() != null && target(answer.spec()).getAverageValue() != null) {
+            return answer.total().milli();
+        }
         return answer.samples().isEmpty()
                 ? answer.proposal().milli() * Math.max(1, replicas)
                 : answer.samples().values().stream().mapToLong(Sample::milli).sum();

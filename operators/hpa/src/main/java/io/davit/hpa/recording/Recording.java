@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The history of an HPA, optionally persisted in an annotation of a few kilobytes at most. It is only ever written
@@ -74,8 +75,12 @@ public record Recording(ScalingHistory history, Map<String, Load> load) {
 
     /** Reads the HPA's recording; empty if it cannot be parsed. */
     public static Recording of(HorizontalPodAutoscaler autoscaler, Instant now) {
-        String text = annotations(autoscaler).get(HISTORY);
-        if (text == null || !isWanted(autoscaler)) {
+        return isWanted(autoscaler) ? parse(annotations(autoscaler).get(HISTORY), now) : NONE;
+    }
+
+    /** Parses the result of {@link #text}; empty if that is not possible. */
+    public static Recording parse(@Nullable String text, Instant now) {
+        if (text == null) {
             return NONE;
         }
         try {

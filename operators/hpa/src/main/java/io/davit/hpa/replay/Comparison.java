@@ -83,7 +83,7 @@ public record Comparison(Curve present, @Nullable Curve changed) {
 
     private double most() {
         return Math.max(
-                Math.max(present.peak(), changed == null ? 0 : changed.peak()),
+                Math.max(Math.max(1, present.peak()), changed == null ? 0 : changed.peak()),
                 Math.ceil(present.moments().stream()
                         .mapToDouble(Moment::load)
                         .max()

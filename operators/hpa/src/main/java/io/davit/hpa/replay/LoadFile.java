@@ -1,23 +1,23 @@
 package io.davit.hpa.replay;
 
-import java.util.ArrayList;
-import java.util.Collections;
-import java.util.Comparator;
-import java.time.Duration;
-import java.io.IOException;
-import java.time.Instant;
-import java.util.stream.IntStream;
 import com.fasterxml.jackson.core.JsonToken;
-import java.util.LinkedHashMap;
-import java.util.List;
-import io.davit.hpa.recording.Load;
-import java.util.Locale;
-import java.util.Map;
-import java.nio.charset.StandardCharsets;
 import com.fasterxml.jackson.dataformat.csv.CsvFactory;
 import com.fasterxml.jackson.dataformat.csv.CsvParser;
 import com.fasterxml.jackson.dataformat.csv.CsvSchema;
+import io.davit.hpa.recording.Load;
 import io.davit.hpa.recording.Load.Point;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.stream.IntStream;
 
 /**
  * Reads a load from CSV as Grafana and spreadsheets export it. The first column is the time. The others hold the total
@@ -62,13 +62,22 @@ final class LoadFile {
                 LoadFile file = new LoadFile(delimiter, rows(text, delimiter));
                 best = file.dataRows() > (best == null ? 0 : best.dataRows()) ? file : best;
             } catch (IOException e) {
-                malformed = delimiter != ',' ? null : new ReplayException(
-                        "the load is not valid CSV: " + String.valueOf(e.getMessage()).lines().findFirst().orElse(""));
+                malformed = delimiter != ','
+                        ? null
+                        : new ReplayException("the load is not valid CSV: "
+                                + String.valueOf(e.getMessage())
+                                        .lines()
+                                        .findFirst()
+                                        .orElse(""));
             }
         }
         if (best == null) {
-            throw malformed != null ? malformed : new ReplayException(
-                    text.isBlank() ? "the load is empty" : "the load has no line with " + TimeColumn.EXPECTED + " and a value");
+            throw malformed != null
+                    ? malformed
+                    : new ReplayException(
+                            text.isBlank()
+                                    ? "the load is empty"
+                                    : "the load has no line with " + TimeColumn.EXPECTED + " and a value");
         }
         return best.loads(metrics, requests);
     }
@@ -99,7 +108,8 @@ final class LoadFile {
             }
         }
         while (!rows.isEmpty() && rows.stream().allMatch(row -> row.cell(0).isEmpty())) {
-            rows.replaceAll(row -> new Row(row.line(), row.cells().subList(1, row.cells().size())));
+            rows.replaceAll(row ->
+                    new Row(row.line(), row.cells().subList(1, row.cells().size())));
         }
         return rows;
     }
@@ -111,34 +121,57 @@ final class LoadFile {
     private Map<String, Load> loads(List<String> metrics, Map<String, Long> requests) {
         // A row with a mistyped time is an error, not a title.
         List<Row> preamble = rows.stream()
-                .takeWhile(row -> !row.isData() && !(row.cell(0).matches("\\d.*") && row.cell(1).matches("\\d.*")))
+                .takeWhile(row -> !row.isData()
+                        && !(row.cell(0).matches("\\d.*") && row.cell(1).matches("\\d.*")))
                 .toList();
-        List<String> headings = preamble.isEmpty() ? List.of() : preamble.getLast().cells();
-        List<Row> data = rows.stream().skip(preamble.size()).filter(row -> !row.cells().equals(headings)).toList();
+        List<String> headings =
+                preamble.isEmpty() ? List.of() : preamble.getLast().cells();
+        List<Row> data = rows.stream()
+                .skip(preamble.size())
+                .filter(row -> !row.cells().equals(headings))
+                .toList();
         List<Integer> columns = columns(headings, metrics, data);
-        TimeColumn times = new TimeColumn(headings.isEmpty() ? "" : headings.getFirst(), data.stream().map(row -> row.cell(0)).toList());
-        ValueFormat values = new ValueFormat(delimiter, data.stream().flatMap(row -> columns.stream().map(row::cell)).toList());
+        TimeColumn times = new TimeColumn(
+                headings.isEmpty() ? "" : headings.getFirst(),
+                data.stream().map(row -> row.cell(0)).toList());
+        ValueFormat values = new ValueFormat(
+                delimiter,
+                data.stream().flatMap(row -> columns.stream().map(row::cell)).toList());
         Map<String, Load> loads = new LinkedHashMap<>();
         for (int index = 0; index < metrics.size(); index++) {
             String metric = metrics.get(index);
-            loads.put(metric, new Load(requests.getOrDefault(metric, 0L), points(metric, data, columns.get(index), times, values)));
+            loads.put(
+                    metric,
+                    new Load(
+                            requests.getOrDefault(metric, 0L),
+                            points(metric, data, columns.get(index), times, values)));
         }
-        checkLength(loads.values().stream().flatMap(load -> load.points().stream()).map(Point::at).sorted().toList());
+        checkLength(loads.values().stream()
+                .flatMap(load -> load.points().stream())
+                .map(Point::at)
+                .sorted()
+                .toList());
         return loads;
     }
 
     private static List<Integer> columns(List<String> headings, List<String> metrics, List<Row> data) {
-        List<String> lowerCase = headings.stream().map(heading -> heading.toLowerCase(Locale.ROOT)).toList();
+        List<String> lowerCase = headings.stream()
+                .map(heading -> heading.toLowerCase(Locale.ROOT))
+                .toList();
         List<Integer> named = metrics.stream()
                 .map(metric -> metric.toLowerCase(Locale.ROOT))
-                .map(metric -> Math.max(lowerCase.indexOf(metric), lowerCase.indexOf(metric.substring(metric.indexOf('/') + 1))))
+                .map(metric -> Math.max(
+                        lowerCase.indexOf(metric), lowerCase.indexOf(metric.substring(metric.indexOf('/') + 1))))
                 .toList();
-        boolean areNamed = named.stream().filter(column -> column > 0).distinct().count() == metrics.size();
+        boolean areNamed =
+                named.stream().filter(column -> column > 0).distinct().count() == metrics.size();
         int width = areNamed ? headings.size() : metrics.size() + 1;
-        Row widest = Collections.max(data, Comparator.comparingInt(row -> row.cells().size()));
+        Row widest =
+                Collections.max(data, Comparator.comparingInt(row -> row.cells().size()));
         if (widest.cells().size() > width || (!areNamed && widest.cells().size() < width)) {
-            throw new ReplayException("line %d of the load has %d columns: expected a time and one column for each of %s"
-                    .formatted(widest.line(), widest.cells().size(), metrics));
+            throw new ReplayException(
+                    "line %d of the load has %d columns: expected a time and one column for each of %s"
+                            .formatted(widest.line(), widest.cells().size(), metrics));
         }
         return areNamed ? named : IntStream.range(1, width).boxed().toList();
     }
@@ -151,7 +184,8 @@ final class LoadFile {
                 Instant time = times.parse(row.cell(0));
                 values.milli(row.cell(column)).ifPresent(milli -> points.add(new Point(time, milli)));
             } catch (IllegalArgumentException e) {
-                throw new ReplayException("line %d of the load has \"%s,%s\": %s".formatted(row.line(), row.cell(0), row.cell(column), e.getMessage()));
+                throw new ReplayException("line %d of the load has \"%s,%s\": %s"
+                        .formatted(row.line(), row.cell(0), row.cell(column), e.getMessage()));
             }
         }
         if (points.isEmpty()) {
@@ -164,12 +198,14 @@ final class LoadFile {
     private static void checkLength(List<Instant> times) {
         Duration length = Duration.between(times.getFirst(), times.getLast());
         if (length.compareTo(LONGEST) > 0) {
-            throw new ReplayException("the load spans %d days, but at most %d can be simulated: check that all times have the same unit"
-                    .formatted(length.toDays(), LONGEST.toDays()));
+            throw new ReplayException(
+                    "the load spans %d days, but at most %d can be simulated: check that all times have the same unit"
+                            .formatted(length.toDays(), LONGEST.toDays()));
         }
         if (length.isPositive() && length.compareTo(Simulation.PERIOD) < 0) {
-            throw new ReplayException("the load spans only %d ms, less than one evaluation period: numbers in the first column are read as seconds, so format dates as 2026-01-31 12:00:00"
-                    .formatted(length.toMillis()));
+            throw new ReplayException(
+                    "the load spans only %d ms, less than one evaluation period: numbers in the first column are read as seconds, so format dates as 2026-01-31 12:00:00"
+                            .formatted(length.toMillis()));
         }
     }
 }

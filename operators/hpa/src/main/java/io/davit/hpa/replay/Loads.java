@@ -1,15 +1,11 @@
 package io.davit.hpa.replay;
 
-import io.davit.hpa.decision.Sample;
 import io.davit.hpa.recording.Load;
 import io.davit.hpa.recording.Load.Point;
-import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.autoscaling.v2.HorizontalPodAutoscalerSpec;
-import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -19,7 +15,9 @@ import java.util.function.DoubleUnaryOperator;
 /** Generates synthetic loads. */
 final class Loads {
 
-    private static final Instant START = Instant.parse("2000-01-01T00:00:00Z");
+    /** A Monday, so that schedules for weekdays apply. */
+    private static final Instant START = Instant.parse("2000-01-03T00:00:00Z");
+
     private static final Duration STEP = Duration.ofSeconds(15);
     private static final double MINUTES_OF_DAY = 1440;
 
@@ -32,7 +30,7 @@ final class Loads {
      * @param requests the per-pod request by {@linkplain Load#id metric}
      */
     static Map<String, Load> generated(String kind, HorizontalPodAutoscalerSpec spec, Map<String, Long> requests) {
-        double least = Math.max(1, Objects.requireNonNullElse(spec.getMinReplicas(), 1));
+        double least = Objects.requireNonNullElse(spec.getMinReplicas(), 1);
         double range = 0.9 * spec.getMaxReplicas() - least;
         return switch (kind) {
             case "steps" -> every(120, minute -> least + range * step(minute), spec, requests);
@@ -59,7 +57,9 @@ final class Loads {
             HorizontalPodAutoscalerSpec spec,
             Map<String, Long> requests) {
         Map<String, Load> loads = new LinkedHashMap<>();
-        Capacity.of(spec, requests).forEach((metric, capacity) -> {
+        // Without metrics, the load only sets the period during which schedules are simulated.
+        Map<String, Long> capacities = spec.getMetrics().isEmpty() ? Map.of("", 0L) : Capacity.of(spec, requests);
+        capacities.forEach((metric, capacity) -> {
             List<Point> points = new ArrayList<>();
             for (Duration at = Duration.ZERO; at.toSeconds() < minutes * 60; at = at.plus(STEP)) {
                 double minute = at.toSeconds() / 60.0;

@@ -1,7 +1,12 @@
 package io.davit.hpa.replay;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.davit.crds.autoscaling.Autoscaler;
+import io.davit.hpa.autoscaler.AutoscalerSpecs;
+import io.davit.hpa.autoscaler.AutoscalerState;
+import io.davit.hpa.autoscaler.AutoscalerValidation;
 import io.davit.hpa.decision.HpaSettings;
+import io.davit.hpa.explanation.AutoscalerDryRun;
 import io.davit.hpa.explanation.DecisionDryRun;
 import io.davit.hpa.recording.Load;
 import io.davit.hpa.recording.Load.Point;
@@ -9,7 +14,9 @@ import io.davit.hpa.recording.Recording;
 import io.davit.operator.runtime.api.ApiClient;
 import io.davit.operator.runtime.api.Kind;
 import io.davit.operator.runtime.watch.Key;
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.autoscaling.v2.HorizontalPodAutoscaler;
+import io.fabric8.kubernetes.api.model.autoscaling.v2.HorizontalPodAutoscalerSpec;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,7 +28,7 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Replays a load against an HPA, with its current spec and with changes. Does not modify the cluster. */
+/** Replays a load against an HPA or an Autoscaler, with its current spec and with changes. Does not modify the cluster. */
 public final class Replay {
 
     private static final Kind<HorizontalPodAutoscaler> AUTOSCALERS = Kind.of(HorizontalPodAutoscaler.class);
@@ -46,8 +53,49 @@ public final class Replay {
      */
     public Comparison compare(HorizontalPodAutoscaler autoscaler, List<SpecChange> changes, @Nullable String load) {
         HorizontalPodAutoscaler changed = changes.isEmpty() ? null : changed(autoscaler, changes);
-        Map<String, Load> loads = load == null ? recorded(autoscaler) : given(autoscaler, load);
+        Map<String, Load> loads = load == null
+                ? recorded(
+                        autoscaler,
+                        Recording.of(autoscaler, now),
+                        ", or start recording with the annotation %s=true".formatted(Recording.RECORD))
+                : given(load, autoscaler.getSpec(), new DecisionDryRun(api, settings, now).requests(autoscaler));
         return new Comparison(run(autoscaler, loads), changed == null ? null : run(changed, loads));
+    }
+
+    /** Compares the current spec of an Autoscaler with the changed one. */
+    public Comparison compare(Autoscaler autoscaler, List<SpecChange> changes, @Nullable String load) {
+        Autoscaler.Spec present = valid(autoscaler);
+        Autoscaler.Spec changed = changes.isEmpty() ? null : valid(changed(autoscaler, changes));
+        Map<String, Load> loads = load == null
+                ? recorded(autoscaler, AutoscalerState.recording(autoscaler, now), "")
+                : given(
+                        load,
+                        AutoscalerSpecs.asHpa(present),
+                        new AutoscalerDryRun(api, settings, now).requests(autoscaler));
+        return new Comparison(
+                Simulation.run(present, settings, loads),
+                changed == null ? null : Simulation.run(changed, settings, loads));
+    }
+
+    private static Autoscaler.Spec valid(Autoscaler autoscaler) {
+        List<String> errors = AutoscalerValidation.errors(autoscaler.getSpec());
+        if (!errors.isEmpty()) {
+            throw new ReplayException(String.join("; ", errors));
+        }
+        return autoscaler.getSpec();
+    }
+
+    /** Uses a patch, because an update of a custom resource would conflict with the operator's status updates. */
+    private Autoscaler changed(Autoscaler autoscaler, List<SpecChange> changes) {
+        ObjectNode spec = (ObjectNode) api.tree(autoscaler).path("spec");
+        changes.forEach(change -> change.apply(spec));
+        Key key = Key.of(autoscaler);
+        return api.send(
+                "PATCH",
+                Kind.of(Autoscaler.class).path(key.namespace(), key.name()) + "?dryRun=All&fieldValidation=Strict",
+                "application/json-patch+json",
+                List.of(Map.of("op", "replace", "path", "/spec", "value", spec)),
+                Autoscaler.class);
     }
 
     private Curve run(HorizontalPodAutoscaler autoscaler, Map<String, Load> loads) {
@@ -64,9 +112,9 @@ public final class Replay {
         return api.send("PUT", path, "application/json", tree, HorizontalPodAutoscaler.class);
     }
 
-    private Map<String, Load> recorded(HorizontalPodAutoscaler autoscaler) {
+    private Map<String, Load> recorded(HasMetadata autoscaler, Recording recording, String advice) {
         Map<String, Load> loads = new LinkedHashMap<>();
-        Recording.of(autoscaler, now).load().forEach((metric, load) -> {
+        recording.load().forEach((metric, load) -> {
             if (!load.points().isEmpty()) {
                 List<Point> points = new ArrayList<>(load.points());
                 points.add(new Point(now, points.getLast().milli()));
@@ -75,19 +123,21 @@ public final class Replay {
         });
         if (loads.isEmpty()) {
             throw new ReplayException(
-                    "%s has no recorded load: specify one with --load steps, spike, daily or FILE.csv, or start recording with the annotation %s=true"
-                            .formatted(Key.of(autoscaler), Recording.RECORD));
+                    "%s has no recorded load: specify one with --load steps, spike, daily or FILE.csv%s"
+                            .formatted(Key.of(autoscaler), advice));
         }
         return loads;
     }
 
-    private Map<String, Load> given(HorizontalPodAutoscaler autoscaler, String load) {
-        Map<String, Long> requests = new DecisionDryRun(api, settings, now).requests(autoscaler);
+    private Map<String, Load> given(String load, HorizontalPodAutoscalerSpec spec, Map<String, Long> requests) {
         if (MADE_UP.contains(load)) {
-            return Loads.generated(load, autoscaler.getSpec(), requests);
+            return Loads.generated(load, spec, requests);
         }
         try {
-            return LoadFile.read(Files.readAllBytes(Path.of(load)), autoscaler.getSpec().getMetrics().stream().map(Load::id).toList(), requests);
+            return LoadFile.read(
+                    Files.readAllBytes(Path.of(load)),
+                    spec.getMetrics().stream().map(Load::id).toList(),
+                    requests);
         } catch (IOException e) {
             throw new ReplayException("unknown load \"" + load + "\": use steps, spike, daily or a CSV file");
         }

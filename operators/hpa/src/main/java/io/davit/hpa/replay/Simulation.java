@@ -1,11 +1,11 @@
 package io.davit.hpa.replay;
 
-import io.davit.hpa.decision.DesiredReplicas;
+import io.davit.crds.autoscaling.Autoscaler;
+import io.davit.hpa.autoscaler.AutoscalerSpecs;
 import io.davit.hpa.decision.HpaSettings;
 import io.davit.hpa.decision.Metrics;
 import io.davit.hpa.decision.Mode;
 import io.davit.hpa.decision.Sample;
-import io.davit.hpa.decision.ScalingHistory;
 import io.davit.hpa.decision.Workload;
 import io.davit.hpa.recording.Load;
 import io.davit.hpa.recording.Load.Point;
@@ -31,7 +31,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Simulates an HPA and its workload with the real scaling algorithm. Pods share the load evenly and become ready 30
+ * Simulates an autoscaler and its workload with the real scaling algorithm. Pods share the load evenly and become ready 30
  * seconds after creation.
  */
 final class Simulation {
@@ -40,18 +40,15 @@ final class Simulation {
     private static final Duration START = Duration.ofSeconds(30);
 
     private final HorizontalPodAutoscalerSpec spec;
-    private final Mode mode;
-    private final HpaSettings settings;
+    private final Scaler scaler;
     private final Map<String, Load> loads;
     private final Map<String, Long> capacities;
     private final List<Replica> replicas = new ArrayList<>();
-    private ScalingHistory history = ScalingHistory.NONE;
     private int made;
 
-    private Simulation(HorizontalPodAutoscalerSpec spec, Mode mode, HpaSettings settings, Map<String, Load> loads) {
+    private Simulation(HorizontalPodAutoscalerSpec spec, Scaler scaler, Map<String, Load> loads) {
         this.spec = spec;
-        this.mode = mode;
-        this.settings = settings;
+        this.scaler = scaler;
         this.loads = loads;
         Map<String, Long> requests = new HashMap<>();
         loads.forEach((metric, load) -> requests.put(metric, load.request()));
@@ -72,7 +69,11 @@ final class Simulation {
 
     /** Runs the simulation with the given load per {@linkplain Load#id metric}. */
     static Curve run(HorizontalPodAutoscalerSpec spec, Mode mode, HpaSettings settings, Map<String, Load> loads) {
-        return new Simulation(spec, mode, settings, loads).run();
+        return new Simulation(spec, Scaler.of(spec, mode, settings), loads).run();
+    }
+
+    static Curve run(Autoscaler.Spec spec, HpaSettings settings, Map<String, Load> loads) {
+        return new Simulation(AutoscalerSpecs.asHpa(spec), Scaler.of(spec, settings), loads).run();
     }
 
     private Curve run() {
@@ -93,18 +94,13 @@ final class Simulation {
         List<Moment> moments = new ArrayList<>();
         for (Instant now = start; now.isBefore(end); now = now.plus(PERIOD)) {
             int ready = ready(now);
-            DesiredReplicas decision = decide(now);
-            history = decision.history();
-            if (decision.isChange()) {
-                resize(decision.replicas(), now);
-                history = history.changed(decision.replicas() - decision.current(), now, spec.getBehavior());
-            }
-            moments.add(new Moment(now, load(now), ready, decision.replicas()));
+            resize(decide(now), now);
+            moments.add(new Moment(now, load(now), ready, replicas.size()));
         }
         return new Curve(moments);
     }
 
-    private DesiredReplicas decide(Instant now) {
+    private int decide(Instant now) {
         int current = replicas.size();
         Workload workload = new Workload(
                 "",
@@ -112,7 +108,7 @@ final class Simulation {
                 current,
                 new LabelSelector(),
                 replicas.stream().map(each -> each.pod(now)).toList());
-        return DesiredReplicas.of(spec, workload, new Measured(now), history, settings, mode, current == 0, now);
+        return scaler.scale(workload, new Measured(now), now);
     }
 
     private int ready(Instant now) {

@@ -4,14 +4,15 @@ import java.math.BigDecimal;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.List;
 import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.util.List;
 import java.util.Locale;
-import java.util.regex.Matcher;
 import java.util.Objects;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import java.time.ZoneOffset;
+
 /** Parses the times of a {@link LoadFile}: elapsed times, Unix times and timestamps, which default to UTC. */
 final class TimeColumn {
 
@@ -24,7 +25,8 @@ final class TimeColumn {
                     + "(?:(?:T|,? +)(?<hour>\\d{1,2}):(?<minute>\\d{2})(?::(?<seconds>\\d{2}(?:[.,]\\d{1,9})?))?"
                     + " ?(?<half>[AP]M)? ?(?:UTC|GMT)?(?<offset>Z|[-+]\\d{2}(?::?\\d{2})?)?)?",
             Pattern.CASE_INSENSITIVE);
-    private static final Pattern UNIT = Pattern.compile("(?<![a-z])(ms|millis|milliseconds|min|mins|minutes|hours)(?![a-z])");
+    private static final Pattern UNIT =
+            Pattern.compile("(?<![a-z])(ms|millis|milliseconds|min|mins|minutes|hours)(?![a-z])");
 
     /** As seconds, this is beyond the year 5000. As milliseconds, it is in 1973. */
     private static final BigDecimal FINER_THAN_SECONDS = new BigDecimal("1e11");
@@ -38,20 +40,28 @@ final class TimeColumn {
 
     TimeColumn(String heading, List<String> cells) {
         Matcher unit = UNIT.matcher(heading.toLowerCase(Locale.ROOT));
-        this.secondsPerUnit = new BigDecimal(switch (unit.find() ? unit.group() : "") {
-            case "ms", "millis", "milliseconds" -> "0.001";
-            case "min", "mins", "minutes" -> "60";
-            case "hours" -> "3600";
-            default -> "1";
-        });
-        List<Matcher> dates = cells.stream().map(TIMESTAMP::matcher).filter(Matcher::matches).toList();
-        this.dayIsFirst = dates.stream().anyMatch(date -> date.group("mark").equals(".") || number(date, "first") > MONTHS);
+        this.secondsPerUnit = new BigDecimal(
+                switch (unit.find() ? unit.group() : "") {
+                    case "ms", "millis", "milliseconds" -> "0.001";
+                    case "min", "mins", "minutes" -> "60";
+                    case "hours" -> "3600";
+                    default -> "1";
+                });
+        List<Matcher> dates =
+                cells.stream().map(TIMESTAMP::matcher).filter(Matcher::matches).toList();
+        this.dayIsFirst =
+                dates.stream().anyMatch(date -> date.group("mark").equals(".") || number(date, "first") > MONTHS);
         this.dayIsSecond = dates.stream().anyMatch(date -> number(date, "second") > MONTHS);
-        this.isOneDay = dates.stream().map(date -> List.of(number(date, "first"), number(date, "second"))).distinct().count() == 1;
+        this.isOneDay = dates.stream()
+                        .map(date -> List.of(number(date, "first"), number(date, "second")))
+                        .distinct()
+                        .count()
+                == 1;
     }
 
     static boolean isTime(String cell) {
-        return Stream.of(NUMBER, ELAPSED, TIMESTAMP).anyMatch(format -> format.matcher(cell).matches());
+        return Stream.of(NUMBER, ELAPSED, TIMESTAMP)
+                .anyMatch(format -> format.matcher(cell).matches());
     }
 
     /**
@@ -64,7 +74,8 @@ final class TimeColumn {
             if (NUMBER.matcher(cell).matches()) {
                 return ofNumber(new BigDecimal(cell.replace(',', '.')));
             } else if (elapsed.matches()) {
-                return Instant.EPOCH.plus(Duration.parse("PT%sH%sM%sS".formatted(elapsed.group(1), elapsed.group(2), Objects.toString(elapsed.group(3), "0"))));
+                return Instant.EPOCH.plus(Duration.parse("PT%sH%sM%sS"
+                        .formatted(elapsed.group(1), elapsed.group(2), Objects.toString(elapsed.group(3), "0"))));
             } else if (timestamp.matches()) {
                 return ofTimestamp(timestamp);
             }
@@ -96,7 +107,8 @@ final class TimeColumn {
         return date(parts)
                 .atTime(hour, number(parts, "minute"))
                 .plus(Duration.parse("PT" + Objects.toString(parts.group("seconds"), "0") + "S"))
-                .toInstant(ZoneOffset.of(Objects.toString(parts.group("offset"), "Z").toUpperCase(Locale.ROOT)));
+                .toInstant(ZoneOffset.of(
+                        Objects.toString(parts.group("offset"), "Z").toUpperCase(Locale.ROOT)));
     }
 
     /** The order of day and month does not affect the simulation of a single day. */

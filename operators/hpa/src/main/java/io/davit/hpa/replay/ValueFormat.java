@@ -1,23 +1,24 @@
 package io.davit.hpa.replay;
 
+import io.davit.hpa.decision.Sample;
+import io.fabric8.kubernetes.api.model.Quantity;
 import java.math.BigDecimal;
-import java.util.stream.Collectors;
 import java.util.List;
 import java.util.Locale;
-import java.util.regex.Matcher;
 import java.util.Objects;
 import java.util.OptionalLong;
-import java.util.regex.Pattern;
-import io.fabric8.kubernetes.api.model.Quantity;
-import io.davit.hpa.decision.Sample;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
+
 /** Parses the values of a {@link LoadFile}: quantities with either decimal separator and optional digit grouping. */
 final class ValueFormat {
 
     private static final Set<String> MISSING = Set.of("", "-", "null", "nan", "na", "n/a", "#n/a", "none", "undefined");
-    private static final Pattern VALUE =
-            Pattern.compile("\\+?(?<digits>[0-9.,' ’]*[0-9])(?<exponent>[eE][-+]?\\d{1,2})? ?(?:(?<suffix>[numkKMGT]|[KMGT]i)B?)?");
+    private static final Pattern VALUE = Pattern.compile(
+            "\\+?(?<digits>[0-9.,' ’]*[0-9])(?<exponent>[eE][-+]?\\d{1,2})? ?(?:(?<suffix>[numkKMGT]|[KMGT]i)B?)?");
     private static final Pattern WITH_POINT = Pattern.compile("(?:\\d*|[1-9]\\d{0,2}(?:[,' ’]\\d{3})+)(?:\\.\\d+)?");
     private static final Pattern WITH_COMMA = Pattern.compile("(?:\\d*|[1-9]\\d{0,2}(?:[.' ’]\\d{3})+)(?:,\\d+)?");
 
@@ -38,7 +39,11 @@ final class ValueFormat {
     }
 
     private static List<Character> possibleSeparators(String digits) {
-        return Stream.of('.', ',').filter(separator -> (separator == '.' ? WITH_POINT : WITH_COMMA).matcher(digits).matches()).toList();
+        return Stream.of('.', ',')
+                .filter(separator -> (separator == '.' ? WITH_POINT : WITH_COMMA)
+                        .matcher(digits)
+                        .matches())
+                .toList();
     }
 
     /**
@@ -55,7 +60,9 @@ final class ValueFormat {
             throw new IllegalArgumentException("expected a non-negative quantity such as 45, 0.5 or 1500m");
         }
         String digits = value.group("digits");
-        String plain = separator(digits) == '.' ? digits.replaceAll("[^0-9.]", "") : digits.replaceAll("[^0-9,]", "").replace(',', '.');
+        String plain = separator(digits) == '.'
+                ? digits.replaceAll("[^0-9.]", "")
+                : digits.replaceAll("[^0-9,]", "").replace(',', '.');
         String amount = new BigDecimal(plain + Objects.toString(value.group("exponent"), "")).toPlainString();
         String suffix = Objects.toString(value.group("suffix"), "");
         return OptionalLong.of(Sample.milli(new Quantity(amount, suffix.equals("K") ? "k" : suffix)));
@@ -70,7 +77,9 @@ final class ValueFormat {
             return separators.iterator().next();
         }
         if (digits.contains(",") || (digits.contains(".") && delimiter == ';')) {
-            throw new IllegalArgumentException("%s may be a fraction or have a thousands separator: export the values without digit grouping, and with other than three decimals".formatted(digits));
+            throw new IllegalArgumentException(
+                    "%s may be a fraction or have a thousands separator: export the values without digit grouping, and with other than three decimals"
+                            .formatted(digits));
         }
         return '.';
     }

@@ -7,6 +7,7 @@ import io.davit.operator.runtime.match.Selectors;
 import io.fabric8.kubernetes.api.model.LabelSelector;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.autoscaling.v1.Scale;
+import io.fabric8.kubernetes.api.model.autoscaling.v1.ScaleSpec;
 import io.fabric8.kubernetes.api.model.autoscaling.v2.CrossVersionObjectReference;
 import io.fabric8.kubernetes.api.model.autoscaling.v2.HorizontalPodAutoscaler;
 import io.fabric8.kubernetes.client.KubernetesClientException;
@@ -23,6 +24,7 @@ public record ScaleTarget(String path, Scale scale) {
     /** The query of every write. GitOps tools ignore changes of replicas by the name of this field manager. */
     public static final String AS_CONTROLLER_MANAGER = "?fieldManager=kube-controller-manager";
 
+    private static final int MAX_ATTEMPTS = 3;
     private static final String JSON = "application/json";
 
     /** Finds pods and the HPAs that select them. */
@@ -31,7 +33,9 @@ public record ScaleTarget(String path, Scale scale) {
         List<Pod> selected(LabelSelector selector);
 
         /** Returns the HPAs that select these pods, as {@code namespace/name}. */
-        List<String> autoscalers(List<Pod> pods);
+        default List<String> autoscalers(List<Pod> pods) {
+            return List.of();
+        }
     }
 
     /**
@@ -45,12 +49,18 @@ public record ScaleTarget(String path, Scale scale) {
                         autoscaler.getMetadata().getNamespace(),
                         target.getName())
                 + "/scale";
+        return read(api, path);
+    }
+
+    /** Reads the scale subresource at an API path. */
+    public static ScaleTarget read(ApiClient api, String path) {
         return new ScaleTarget(path, api.read(path, JSON, Scale.class));
     }
 
     /** Returns the desired replica count. */
     public int replicas() {
-        return Objects.requireNonNullElse(scale.getSpec().getReplicas(), 0);
+        return Objects.requireNonNullElse(
+                scale.getSpec() == null ? null : scale.getSpec().getReplicas(), 0);
     }
 
     private int present() {
@@ -92,9 +102,32 @@ public record ScaleTarget(String path, Scale scale) {
         return scale.getMetadata().getNamespace();
     }
 
+    /**
+     * Updates the replica count, and retries a conflict unless another client has changed that count. A workload's
+     * status updates also cause conflicts.
+     */
+    public void scaleUnlessChanged(ApiClient api, int replicas) {
+        int expected = replicas();
+        ScaleTarget latest = this;
+        for (int attempt = 1; latest.replicas() != replicas; attempt++) {
+            try {
+                latest.scale(api, replicas);
+                return;
+            } catch (KubernetesClientException e) {
+                if (e.getCode() != 409 || attempt == MAX_ATTEMPTS) {
+                    throw e;
+                }
+                latest = read(api, path);
+                if (latest.replicas() != expected && latest.replicas() != replicas) {
+                    throw e;
+                }
+            }
+        }
+    }
+
     /** Updates the replica count. */
     public void scale(ApiClient api, int replicas) {
-        scale.getSpec().setReplicas(replicas);
+        scale.setSpec(new ScaleSpec(replicas));
         api.tell("PUT", path + AS_CONTROLLER_MANAGER, JSON, scale);
     }
 }

@@ -8,6 +8,9 @@ class ChartTest extends ChartContract {
     static final Path CHART = Path.of("../../charts/hpa");
 
     ChartTest() {
-        super(CHART, "1.29", "A HorizontalPodAutoscaler controller that replaces the one in kube-controller-manager.");
+        super(
+                CHART,
+                "1.29",
+                "Scales workloads on Prometheus queries, HTTP endpoints and schedules, and can replace kube-controller-manager's HPA controller.");
     }
 }

@@ -164,8 +164,11 @@ class HpaApplicationTest {
         Path rbac = ChartTest.CHART.resolve("files/rbac");
         String text = Files.readString(rbac.resolve("cluster.yaml")) + Files.readString(rbac.resolve("watched.yaml"));
         rules = new KubernetesSerialization()
-                .unmarshal("rules:\n" + text, Role.class)
-                .getRules();
+                .unmarshal("rules:\n" + text, Role.class).getRules().stream()
+                        // AutoscalerOperatorTest covers these. Here, the HPA controller runs without the CRD.
+                        .filter(rule -> !rule.getApiGroups().contains("davit.io")
+                                && !rule.getResources().contains("secrets"))
+                        .toList();
         client.load(new ByteArrayInputStream(OBJECTS.formatted(text).getBytes(StandardCharsets.UTF_8)))
                 .create();
         touch(new HorizontalPodAutoscalerStatusBuilder()
@@ -357,6 +360,10 @@ class HpaApplicationTest {
         client.apps().deployments().withName("web").scale(5);
         pass(PERIOD);
         assertThat(replicas("web")).isEqualTo(5);
+        await(
+                "an Event about the pause annotation",
+                () -> client.v1().events().list().getItems().stream()
+                        .anyMatch(event -> event.getReason().equals("AnnotationIgnored")));
 
         pass(Duration.ofMinutes(1)); // without a sign of the other one
         pass(PERIOD);
@@ -367,7 +374,8 @@ class HpaApplicationTest {
     @Order(5)
     void showsDecisionsAndReplaysOverHttp() throws Exception {
         assertThat(get("default/web").body())
-                .startsWith("default/web scales Deployment web, which has 3 of 1 to 3 replicas.");
+                .startsWith("default/web scales Deployment web, which has 3 of 1 to 3 replicas.")
+                .contains("In charge: the Davit HPA operator.");
         assertThat(get("default/api/spike").body()).startsWith("<svg").contains("</svg>");
         assertThat(get("default/missing").statusCode()).isEqualTo(404);
         assertThat(get("default/api/..%2Fetc").statusCode()).isEqualTo(400);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.davit.hpa.application.HpaProperties.PrometheusServer;
 import io.davit.hpa.decision.HpaSettings;
 import java.time.Duration;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.source.MapConfigurationPropertySource;
@@ -18,7 +19,8 @@ class HpaPropertiesTest {
 
         assertThat(properties.settings()).isEqualTo(HpaSettings.USUAL);
         assertThat(properties.scrapeTimeout()).isEqualTo(Duration.ofSeconds(3));
+        assertThat(properties.allowedEndpoints()).isEmpty();
         assertThat(properties.prometheus())
-                .isEqualTo(new PrometheusServer(null, Duration.ofSeconds(5), Duration.ofMinutes(1), null, java.util.Map.of()));
+                .isEqualTo(new PrometheusServer(null, Duration.ofSeconds(5), Duration.ofMinutes(1), null, Map.of()));
     }
 }

@@ -18,7 +18,7 @@ class ExplanationTest {
         HorizontalPodAutoscalerSpec parsed = Serialization.unmarshal(spec, HorizontalPodAutoscalerSpec.class);
         DesiredReplicas decision = DesiredReplicas.of(
                 parsed, pods.workload(), pods, ScalingHistory.NONE, HpaSettings.USUAL, Mode.USUAL, false, Pods.NOW);
-        return new Explanation(decision, Tolerances.of(parsed.getBehavior(), HpaSettings.USUAL)).text();
+        return Explanation.of(decision, Tolerances.of(parsed.getBehavior(), HpaSettings.USUAL));
     }
 
     @Test

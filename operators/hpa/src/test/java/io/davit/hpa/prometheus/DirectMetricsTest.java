@@ -1,40 +1,40 @@
 package io.davit.hpa.prometheus;
 
-import java.util.concurrent.CopyOnWriteArrayList;
-import org.junit.jupiter.params.provider.CsvSource;
-import io.davit.hpa.decision.DesiredReplicas;
-import io.davit.hpa.http.Endpoint;
-import io.fabric8.kubernetes.api.model.autoscaling.v2.HorizontalPodAutoscalerSpec;
-import io.davit.hpa.decision.HpaSettings;
-import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
-import java.util.List;
-import io.davit.hpa.decision.Mode;
-import org.junit.jupiter.params.ParameterizedTest;
-import io.davit.hpa.decision.ScalingHistory;
-import io.davit.hpa.decision.Workload;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.net.httpserver.HttpServer;
+import io.davit.hpa.decision.DesiredReplicas;
+import io.davit.hpa.decision.HpaSettings;
 import io.davit.hpa.decision.Metrics;
 import io.davit.hpa.decision.Metrics.MissingException;
+import io.davit.hpa.decision.Mode;
 import io.davit.hpa.decision.Sample;
+import io.davit.hpa.decision.ScalingHistory;
+import io.davit.hpa.decision.Workload;
+import io.davit.hpa.http.Endpoint;
 import io.fabric8.kubernetes.api.model.LabelSelector;
 import io.fabric8.kubernetes.api.model.LabelSelectorBuilder;
+import io.fabric8.kubernetes.api.model.autoscaling.v2.HorizontalPodAutoscalerSpec;
 import io.fabric8.kubernetes.api.model.autoscaling.v2.MetricIdentifier;
+import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Metrics that pods show, and a server in Prometheus' place that does what a real one seldom does. */
 class DirectMetricsTest {
@@ -196,14 +196,22 @@ class DirectMetricsTest {
                 {"status": "success", "warnings": %s, "data": {"resultType": "vector", "result": [
                   {"metric": {"queue": "a"}, "value": [1, "%s"]}, {"metric": {"queue": "b"}, "value": [1, "%d"]}]}}
                 """.formatted(warnings, first, second);
-        HorizontalPodAutoscalerSpec spec = new KubernetesSerialization().unmarshal("""
+        HorizontalPodAutoscalerSpec spec =
+                new KubernetesSerialization().unmarshal("""
                 maxReplicas: 9
                 behavior: {scaleDown: {stabilizationWindowSeconds: 0}}
                 metrics: [{type: External, external: {metric: {name: jobs}, target: {averageValue: 10}}}]
                 """, HorizontalPodAutoscalerSpec.class);
 
-        DesiredReplicas decision = DesiredReplicas.of(spec, new Workload("default", 4, 4, ALL, List.of()), queried(url()),
-                ScalingHistory.NONE, HpaSettings.USUAL, Mode.USUAL, false, now);
+        DesiredReplicas decision = DesiredReplicas.of(
+                spec,
+                new Workload("default", 4, 4, ALL, List.of()),
+                queried(url()),
+                ScalingHistory.NONE,
+                HpaSettings.USUAL,
+                Mode.USUAL,
+                false,
+                now);
 
         assertThat(decision.replicas()).isEqualTo(replicas);
     }
@@ -228,6 +236,7 @@ class DirectMetricsTest {
 
     private Metrics queried(String url) {
         Prometheus prometheus = new Prometheus(url, timeout, Duration.ofMinutes(1), null, Map.of());
-        return Scaled.with(new DirectMetrics(prometheus, timeout, () -> now), Map.of(DirectMetrics.QUERY + "jobs", "jobs"));
+        return Scaled.with(
+                new DirectMetrics(prometheus, timeout, () -> now), Map.of(DirectMetrics.QUERY + "jobs", "jobs"));
     }
 }

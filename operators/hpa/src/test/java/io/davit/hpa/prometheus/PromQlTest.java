@@ -1,10 +1,12 @@
 package io.davit.hpa.prometheus;
 
-import org.junit.jupiter.params.provider.CsvSource;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.time.Duration;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import static org.assertj.core.api.Assertions.assertThat;
+
 class PromQlTest {
 
     @ParameterizedTest
@@ -19,13 +21,14 @@ class PromQlTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {
-        "sum(rate(a{b='c'}[5m] offset 1h)) without (d) > bool Inf # queue",
-        "time() - timestamp(a) or absent(b)",
-        "label_replace(vector(1), \"a\", `b`, \"\", \"\")",
-        "sum(",
-        ""
-    })
+    @ValueSource(
+            strings = {
+                "sum(rate(a{b='c'}[5m] offset 1h)) without (d) > bool Inf # queue",
+                "time() - timestamp(a) or absent(b)",
+                "label_replace(vector(1), \"a\", `b`, \"\", \"\")",
+                "sum(",
+                ""
+            })
     void leavesEverythingElseUnchanged(String query) {
         assertThat(PromQl.withMaxAge(query, Duration.ofMinutes(1))).isEqualTo(query);
     }

@@ -181,7 +181,11 @@ class PrometheusTest {
     @Test
     void acceptsOffsetsAndSeveralMetricNames() throws MissingException {
         assertThat(ofObject("old offset 2m").milli()).isEqualTo(7000);
-        assertThat(external("{__name__=~\"lag|backlog\"}")).extracting(Sample::milli).containsExactlyInAnyOrder(10_000L, 20_000L);
-        assertThat(ofObject("max_over_time((lag + on (job) group_left backlog)[1m:100ms] @ end())").milli()).isEqualTo(30_000);
+        assertThat(external("{__name__=~\"lag|backlog\"}"))
+                .extracting(Sample::milli)
+                .containsExactlyInAnyOrder(10_000L, 20_000L);
+        assertThat(ofObject("max_over_time((lag + on (job) group_left backlog)[1m:100ms] @ end())")
+                        .milli())
+                .isEqualTo(30_000);
     }
 }

@@ -1,26 +1,31 @@
 package io.davit.hpa.replay;
 
-import java.util.stream.Collectors;
-import org.junit.jupiter.params.provider.CsvSource;
-import java.time.Duration;
-import java.util.List;
-import io.davit.hpa.recording.Load;
-import java.util.Map;
-import org.junit.jupiter.params.ParameterizedTest;
-import java.nio.charset.StandardCharsets;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.provider.ValueSource;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.davit.hpa.recording.Load;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
 class LoadFileTest {
 
     private static final List<String> QUEUE = List.of("External/queue");
 
     /** Returns the points as seconds since the first one, and milli-units. */
     private static String read(byte[] content, List<String> metrics) {
-        List<Load.Point> points = LoadFile.read(content, metrics, Map.of()).get("External/queue").points();
+        List<Load.Point> points = LoadFile.read(content, metrics, Map.of())
+                .getOrDefault("External/queue", Load.NONE)
+                .points();
         return points.stream()
-                .map(point -> Duration.between(points.getFirst().at(), point.at()).toSeconds() + "=" + point.milli())
+                .map(point ->
+                        Duration.between(points.getFirst().at(), point.at()).toSeconds() + "=" + point.milli())
                 .collect(Collectors.joining(" "));
     }
 
@@ -29,20 +34,22 @@ class LoadFileTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {
-        "0,1234.5\n1800,12",
-        "\"Time\",\"queue\"\n1772359200000,1234.5\n1772361000000,12\n",
-        "1772359200000000000,1234500m\n1772361000000000000,12",
-        "1772359200.5,1.2345e3\n1772361000.5,12",
-        "\uFEFFsep=;\r\nTime;queue\r\n01.03.2026 23:45;1.234,5\r\n02.03.2026 00:15;12\r\n",
-        "Queue length\n\nTime,jobs,\n2026-03-01 10:30:00,12,\n,,\n2026-03-01 10:00:00,\"1,234.5\",\n",
-        "2026-03-01T10:00:00.123Z\t1234.5\n2026-03-01T10:10:00.123Z\tNaN\n2026-03-01T11:30:00.123+01:00\t12",
-        "3/1/2026 11:45 AM,1234.5\n3/1/2026 12:15 PM,12",
-        "minutes,other,queue\n0,1,1234.5\n15,2,\n30,3,12"
-    })
+    @ValueSource(
+            strings = {
+                "0,1234.5\n1800,12",
+                "\"Time\",\"queue\"\n1772359200000,1234.5\n1772361000000,12\n",
+                "1772359200000000000,1234500m\n1772361000000000000,12",
+                "1772359200.5,1.2345e3\n1772361000.5,12",
+                "\uFEFFsep=;\r\nTime;queue\r\n01.03.2026 23:45;1.234,5\r\n02.03.2026 00:15;12\r\n",
+                "Queue length\n\nTime,jobs,\n2026-03-01 10:30:00,12,\n,,\n2026-03-01 10:00:00,\"1,234.5\",\n",
+                "2026-03-01T10:00:00.123Z\t1234.5\n2026-03-01T10:10:00.123Z\tNaN\n2026-03-01T11:30:00.123+01:00\t12",
+                "3/1/2026 11:45 AM,1234.5\n3/1/2026 12:15 PM,12",
+                "minutes,other,queue\n0,1,1234.5\n15,2,\n30,3,12"
+            })
     void readsExportsOfTheSameLoad(String text) {
         assertThat(read(text)).isEqualTo("0=1234500 1800=12000");
-        assertThat(read(text.replace("\uFEFF", "").getBytes(StandardCharsets.UTF_16), QUEUE)).isEqualTo(read(text));
+        assertThat(read(text.replace("\uFEFF", "").getBytes(StandardCharsets.UTF_16), QUEUE))
+                .isEqualTo(read(text));
     }
 
     @Test
@@ -65,6 +72,8 @@ class LoadFileTest {
             time,queue                           | the load has no line with a time
             """)
     void rejectsWhatIsInvalidOrAmbiguous(String lines, String message) {
-        assertThatThrownBy(() -> read(lines.replace('~', '\n'))).isInstanceOf(ReplayException.class).hasMessageContaining(message);
+        assertThatThrownBy(() -> read(lines.replace('~', '\n')))
+                .isInstanceOf(ReplayException.class)
+                .hasMessageContaining(message);
     }
 }

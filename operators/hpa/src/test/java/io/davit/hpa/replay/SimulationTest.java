@@ -1,6 +1,5 @@
 package io.davit.hpa.replay;
 
-import java.nio.charset.StandardCharsets;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -11,6 +10,7 @@ import io.davit.hpa.decision.Mode;
 import io.davit.hpa.recording.Load;
 import io.fabric8.kubernetes.api.model.autoscaling.v2.HorizontalPodAutoscalerSpec;
 import io.fabric8.kubernetes.client.utils.Serialization;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -80,7 +80,10 @@ class SimulationTest {
 
     @Test
     void readsALoadFromATable() {
-        Map<String, Load> load = LoadFile.read("seconds,cpu\n0,320m\n600,1\n1200,1".getBytes(StandardCharsets.UTF_8), List.of("Resource/cpu"), REQUESTS);
+        Map<String, Load> load = LoadFile.read(
+                "seconds,cpu\n0,320m\n600,1\n1200,1".getBytes(StandardCharsets.UTF_8),
+                List.of("Resource/cpu"),
+                REQUESTS);
 
         assertThat(Simulation.run(USUAL, Mode.USUAL, HpaSettings.USUAL, load).peak())
                 .as("1000m / (80 % of 200m)")

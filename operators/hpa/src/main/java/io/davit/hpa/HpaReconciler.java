@@ -10,8 +10,6 @@ import io.davit.hpa.scale.ScaleTarget;
 import io.davit.operator.runtime.api.ApiClient;
 import io.davit.operator.runtime.api.Kind;
 import io.davit.operator.runtime.event.EventRecorder;
-import io.davit.operator.runtime.match.SelectorKeys;
-import io.davit.operator.runtime.match.Selectors;
 import io.davit.operator.runtime.watch.Key;
 import io.fabric8.kubernetes.api.model.LabelSelector;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
@@ -30,9 +28,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Reconciles one HorizontalPodAutoscaler and holds its scaling history. */
-final class Autoscaler {
+final class HpaReconciler {
 
-    private static final Logger LOG = LoggerFactory.getLogger(Autoscaler.class);
+    private static final Logger LOG = LoggerFactory.getLogger(HpaReconciler.class);
     private static final String JSON = "application/json";
     private static final String EVENTS_FROM = "horizontal-pod-autoscaler";
 
@@ -50,7 +48,7 @@ final class Autoscaler {
 
     private volatile HorizontalPodAutoscalerStatus written = new HorizontalPodAutoscalerStatus();
 
-    Autoscaler(AutoscalerContext around, HpaSettings settings, HorizontalPodAutoscaler autoscaler) {
+    HpaReconciler(AutoscalerContext around, HpaSettings settings, HorizontalPodAutoscaler autoscaler) {
         this.around = around;
         this.settings = settings;
         this.uid = autoscaler.getMetadata().getUid();
@@ -183,14 +181,7 @@ final class Autoscaler {
         @Override
         public List<Pod> selected(LabelSelector selector) {
             around.claims().put(key, selector);
-            return around
-                    .pods()
-                    .find(
-                            AutoscalerContext.LABELS,
-                            SelectorKeys.ofSelector(String.valueOf(key.namespace()), selector.getMatchLabels()))
-                    .stream()
-                    .filter(pod -> Selectors.match(selector, pod.getMetadata().getLabels()))
-                    .toList();
+            return around.pods().selected(String.valueOf(key.namespace()), selector);
         }
 
         @Override

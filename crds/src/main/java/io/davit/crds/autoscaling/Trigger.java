@@ -1,0 +1,91 @@
+package io.davit.crds.autoscaling;
+
+import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import io.fabric8.generator.annotation.ValidationRule;
+import io.fabric8.kubernetes.api.model.LocalObjectReference;
+import io.fabric8.kubernetes.api.model.Quantity;
+import jakarta.validation.constraints.NotBlank;
+import jakarta.validation.constraints.NotNull;
+import jakarta.validation.constraints.Pattern;
+import jakarta.validation.constraints.Size;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** A metric of an {@link Autoscaler} that the operator reads from its source, without a metrics API. */
+@ValidationRule(
+        value = "[has(self.prometheus), has(self.http), has(self.custom)].filter(x, x).size() == 1",
+        message = "specify exactly one of prometheus, http and custom")
+@ValidationRule(
+        value =
+                "has(self.url) || has(self.custom) || has(self.prometheus) && !has(self.headers) && !has(self.secretRef)",
+        message = "url is required with http, headers or secretRef")
+public record Trigger(
+        @NotNull
+        @Size(max = 63)
+        @Pattern(regexp = "[A-Za-z0-9][-A-Za-z0-9_.]*")
+        @JsonPropertyDescription("The name of the trigger, unique within the Autoscaler.")
+        String name,
+
+        @JsonPropertyDescription("Reads the value with a PromQL query.") @Nullable
+        Prometheus prometheus,
+
+        @JsonPropertyDescription("Reads the value from the JSON response to a GET request.") @Nullable
+        Http http,
+
+        @JsonPropertyDescription("Reads the value with a TriggerSource bean of the operator.") @Nullable
+        Custom custom,
+
+        @Size(max = 2048)
+        @JsonPropertyDescription(
+                "The URL of the server, which the operator's allowlist must permit. For a PromQL query, it defaults to the operator's Prometheus.")
+        @Nullable
+        String url,
+
+        @Size(max = 16) @JsonPropertyDescription("Request headers, such as X-Scope-OrgID.") @Nullable
+        Map<String, String> headers,
+
+        @JsonPropertyDescription(
+                "A Secret in this namespace with the label hpa.davit.io/credentials=true. Its keys are token,"
+                        + " username and password, ca.crt, tls.crt and tls.key, and header.NAME.")
+        @Nullable
+        LocalObjectReference secretRef,
+
+        @NotNull @JsonPropertyDescription("The value to maintain.")
+        Target target,
+
+        @JsonPropertyDescription("The value above which the trigger activates the workload. Defaults to 0.") @Nullable
+        Quantity activationThreshold) {
+
+    public record Prometheus(
+            @NotBlank
+            @Size(max = 8192)
+            @JsonPropertyDescription("An instant query. The values of its series are added up.")
+            String query) {}
+
+    public record Http(
+            @NotNull
+            @Size(max = 1024)
+            @Pattern(regexp = "(/.*)?")
+            @JsonPropertyDescription(
+                    "The JSON Pointer (RFC 6901) to a number in the response, such as /queues/0/messages.")
+            String jsonPointer) {}
+
+    public record Custom(
+            @NotBlank @JsonPropertyDescription("The type of the TriggerSource.")
+            String type,
+
+            @JsonPropertyDescription("The parameters of the TriggerSource.") @Nullable
+            Map<String, String> parameters) {}
+
+    @ValidationRule(
+            value = "has(self.averageValue) != has(self.value)",
+            message = "specify exactly one of averageValue and value")
+    public record Target(
+            @JsonPropertyDescription(
+                    "The target per replica, for a value that the replicas share, such as a queue length.")
+            @Nullable
+            Quantity averageValue,
+
+            @JsonPropertyDescription("The target for the value itself, such as a latency.") @Nullable
+            Quantity value) {}
+}

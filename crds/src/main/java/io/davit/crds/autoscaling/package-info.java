@@ -1,0 +1,5 @@
+/** The resources of the autoscaling operator. */
+@NullMarked
+package io.davit.crds.autoscaling;
+
+import org.jspecify.annotations.NullMarked;

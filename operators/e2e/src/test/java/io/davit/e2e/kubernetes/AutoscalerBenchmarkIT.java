@@ -1,0 +1,151 @@
+package io.davit.e2e.kubernetes;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpServer;
+import io.davit.await.Await;
+import io.davit.e2e.Started;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Executors;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Prints how regularly the operator evaluates many Autoscalers, and its peak memory. Every value changes each time, so every evaluation writes a
+ * status, and one query in ten never gets a response. It has no thresholds: it only checks that every workload is scaled correctly.
+ */
+@Tag("e2e")
+@EnabledIfSystemProperty(
+        named = "davit.autoscalers",
+        matches = "\\d+",
+        disabledReason = "-Ddavit.autoscalers=2000 runs it")
+class AutoscalerBenchmarkIT {
+
+    private static final int COUNT = Integer.getInteger("davit.autoscalers", 0);
+    private static final int WARM_UP_ROUNDS = 4;
+    private static final int ROUNDS = 6;
+    private static final Pattern QUERY = Pattern.compile("vector%28(\\d+)%29");
+
+    private final Map<Integer, List<Long>> queried = new ConcurrentHashMap<>();
+    private final CountDownLatch end = new CountDownLatch(1);
+
+    @Test
+    void evaluatesEveryAutoscaler(@TempDir Path temp) throws Exception {
+        HttpServer prometheus = HttpServer.create(
+                new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), 0), COUNT, "/", this::respond);
+        prometheus.setExecutor(Executors.newVirtualThreadPerTaskExecutor());
+        prometheus.start();
+        String url = "http://127.0.0.1:" + prometheus.getAddress().getPort();
+        AutoscalingCluster cluster = new AutoscalingCluster(temp);
+        try {
+            cluster.start("serviceaccount-controller,horizontal-pod-autoscaler-controller");
+            cluster.run("kubectl create --validate=false -f "
+                    + cluster.file(IntStream.range(0, COUNT)
+                            .mapToObj(i -> objects(i, url))
+                            .collect(Collectors.joining())));
+            try (Started operator = cluster.startOperator(
+                    "--davit.hpa.allowed-networks=127.0.0.1/32 --davit.hpa.allowed-endpoints=" + url)) {
+                awaitRounds(WARM_UP_ROUNDS);
+                Duration cpu = cpu(operator);
+                long began = System.nanoTime();
+                awaitRounds(WARM_UP_ROUNDS + ROUNDS);
+                print(operator, cpu(operator).minus(cpu).toNanos() / (double) (System.nanoTime() - began));
+            }
+            assertThat(cluster.run("kubectl get deployments -o jsonpath={..spec.replicas}")
+                            .split(" "))
+                    .filteredOn("3"::equals)
+                    .hasSize((int)
+                            IntStream.range(0, COUNT).filter(i -> !isSlow(i)).count());
+        } finally {
+            end.countDown();
+            prometheus.stop(0);
+            cluster.stop();
+        }
+    }
+
+    private static boolean isSlow(int autoscaler) {
+        return autoscaler % 10 == 9;
+    }
+
+    private static String objects(int number, String url) {
+        return AutoscalingCluster.deployment("app-" + number, 1) + """
+                ---
+                apiVersion: davit.io/v1
+                kind: Autoscaler
+                metadata: {name: app-%1$d}
+                spec:
+                  scaleTargetRef: {name: app-%1$d}
+                  maxReplicas: 10
+                  triggers: [{name: load, url: '%2$s', prometheus: {query: 'vector(%1$d)'}, target: {averageValue: 100}}]
+                """.formatted(number, url);
+    }
+
+    private void respond(HttpExchange exchange) throws IOException {
+        try (exchange) {
+            String form = new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8);
+            int autoscaler = Integer.parseInt(
+                    QUERY.matcher(form).results().findFirst().orElseThrow().group(1));
+            if (isSlow(autoscaler)) {
+                end.await();
+                return;
+            }
+            List<Long> times = queried.computeIfAbsent(autoscaler, _ -> new CopyOnWriteArrayList<>());
+            times.add(System.nanoTime());
+            byte[] body = """
+                    {"status": "success", "data": {"resultType": "scalar", "result": [1, "%d"]}}""".formatted(250 + times.size() % 4 * 10).getBytes(StandardCharsets.UTF_8);
+            exchange.sendResponseHeaders(200, body.length);
+            exchange.getResponseBody().write(body);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private void awaitRounds(int rounds) {
+        Await.atMost(Duration.ofMinutes(5))
+                .pollInterval(Duration.ofSeconds(1))
+                .until(() -> IntStream.range(0, COUNT)
+                        .allMatch(i ->
+                                isSlow(i) || queried.getOrDefault(i, List.of()).size() >= rounds));
+    }
+
+    private static Duration cpu(Started operator) {
+        return operator.process().info().totalCpuDuration().orElseThrow();
+    }
+
+    private void print(Started operator, double cores) throws IOException {
+        double[] intervals = queried.values().stream()
+                .flatMapToDouble(times -> IntStream.range(WARM_UP_ROUNDS, WARM_UP_ROUNDS + ROUNDS)
+                        .mapToDouble(i -> (times.get(i) - times.get(i - 1)) / 1e9))
+                .sorted()
+                .toArray();
+        String memory = Files.readAllLines(Path.of("/proc/" + operator.process().pid() + "/status")).stream()
+                .filter(line -> line.startsWith("VmHWM"))
+                .findFirst()
+                .orElseThrow();
+        System.out.printf(
+                "%d Autoscalers: interval median %.1f s, p99 %.1f s, maximum %.1f s; %.2f cores; peak RSS %d MiB%n",
+                COUNT,
+                intervals[intervals.length / 2],
+                intervals[intervals.length * 99 / 100],
+                intervals[intervals.length - 1],
+                cores,
+                Long.parseLong(memory.replaceAll("\\D", "")) / 1024);
+    }
+}

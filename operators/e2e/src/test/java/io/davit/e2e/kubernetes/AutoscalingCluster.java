@@ -1,0 +1,78 @@
+package io.davit.e2e.kubernetes;
+
+import static io.davit.e2e.Terminal.quote;
+
+import io.davit.e2e.Checkout;
+import io.davit.e2e.Started;
+import io.davit.e2e.Terminal;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+/** A real control plane with the HPA chart. It has no node, so the operator runs as a process with the chart's service account and memory limit. */
+final class AutoscalingCluster {
+
+    /** Upgrading from this release's chart must install the CRD, its permissions and its admission policy. */
+    private static final String RELEASE = "1271ef77";
+
+    private final Terminal terminal = Checkout.terminal();
+    private final Path directory;
+
+    AutoscalingCluster(Path directory) {
+        this.directory = directory;
+    }
+
+    /** @param controllers the value of kube-controller-manager's {@code --controllers} */
+    void start(String controllers) throws IOException, InterruptedException {
+        run("export CONTROLLER_FLAGS=--controllers=" + controllers);
+        run("export KUBECONFIG=" + run(controlPlane("up")).strip());
+        run("git archive %s charts/hpa | tar -x -C %s".formatted(RELEASE, quote(directory)));
+        run("helm install davit-hpa %s --namespace davit --create-namespace"
+                .formatted(quote(directory.resolve("charts/hpa"))));
+        run("helm upgrade davit-hpa charts/hpa --namespace davit --reuse-values");
+        run("kubectl wait crd/autoscalers.davit.io --for condition=Established");
+    }
+
+    Started startOperator(String arguments) throws IOException, InterruptedException {
+        String kubeconfig = quote(directory.resolve("operator.kubeconfig"));
+        run("""
+                cp "$KUBECONFIG" %1$s
+                kubectl --kubeconfig %1$s config set-context --current --namespace davit
+                kubectl --kubeconfig %1$s config set-credentials admin --token "$(kubectl create token davit-hpa --namespace davit)"
+                """.formatted(kubeconfig));
+        return terminal.start("""
+                exec "$JAVA_HOME/bin/java" -XX:MaxRAM=512m -XX:MaxRAMPercentage=50 -XX:+UseSerialGC @operators/distribution/src/main/operator.options \
+                -jar operators/hpa/target/davit-hpa-%s-application.jar --server.address=127.0.0.1 --server.port=0 --davit.operator.kubeconfig=%s %s
+                """.formatted(Checkout.VERSION, kubeconfig, arguments));
+    }
+
+    String run(String command) throws IOException, InterruptedException {
+        return terminal.run(command);
+    }
+
+    /** Writes a temporary file, and returns its quoted path. */
+    String file(String content) throws IOException {
+        return quote(Files.writeString(Files.createTempFile(directory, "input", ".yaml"), content));
+    }
+
+    static String deployment(String name, int replicas) {
+        return """
+                ---
+                apiVersion: apps/v1
+                kind: Deployment
+                metadata: {name: %1$s}
+                spec:
+                  replicas: %2$d
+                  selector: {matchLabels: {app: %1$s}}
+                  template: {metadata: {labels: {app: %1$s}}, spec: {containers: [{name: app, image: app}]}}
+                """.formatted(name, replicas);
+    }
+
+    void stop() throws IOException, InterruptedException {
+        run(controlPlane("down"));
+    }
+
+    private String controlPlane(String verb) {
+        return Checkout.script("control-plane") + " " + verb + " " + quote(directory.resolve("control-plane"));
+    }
+}

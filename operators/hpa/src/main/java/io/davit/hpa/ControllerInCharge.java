@@ -1,0 +1,56 @@
+package io.davit.hpa;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.davit.operator.runtime.api.ApiClient;
+import io.davit.operator.runtime.api.Kind;
+import io.fabric8.kubernetes.api.model.autoscaling.v2.HorizontalPodAutoscaler;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.time.Instant;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** The controller that manages the HorizontalPodAutoscalers of a cluster. */
+public enum ControllerInCharge {
+    OPERATOR("the Davit HPA operator"),
+    CONTROL_PLANE("the HPA controller of Davit's control plane"),
+    OTHER("the cluster's own HPA controller (kube-controller-manager)"),
+    DETECTING("not yet known, because the Davit HPA operator is checking whether another controller is running"),
+    UNKNOWN("not known without permission to list HorizontalPodAutoscalers in all namespaces");
+
+    private final String description;
+
+    ControllerInCharge(String description) {
+        this.description = description;
+    }
+
+    public String description() {
+        return description;
+    }
+
+    /** Determines the controller from the operator's canary, if there is one, and from the API server's version. */
+    public static ControllerInCharge detect(ApiClient api, Instant now) {
+        Set<OwnershipCheck.Finding> findings;
+        try {
+            findings = api.list(Kind.of(HorizontalPodAutoscaler.class), Set.of())
+                    .filter(Canary::is)
+                    .map(canary -> OwnershipCheck.finding(canary, now))
+                    .collect(Collectors.toSet());
+        } catch (KubernetesClientException e) {
+            if (e.getCode() == 403) {
+                return UNKNOWN;
+            }
+            throw e;
+        }
+        if (findings.equals(Set.of(OwnershipCheck.Finding.ALONE))) {
+            return OPERATOR;
+        }
+        if (findings.equals(Set.of(OwnershipCheck.Finding.EARLY))) {
+            return DETECTING;
+        }
+        boolean isDavit = api.read("/version", "application/json", JsonNode.class)
+                .path("compiler")
+                .asText()
+                .startsWith("java");
+        return isDavit ? CONTROL_PLANE : OTHER;
+    }
+}

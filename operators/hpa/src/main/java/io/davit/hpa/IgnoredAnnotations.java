@@ -1,0 +1,99 @@
+package io.davit.hpa;
+
+import io.davit.hpa.prometheus.DirectMetrics;
+import io.davit.hpa.recording.Load;
+import io.davit.hpa.recording.Recording;
+import io.davit.operator.runtime.controller.Cluster;
+import io.davit.operator.runtime.event.EventRecorder;
+import io.davit.operator.runtime.watch.Key;
+import io.fabric8.kubernetes.api.model.autoscaling.v2.HorizontalPodAutoscaler;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
+
+/** Reports the annotations of HPAs that have no effect as Warning Events. */
+public final class IgnoredAnnotations {
+
+    private static final String DOMAIN = "hpa.davit.io/";
+
+    /** Shorter than the hour for which the API server retains an Event. */
+    private static final Duration REPEAT = Duration.ofMinutes(30);
+
+    private final Cluster cluster;
+    private final Map<Key, Report> reports = new ConcurrentHashMap<>();
+
+    private record Report(String uid, List<String> messages, Instant at) {}
+
+    IgnoredAnnotations(Cluster cluster) {
+        this.cluster = cluster;
+    }
+
+    /** Returns a message for each annotation that has no effect while the given controller is in charge. */
+    public static List<String> of(HorizontalPodAutoscaler hpa, ControllerInCharge controller) {
+        Map<String, String> annotations =
+                new TreeMap<>(Objects.requireNonNullElse(hpa.getMetadata().getAnnotations(), Map.of()));
+        return annotations.entrySet().stream()
+                .filter(each ->
+                        each.getKey().startsWith(DOMAIN) || each.getKey().contains("." + DOMAIN))
+                .filter(each -> !each.getKey().equals(Recording.HISTORY))
+                .flatMap(each -> cause(hpa, each.getKey(), each.getValue(), controller)
+                        .map(cause -> "The annotation %s has no effect: %s".formatted(each.getKey(), cause))
+                        .stream())
+                .toList();
+    }
+
+    private static Optional<String> cause(
+            HorizontalPodAutoscaler hpa, String key, String value, ControllerInCharge controller) {
+        if (controller == ControllerInCharge.OTHER) {
+            return Optional.of(
+                    "this HPA is managed by the cluster's own controller; use an Autoscaler resource instead");
+        }
+        if (key.equals(Recording.SAFE) || key.equals(Recording.RECORD)) {
+            return unless(value.equals("true") || value.equals("false"), "its value must be \"true\" or \"false\"");
+        }
+        if (!key.equals(DirectMetrics.SCRAPE) && !key.startsWith(DirectMetrics.QUERY)) {
+            return unless(key.equals(Pause.ANNOTATION), "it is unknown");
+        }
+        if (controller == ControllerInCharge.CONTROL_PLANE) {
+            return Optional.of("only the standalone HPA operator supports it");
+        }
+        List<String> metrics = hpa.getSpec().getMetrics().stream().map(Load::id).toList();
+        if (key.equals(DirectMetrics.SCRAPE)) {
+            return unless(metrics.stream().anyMatch(id -> id.startsWith("Pods/")), "the spec has no Pods metric");
+        }
+        String name = key.substring(DirectMetrics.QUERY.length());
+        return unless(
+                Stream.of("Pods/", "Object/", "External/").anyMatch(type -> metrics.contains(type + name)),
+                "the spec has no Pods, Object or External metric named " + name);
+    }
+
+    private static Optional<String> unless(boolean isEffective, String cause) {
+        return isEffective ? Optional.empty() : Optional.of(cause);
+    }
+
+    void report(HorizontalPodAutoscaler hpa, ControllerInCharge controller) {
+        Report report = new Report(hpa.getMetadata().getUid(), of(hpa, controller), cluster.now());
+        Report last = reports.get(Key.of(hpa));
+        if (report.messages().isEmpty()) {
+            forget(Key.of(hpa));
+        } else if (last == null
+                || !last.uid().equals(report.uid())
+                || !last.messages().equals(report.messages())
+                || last.at().plus(REPEAT).isBefore(report.at())) {
+            reports.put(Key.of(hpa), report);
+            report.messages()
+                    .forEach(message -> cluster.events()
+                            .recordApart(hpa, "davit-hpa", EventRecorder.Type.Warning, "AnnotationIgnored", message));
+        }
+    }
+
+    void forget(Key hpa) {
+        reports.remove(hpa);
+    }
+}

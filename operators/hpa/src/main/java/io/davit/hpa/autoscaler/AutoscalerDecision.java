@@ -1,0 +1,80 @@
+package io.davit.hpa.autoscaler;
+
+import io.davit.crds.autoscaling.Autoscaler;
+import io.davit.hpa.decision.DesiredReplicas;
+import io.davit.hpa.decision.HpaSettings;
+import io.davit.hpa.decision.Metrics;
+import io.davit.hpa.decision.ScalingHistory;
+import io.davit.hpa.decision.Workload;
+import java.time.Instant;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The replica count that an Autoscaler chooses, and why.
+ *
+ * @param reason the reason for the replica count
+ * @param measured the decision of the HPA algorithm; null if no metric was evaluated
+ * @param adjustments one sentence for each rule that applies beyond the HPA algorithm, in order
+ * @param activity the reason why the workload is active; null if it is inactive or that is unknown
+ * @param failure the reason why metrics are unavailable or incomplete; null if they work
+ * @param isFallback whether the fallback is in effect
+ */
+public record AutoscalerDecision(
+        int current,
+        int replicas,
+        String reason,
+        @Nullable DesiredReplicas measured,
+        List<String> adjustments,
+        @Nullable String activity,
+        @Nullable String failure,
+        boolean isFallback,
+        AutoscalerState state) {
+
+    public AutoscalerDecision {
+        adjustments = List.copyOf(adjustments);
+    }
+
+    /** Decides for an Autoscaler that is not paused. */
+    public static AutoscalerDecision of(
+            Autoscaler.Spec spec,
+            Workload workload,
+            Metrics metrics,
+            AutoscalerState state,
+            HpaSettings settings,
+            Instant now) {
+        return new AutoscalerRules(spec, workload, state, now).decide(metrics, settings);
+    }
+
+    /** Decides for a paused Autoscaler. Its cooldown and fallback timers restart when it is resumed. */
+    public static AutoscalerDecision paused(Autoscaler.Spec spec, int current) {
+        return new AutoscalerDecision(
+                current,
+                Objects.requireNonNullElse(spec.pausedReplicas(), current),
+                "the Autoscaler is paused",
+                null,
+                List.of("The Autoscaler is paused: metrics are not evaluated."),
+                null,
+                null,
+                false,
+                AutoscalerState.NONE);
+    }
+
+    public boolean isChange() {
+        return replicas != current;
+    }
+
+    /** Returns the state once the workload has been scaled, which counts toward the scaling policies. */
+    public AutoscalerState scaled(Autoscaler.Spec spec, Instant now) {
+        // The policies do not limit scaling to zero, so it must not use up the allowance of a scale-up.
+        ScalingHistory history = replicas == 0
+                ? ScalingHistory.NONE
+                : state.history()
+                        .changed(
+                                replicas - current,
+                                now,
+                                AutoscalerSpecs.asHpa(spec).getBehavior());
+        return new AutoscalerState(history, state.inactiveSince(), state.failingSince());
+    }
+}

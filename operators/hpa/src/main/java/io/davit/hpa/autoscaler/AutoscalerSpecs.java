@@ -1,0 +1,103 @@
+package io.davit.hpa.autoscaler;
+
+import io.davit.crds.autoscaling.Autoscaler;
+import io.davit.crds.autoscaling.Autoscaler.Metric;
+import io.davit.crds.autoscaling.Trigger;
+import io.davit.hpa.Pause;
+import io.davit.hpa.decision.Sample;
+import io.fabric8.kubernetes.api.model.Quantity;
+import io.fabric8.kubernetes.api.model.autoscaling.v2.CrossVersionObjectReference;
+import io.fabric8.kubernetes.api.model.autoscaling.v2.ExternalMetricSource;
+import io.fabric8.kubernetes.api.model.autoscaling.v2.HorizontalPodAutoscalerBehavior;
+import io.fabric8.kubernetes.api.model.autoscaling.v2.HorizontalPodAutoscalerSpec;
+import io.fabric8.kubernetes.api.model.autoscaling.v2.MetricIdentifier;
+import io.fabric8.kubernetes.api.model.autoscaling.v2.MetricSpec;
+import io.fabric8.kubernetes.api.model.autoscaling.v2.MetricTarget;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Translates the spec of an Autoscaler into the terms of a HorizontalPodAutoscaler. */
+public final class AutoscalerSpecs {
+
+    private AutoscalerSpecs() {}
+
+    /**
+     * A metric or a trigger.
+     *
+     * @param threshold the activation threshold in milli-units
+     */
+    record Input(MetricSpec spec, long threshold) {
+
+        boolean isPerPod() {
+            return spec.getObject() == null && spec.getExternal() == null;
+        }
+    }
+
+    /** Returns the metrics, followed by the triggers as external metrics. */
+    static List<Input> inputs(Autoscaler.Spec spec) {
+        return Stream.concat(
+                        orEmpty(spec.metrics()).stream()
+                                .map(each -> new Input(metric(each), milli(each.activationThreshold()))),
+                        triggers(spec).stream().map(each -> new Input(metric(each), milli(each.activationThreshold()))))
+                .toList();
+    }
+
+    private static long milli(@Nullable Quantity threshold) {
+        return threshold == null ? 0 : Sample.milli(threshold);
+    }
+
+    static MetricSpec metric(Metric metric) {
+        return new MetricSpec(
+                metric.containerResource(),
+                metric.external(),
+                metric.object(),
+                metric.pods(),
+                metric.resource(),
+                metric.type().name());
+    }
+
+    static MetricSpec metric(Trigger trigger) {
+        Trigger.Target target = trigger.target();
+        MetricSpec metric = new MetricSpec();
+        metric.setType("External");
+        metric.setExternal(new ExternalMetricSource(
+                new MetricIdentifier(trigger.name(), null),
+                new MetricTarget(
+                        null,
+                        target.averageValue(),
+                        target.value() == null ? "AverageValue" : "Value",
+                        target.value())));
+        return metric;
+    }
+
+    public static List<Trigger> triggers(Autoscaler.Spec spec) {
+        return orEmpty(spec.triggers());
+    }
+
+    static <T> List<T> orEmpty(@Nullable List<T> list) {
+        return Objects.requireNonNullElse(list, List.of());
+    }
+
+    /** Returns the spec of an HPA with the same bounds, metrics and behavior. */
+    public static HorizontalPodAutoscalerSpec asHpa(Autoscaler.Spec spec) {
+        return asHpa(spec, inputs(spec), spec.minReplicas());
+    }
+
+    /** The behavior is never null, because only then is a scale-up independent of earlier recommendations. */
+    static HorizontalPodAutoscalerSpec asHpa(Autoscaler.Spec spec, List<Input> inputs, int minReplicas) {
+        Autoscaler.ScaleTargetRef target = spec.scaleTargetRef();
+        return new HorizontalPodAutoscalerSpec(
+                Objects.requireNonNullElseGet(spec.behavior(), HorizontalPodAutoscalerBehavior::new),
+                spec.maxReplicas(),
+                inputs.stream().map(Input::spec).toList(),
+                minReplicas,
+                new CrossVersionObjectReference(target.apiVersion(), target.kind(), target.name()));
+    }
+
+    /** Returns whether the Autoscaler is paused by its spec or by the annotation that also pauses an HPA. */
+    public static boolean isPaused(Autoscaler autoscaler) {
+        return autoscaler.getSpec().paused() || Pause.isWanted(autoscaler);
+    }
+}

@@ -1,0 +1,203 @@
+package io.davit.hpa.autoscaler;
+
+import io.davit.crds.autoscaling.Autoscaler;
+import io.davit.crds.autoscaling.Autoscaler.Metric;
+import io.davit.crds.autoscaling.Trigger;
+import io.davit.hpa.decision.Sample;
+import io.davit.hpa.http.Endpoint;
+import io.davit.hpa.recording.Load;
+import io.davit.operator.runtime.api.PathSegment;
+import io.fabric8.kubernetes.api.model.autoscaling.v2.CrossVersionObjectReference;
+import io.fabric8.kubernetes.api.model.autoscaling.v2.HPAScalingRules;
+import io.fabric8.kubernetes.api.model.autoscaling.v2.MetricIdentifier;
+import io.fabric8.kubernetes.api.model.autoscaling.v2.MetricSpec;
+import io.fabric8.kubernetes.api.model.autoscaling.v2.MetricTarget;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiConsumer;
+import org.jspecify.annotations.Nullable;
+
+/** Validates what the CRD's schema cannot: the fields shared with HPAs, cron expressions, URLs and headers. */
+public final class AutoscalerValidation {
+
+    private static final int LONGEST_WINDOW = 3600;
+    private static final int LONGEST_PERIOD = 1800;
+
+    private final List<String> errors = new ArrayList<>();
+
+    private AutoscalerValidation() {}
+
+    /** Returns the errors, each with the path of its field. */
+    public static List<String> errors(Autoscaler.Spec spec) {
+        AutoscalerValidation validation = new AutoscalerValidation();
+        validation.spec(spec);
+        return List.copyOf(validation.errors);
+    }
+
+    private void spec(Autoscaler.Spec spec) {
+        each("spec.metrics", spec.metrics(), this::metric);
+        each("spec.triggers", spec.triggers(), this::trigger);
+        each(
+                "spec.schedules",
+                spec.schedules(),
+                (path, schedule) -> attempt(path + ": ", () -> ScheduleWindow.of(schedule)));
+        if (spec.behavior() != null) {
+            rules("spec.behavior.scaleUp", spec.behavior().getScaleUp());
+            rules("spec.behavior.scaleDown", spec.behavior().getScaleDown());
+        }
+        require(!spec.cooldownPeriod().isNegative(), "spec.cooldownPeriod: must not be negative");
+        if (spec.fallback() != null) {
+            require(!spec.fallback().after().isNegative(), "spec.fallback.after: must not be negative");
+        }
+        if (errors.isEmpty()) {
+            inputs(spec);
+        }
+    }
+
+    private void inputs(Autoscaler.Spec spec) {
+        List<AutoscalerSpecs.Input> inputs = AutoscalerSpecs.inputs(spec);
+        boolean hasSchedules = !AutoscalerSpecs.orEmpty(spec.schedules()).isEmpty();
+        require(hasSchedules || !inputs.isEmpty(), "spec: specify metrics, triggers or schedules");
+        require(
+                spec.minReplicas() > 0 || hasSchedules || !inputs.stream().allMatch(AutoscalerSpecs.Input::isPerPod),
+                "spec.minReplicas: 0 requires a trigger, a schedule, or an Object or External metric, because the metrics of pods cannot scale from zero");
+        List<String> ids = inputs.stream().map(input -> Load.id(input.spec())).toList();
+        AutoscalerSpecs.triggers(spec).stream()
+                .map(Trigger::name)
+                .distinct()
+                .forEach(name -> require(
+                        Collections.frequency(ids, "External/" + name) == 1,
+                        "spec.triggers: another trigger or External metric is also named " + name));
+    }
+
+    private void metric(String path, Metric metric) {
+        boolean isComplete = switch (metric.type()) {
+            case Resource -> metric.resource() != null && metric.resource().getName() != null;
+            case ContainerResource ->
+                metric.containerResource() != null
+                        && metric.containerResource().getName() != null
+                        && metric.containerResource().getContainer() != null;
+            case Pods -> metric.pods() != null && isNamed(metric.pods().getMetric());
+            case Object ->
+                metric.object() != null
+                        && isNamed(metric.object().getMetric())
+                        && isNamed(metric.object().getDescribedObject());
+            case External ->
+                metric.external() != null && isNamed(metric.external().getMetric());
+        };
+        MetricSpec spec = AutoscalerSpecs.metric(metric);
+        if (!isComplete || Load.target(spec) == null) {
+            errors.add("%s: a metric of type %s needs the field of that type, with its names and a target"
+                    .formatted(path, metric.type()));
+            return;
+        }
+        target(path, spec);
+        require(
+                metric.activationThreshold() == null || metric.object() != null || metric.external() != null,
+                path + ".activationThreshold: only Object and External metrics can activate a workload");
+    }
+
+    private static boolean isNamed(@Nullable MetricIdentifier metric) {
+        return metric != null && PathSegment.isValid(metric.getName());
+    }
+
+    /** These become part of a request path. */
+    private static boolean isNamed(@Nullable CrossVersionObjectReference object) {
+        return object != null
+                && object.getKind() != null
+                && PathSegment.isValid(object.getName())
+                && (object.getApiVersion() == null
+                        || object.getApiVersion().matches("([a-z0-9][-a-z0-9.]*/)?[a-z][a-z0-9]*"));
+    }
+
+    private void target(String path, MetricSpec metric) {
+        MetricTarget target = Load.target(metric);
+        Map<String, Long> given = new HashMap<>();
+        Optional.ofNullable(target.getAverageUtilization())
+                .ifPresent(percent -> given.put("averageUtilization", percent.longValue()));
+        Optional.ofNullable(target.getAverageValue())
+                .ifPresent(value -> given.put("averageValue", Sample.milli(value)));
+        Optional.ofNullable(target.getValue()).ifPresent(value -> given.put("value", Sample.milli(value)));
+        List<String> allowed = switch (metric.getType()) {
+            case "Pods" -> List.of("averageValue");
+            case "Object", "External" -> List.of("averageValue", "value");
+            default -> List.of("averageValue", "averageUtilization");
+        };
+        require(
+                given.size() == 1
+                        && allowed.containsAll(given.keySet())
+                        && given.values().iterator().next() > 0,
+                "%s: the target needs exactly one positive %s".formatted(path, String.join(" or ", allowed)));
+    }
+
+    private void trigger(String path, Trigger trigger) {
+        target(path, AutoscalerSpecs.metric(trigger));
+        String url = trigger.url();
+        if (url != null) {
+            attempt(path + ".url: ", () -> Endpoint.parse(url));
+        }
+        if (trigger.headers() != null) {
+            trigger.headers()
+                    .forEach((name, value) -> attempt(path + ".headers: ", () -> Endpoint.checkHeader(name, value)));
+        }
+        require(
+                trigger.secretRef() == null
+                        || PathSegment.isValid(trigger.secretRef().getName()),
+                path + ".secretRef.name: must be the name of a Secret");
+    }
+
+    private void rules(String path, @Nullable HPAScalingRules rules) {
+        if (rules == null) {
+            return;
+        }
+        require(
+                isBetween(Objects.requireNonNullElse(rules.getStabilizationWindowSeconds(), 0), 0, LONGEST_WINDOW),
+                path + ".stabilizationWindowSeconds: must be between 0 and " + LONGEST_WINDOW);
+        require(
+                rules.getSelectPolicy() == null
+                        || Set.of("Max", "Min", "Disabled").contains(rules.getSelectPolicy()),
+                path + ".selectPolicy: must be Max, Min or Disabled");
+        require(
+                rules.getTolerance() == null || Sample.milli(rules.getTolerance()) >= 0,
+                path + ".tolerance: must not be negative");
+        each(
+                path + ".policies",
+                rules.getPolicies(),
+                (at, policy) -> require(
+                        ("Pods".equals(policy.getType()) || "Percent".equals(policy.getType()))
+                                && isBetween(policy.getValue(), 1, Integer.MAX_VALUE)
+                                && isBetween(policy.getPeriodSeconds(), 1, LONGEST_PERIOD),
+                        at + ": needs the type Pods or Percent, a positive value, and periodSeconds between 1 and "
+                                + LONGEST_PERIOD));
+    }
+
+    private static boolean isBetween(@Nullable Integer value, int min, int max) {
+        return value != null && value >= min && value <= max;
+    }
+
+    private static <T> void each(String path, @Nullable List<T> items, BiConsumer<String, T> check) {
+        for (int i = 0; items != null && i < items.size(); i++) {
+            check.accept(path + "[" + i + "]", items.get(i));
+        }
+    }
+
+    private void attempt(String prefix, Runnable parse) {
+        try {
+            parse.run();
+        } catch (IllegalArgumentException e) {
+            errors.add(prefix + e.getMessage());
+        }
+    }
+
+    private void require(boolean condition, String error) {
+        if (!condition) {
+            errors.add(error);
+        }
+    }
+}

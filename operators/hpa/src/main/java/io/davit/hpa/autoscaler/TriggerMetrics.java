@@ -1,0 +1,54 @@
+package io.davit.hpa.autoscaler;
+
+import io.davit.crds.autoscaling.Autoscaler.TriggerStatus;
+import io.davit.hpa.decision.Metrics;
+import io.davit.hpa.decision.Sample;
+import io.fabric8.kubernetes.api.model.LabelSelector;
+import io.fabric8.kubernetes.api.model.Quantity;
+import io.fabric8.kubernetes.api.model.autoscaling.v2.CrossVersionObjectReference;
+import io.fabric8.kubernetes.api.model.autoscaling.v2.MetricIdentifier;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Provides the values of triggers as external metrics, and all other metrics from the metrics APIs.
+ *
+ * @param triggers the values as they are reported in the status
+ */
+public record TriggerMetrics(List<TriggerStatus> triggers, Metrics apis, Instant now) implements Metrics {
+
+    @Override
+    public Map<String, Sample> resource(
+            String namespace, LabelSelector pods, String resource, @Nullable String container) throws MissingException {
+        return apis.resource(namespace, pods, resource, container);
+    }
+
+    @Override
+    public Map<String, Sample> ofPods(String namespace, LabelSelector pods, MetricIdentifier metric)
+            throws MissingException {
+        return apis.ofPods(namespace, pods, metric);
+    }
+
+    @Override
+    public Sample ofObject(String namespace, CrossVersionObjectReference object, MetricIdentifier metric)
+            throws MissingException {
+        return apis.ofObject(namespace, object, metric);
+    }
+
+    @Override
+    public List<Sample> external(String namespace, MetricIdentifier metric) throws MissingException {
+        for (TriggerStatus trigger : triggers) {
+            if (trigger.name().equals(metric.getName())) {
+                if (trigger.value() == null) {
+                    throw new MissingException(String.valueOf(trigger.message()));
+                }
+                return List.of(
+                        new Sample(Sample.milli(new Quantity(trigger.value())), now, Duration.ZERO, trigger.message()));
+            }
+        }
+        return apis.external(namespace, metric);
+    }
+}

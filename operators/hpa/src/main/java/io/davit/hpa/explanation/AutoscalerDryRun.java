@@ -1,0 +1,122 @@
+package io.davit.hpa.explanation;
+
+import io.davit.crds.autoscaling.Autoscaler;
+import io.davit.crds.autoscaling.Autoscaler.TriggerStatus;
+import io.davit.hpa.autoscaler.AutoscalerDecision;
+import io.davit.hpa.autoscaler.AutoscalerSpecs;
+import io.davit.hpa.autoscaler.AutoscalerState;
+import io.davit.hpa.autoscaler.AutoscalerValidation;
+import io.davit.hpa.autoscaler.TargetOwnership;
+import io.davit.hpa.autoscaler.TriggerMetrics;
+import io.davit.hpa.decision.DesiredReplicas;
+import io.davit.hpa.decision.HpaSettings;
+import io.davit.hpa.decision.Tolerances;
+import io.davit.hpa.metrics.MetricsApis;
+import io.davit.hpa.metrics.RestMapper;
+import io.davit.hpa.scale.ScaleTarget;
+import io.davit.operator.runtime.api.ApiClient;
+import io.davit.operator.runtime.api.Kind;
+import io.davit.operator.runtime.watch.Key;
+import io.fabric8.kubernetes.api.model.autoscaling.v2.HorizontalPodAutoscaler;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Computes the decision that the operator would make now for an Autoscaler, without changing anything. The values of
+ * triggers come from the status, because their endpoints and credentials are meant for the operator.
+ */
+public final class AutoscalerDryRun {
+
+    private final ApiClient api;
+    private final HpaSettings settings;
+    private final Instant now;
+
+    public AutoscalerDryRun(ApiClient api, HpaSettings settings, Instant now) {
+        this.api = api;
+        this.settings = settings;
+        this.now = now;
+    }
+
+    /** Explains the current decision. */
+    public String explain(Autoscaler autoscaler) {
+        Autoscaler.Spec spec = autoscaler.getSpec();
+        String of = "Autoscaler %s scales %s %s"
+                .formatted(
+                        Key.of(autoscaler),
+                        spec.scaleTargetRef().kind(),
+                        spec.scaleTargetRef().name());
+        List<String> errors = AutoscalerValidation.errors(spec);
+        if (!errors.isEmpty()) {
+            return "%s, but is invalid: %s%n".formatted(of, String.join("; ", errors));
+        }
+        ScaleTarget target;
+        try {
+            target = ScaleTarget.read(api, TargetOwnership.scalePath(autoscaler));
+        } catch (KubernetesClientException e) {
+            return "%s, whose scale cannot be read: %s%n".formatted(of, e.getMessage());
+        }
+        Set<String> namespace = Set.of(autoscaler.getMetadata().getNamespace());
+        Optional<String> rival = TargetOwnership.rival(
+                autoscaler,
+                api.list(Kind.of(HorizontalPodAutoscaler.class), namespace).toList(),
+                api.list(Kind.of(Autoscaler.class), namespace).toList());
+        if (rival.isPresent() && !spec.recommendOnly()) {
+            return "%s, but changes nothing until the conflict is resolved.%nIn charge: %s.%n"
+                    .formatted(of, rival.get());
+        }
+        AutoscalerDecision decision = decide(autoscaler, target);
+        return "%s, which has %d of %d to %d replicas.%n%s%nIn charge: %s.%n"
+                .formatted(
+                        of,
+                        target.replicas(),
+                        spec.minReplicas(),
+                        spec.maxReplicas(),
+                        Explanation.of(decision, Tolerances.of(spec.behavior(), settings), spec.recommendOnly()),
+                        inCharge(autoscaler, rival));
+    }
+
+    private static String inCharge(Autoscaler autoscaler, Optional<String> rival) {
+        if (autoscaler.getStatus() == null) {
+            return "nothing, because the Davit HPA operator has not evaluated this Autoscaler";
+        }
+        return autoscaler.getSpec().recommendOnly()
+                ? rival.orElse("nothing") + ", because this Autoscaler only recommends"
+                : "the Davit HPA operator";
+    }
+
+    private AutoscalerDecision decide(Autoscaler autoscaler, ScaleTarget target) {
+        Autoscaler.Spec spec = autoscaler.getSpec();
+        if (AutoscalerSpecs.isPaused(autoscaler)) {
+            return AutoscalerDecision.paused(spec, target.replicas());
+        }
+        List<TriggerStatus> reported = Optional.ofNullable(autoscaler.getStatus())
+                .map(Autoscaler.Status::triggers)
+                .orElse(List.of());
+        List<TriggerStatus> values = AutoscalerSpecs.triggers(spec).stream()
+                .map(trigger -> reported.stream()
+                        .filter(each -> each.name().equals(trigger.name()))
+                        .findFirst()
+                        .orElseGet(
+                                () -> new TriggerStatus(trigger.name(), null, "the operator has not reported a value")))
+                .toList();
+        return AutoscalerDecision.of(
+                spec,
+                target.workload(selector ->
+                        DecisionDryRun.pods(api, autoscaler.getMetadata().getNamespace(), selector)),
+                new TriggerMetrics(values, new MetricsApis(api, new RestMapper(api), () -> now), now),
+                AutoscalerState.of(autoscaler, now),
+                settings,
+                now);
+    }
+
+    /** Returns the per-pod request for each utilization target, by {@linkplain Load#id metric}. */
+    public Map<String, Long> requests(Autoscaler autoscaler) {
+        DesiredReplicas measured = decide(autoscaler, ScaleTarget.read(api, TargetOwnership.scalePath(autoscaler)))
+                .measured();
+        return DecisionDryRun.requests(AutoscalerSpecs.asHpa(autoscaler.getSpec()), measured, now);
+    }
+}

@@ -1,0 +1,78 @@
+package io.davit.hpa.operator;
+
+import io.davit.crds.autoscaling.Autoscaler;
+import io.davit.hpa.autoscaler.AutoscalerSpecs;
+import io.davit.hpa.autoscaler.TargetOwnership;
+import io.davit.hpa.decision.Metrics;
+import io.davit.hpa.decision.Workload;
+import io.davit.hpa.metrics.MetricsApis;
+import io.davit.hpa.metrics.RestMapper;
+import io.davit.hpa.scale.PodIndex;
+import io.davit.hpa.scale.ScaleTarget;
+import io.davit.operator.runtime.api.ApiClient;
+import io.davit.operator.runtime.api.Unreadable;
+import io.davit.operator.runtime.controller.Cluster;
+import io.davit.operator.runtime.informer.InformerCache;
+import io.davit.operator.runtime.watch.Key;
+import io.fabric8.kubernetes.api.model.autoscaling.v2.HorizontalPodAutoscaler;
+import java.util.List;
+import java.util.Optional;
+
+/** The clients and caches of one cluster. */
+final class ClusterView {
+
+    private static final String BY_TARGET = "scale-target";
+
+    private final ApiClient api;
+    private final Metrics metrics;
+    private final PodIndex pods;
+    private final InformerCache<HorizontalPodAutoscaler> hpas;
+    private final InformerCache<Autoscaler> autoscalers;
+
+    ClusterView(Cluster cluster) {
+        this.api = cluster.api();
+        this.metrics = new MetricsApis(api, new RestMapper(api), cluster::now);
+        this.pods = new PodIndex(cluster);
+        this.hpas = cluster.indexed(HorizontalPodAutoscaler.class, BY_TARGET, hpa -> List.of(TargetOwnership.key(hpa)));
+        this.autoscalers = cluster.indexed(
+                Autoscaler.class,
+                BY_TARGET,
+                each -> Unreadable.of(each).isPresent() ? List.of() : List.of(TargetOwnership.key(each)));
+    }
+
+    ApiClient api() {
+        return api;
+    }
+
+    Metrics metrics() {
+        return metrics;
+    }
+
+    Optional<Autoscaler> latest(Autoscaler autoscaler) {
+        return autoscalers
+                .get(Key.of(autoscaler))
+                .filter(found -> found.getMetadata()
+                        .getUid()
+                        .equals(autoscaler.getMetadata().getUid()));
+    }
+
+    Optional<String> rival(Autoscaler autoscaler) {
+        String target = TargetOwnership.key(autoscaler);
+        return TargetOwnership.rival(autoscaler, hpas.find(BY_TARGET, target), autoscalers.find(BY_TARGET, target));
+    }
+
+    /** Returns false if the Autoscaler was changed, paused, deleted or superseded while its metrics were read. */
+    boolean mayStillScale(Autoscaler autoscaler) {
+        return rival(autoscaler).isEmpty()
+                && latest(autoscaler)
+                        .filter(latest -> latest.getMetadata().getGeneration()
+                                <= autoscaler.getMetadata().getGeneration())
+                        .filter(latest -> AutoscalerSpecs.isPaused(latest) == AutoscalerSpecs.isPaused(autoscaler))
+                        .isPresent();
+    }
+
+    Workload workload(ScaleTarget target) {
+        return target.workload(
+                selector -> pods.selected(target.scale().getMetadata().getNamespace(), selector));
+    }
+}

@@ -1,0 +1,66 @@
+package io.davit.hpa.operator;
+
+import io.davit.crds.autoscaling.Autoscaler;
+import io.davit.hpa.autoscaler.AutoscalerDecision;
+import io.davit.hpa.autoscaler.AutoscalerSpecs;
+import io.fabric8.kubernetes.api.model.Condition;
+import io.fabric8.kubernetes.api.model.ConditionBuilder;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** The status and conditions that result from one evaluation of an Autoscaler. */
+record Evaluation(Autoscaler.Status status, List<Condition> conditions) {
+
+    static final String ABLE_TO_SCALE = "AbleToScale";
+    static final String SCALING_ACTIVE = "ScalingActive";
+    static final String PAUSED = "ScalingPaused";
+
+    static Condition condition(String type, boolean status, String reason, String message) {
+        return new ConditionBuilder()
+                .withType(type)
+                .withStatus(status ? "True" : "False")
+                .withReason(reason)
+                .withMessage(message)
+                .build();
+    }
+
+    /** Returns the conditions that follow from a decision, whether or not it is carried out. */
+    static List<Condition> conditions(Autoscaler autoscaler, AutoscalerDecision decision) {
+        if (AutoscalerSpecs.isPaused(autoscaler)) {
+            return List.of(condition(SCALING_ACTIVE, false, PAUSED, decision.reason()));
+        }
+        List<Condition> conditions = new ArrayList<>();
+        String failure = decision.failure();
+        conditions.add(
+                failure == null
+                        ? condition(SCALING_ACTIVE, true, "ValidMetricFound", "the replica count was calculated")
+                        : condition(SCALING_ACTIVE, false, "FailedGetMetric", failure));
+        String activity = decision.activity();
+        if (activity != null) {
+            conditions.add(condition("Active", true, "Activated", activity));
+        } else if (decision.state().inactiveSince() != null) {
+            conditions.add(condition(
+                    "Active", false, "Inactive", "nothing is above its activation threshold, and no schedule is open"));
+        }
+        if (decision.measured() != null && decision.replicas() > 0) {
+            decision.measured().conditions().stream()
+                    .filter(each -> each.type().equals("ScalingLimited"))
+                    .forEach(each -> conditions.add(condition(each.type(), each.is(), each.reason(), each.message())));
+        }
+        if (decision.isFallback()) {
+            conditions.add(condition("Fallback", true, "MetricsFailing", "the fallback applies while metrics fail"));
+        }
+        return conditions;
+    }
+
+    /** Returns the condition that reports why the Autoscaler cannot do its job, if any. */
+    Optional<Condition> problem() {
+        return conditions.stream()
+                .filter(each -> Set.of(ABLE_TO_SCALE, SCALING_ACTIVE).contains(each.getType()))
+                .filter(each ->
+                        each.getStatus().equals("False") && !each.getReason().equals(PAUSED))
+                .findFirst();
+    }
+}

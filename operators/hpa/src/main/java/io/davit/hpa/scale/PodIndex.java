@@ -1,0 +1,28 @@
+package io.davit.hpa.scale;
+
+import io.davit.operator.runtime.controller.Cluster;
+import io.davit.operator.runtime.informer.InformerCache;
+import io.davit.operator.runtime.match.SelectorKeys;
+import io.davit.operator.runtime.match.Selectors;
+import io.fabric8.kubernetes.api.model.LabelSelector;
+import io.fabric8.kubernetes.api.model.Pod;
+import java.util.List;
+
+/** Finds pods by label selector in the informer cache. */
+public final class PodIndex {
+
+    /** The name of the pod label index, which is shared with other controllers. */
+    private static final String LABELS = "labels";
+
+    private final InformerCache<Pod> pods;
+
+    public PodIndex(Cluster cluster) {
+        this.pods = cluster.indexed(Pod.class, LABELS, SelectorKeys::ofObject);
+    }
+
+    public List<Pod> selected(String namespace, LabelSelector selector) {
+        return pods.find(LABELS, SelectorKeys.ofSelector(namespace, selector.getMatchLabels())).stream()
+                .filter(pod -> Selectors.match(selector, pod.getMetadata().getLabels()))
+                .toList();
+    }
+}

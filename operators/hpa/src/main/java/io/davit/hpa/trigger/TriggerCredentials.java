@@ -1,0 +1,115 @@
+package io.davit.hpa.trigger;
+
+import io.davit.crds.autoscaling.Trigger;
+import io.davit.hpa.decision.Metrics.MissingException;
+import io.davit.hpa.http.Endpoint;
+import io.davit.operator.Resources;
+import io.davit.operator.runtime.api.ApiClient;
+import io.davit.operator.runtime.api.Kind;
+import io.fabric8.kubernetes.api.model.LocalObjectReference;
+import io.fabric8.kubernetes.api.model.Secret;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** The credentials in the Secret of a trigger. */
+final class TriggerCredentials {
+
+    /** The label with which a Secret's owner allows Autoscalers to use it. */
+    static final String LABEL = "hpa.davit.io/credentials";
+
+    private static final String HEADER = "header.";
+    private static final List<String> KEYS = List.of("token", "username", "ca.crt", "tls.crt");
+
+    private final String name;
+    private final Map<String, String> data;
+
+    private TriggerCredentials(String name, Map<String, String> data) {
+        this.name = name;
+        this.data = data;
+    }
+
+    /** Reads the Secret uncached, so that the operator needs no permission to list Secrets and sees rotations at once. */
+    static TriggerCredentials read(ApiClient api, String namespace, @Nullable LocalObjectReference reference)
+            throws MissingException {
+        if (reference == null) {
+            return new TriggerCredentials("", Map.of());
+        }
+        String name = reference.getName();
+        Secret secret;
+        try {
+            secret = api.get(Kind.of(Secret.class), namespace, name)
+                    .filter(found -> "true"
+                            .equals(Objects.requireNonNullElse(
+                                            found.getMetadata().getLabels(), Map.<String, String>of())
+                                    .get(LABEL)))
+                    .orElseThrow(() -> new MissingException(
+                            "Secret %s does not exist or lacks the label %s=true".formatted(name, LABEL)));
+        } catch (KubernetesClientException e) {
+            throw new MissingException("cannot read Secret %s: %s".formatted(name, e.getMessage()));
+        }
+        return new TriggerCredentials(
+                name,
+                Objects.requireNonNullElse(secret.getData(), Map.<String, String>of()).keySet().stream()
+                        .collect(Collectors.toUnmodifiableMap(key -> key, key -> Resources.text(secret, key))));
+    }
+
+    Map<String, String> data() {
+        return data;
+    }
+
+    /** Returns the trigger's endpoint with these credentials. */
+    Endpoint endpoint(Trigger trigger) throws MissingException {
+        if (trigger.url() == null) {
+            throw new MissingException("the trigger has no url");
+        }
+        if (trigger.secretRef() != null
+                && trigger.custom() == null
+                && data.keySet().stream().noneMatch(key -> KEYS.contains(key) || key.startsWith(HEADER))) {
+            throw invalid("has none of the keys " + String.join(", ", KEYS) + " and header.NAME");
+        }
+        if (data.containsKey("tls.crt") != data.containsKey("tls.key")) {
+            throw invalid("must have both tls.crt and tls.key, or neither");
+        }
+        return new Endpoint(
+                Endpoint.parse(trigger.url()),
+                headers(trigger),
+                new Endpoint.Tls(data.get("ca.crt"), data.get("tls.crt"), data.get("tls.key")));
+    }
+
+    private Map<String, String> headers(Trigger trigger) throws MissingException {
+        Map<String, String> headers = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+        headers.putAll(Objects.requireNonNullElse(trigger.headers(), Map.of()));
+        data.forEach((key, value) -> {
+            if (key.startsWith(HEADER)) {
+                headers.put(key.substring(HEADER.length()), value.strip());
+            }
+        });
+        String token = data.get("token");
+        String user = data.get("username");
+        if (token != null && user != null) {
+            throw invalid("must have either token or username, not both");
+        } else if (token != null) {
+            headers.put("Authorization", "Bearer " + token.strip());
+        } else if (user != null) {
+            headers.put(
+                    "Authorization",
+                    Endpoint.basic(
+                            user.strip(), data.getOrDefault("password", "").replaceFirst("\r?\n$", "")));
+        }
+        try {
+            headers.forEach(Endpoint::checkHeader);
+        } catch (IllegalArgumentException e) {
+            throw invalid("is invalid: " + e.getMessage());
+        }
+        return headers;
+    }
+
+    private MissingException invalid(String problem) {
+        return new MissingException("Secret " + name + " " + problem);
+    }
+}

@@ -1,0 +1,203 @@
+package io.davit.hpa.trigger;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.davit.crds.autoscaling.Autoscaler.TriggerStatus;
+import io.davit.crds.autoscaling.Trigger;
+import io.davit.hpa.decision.Metrics.MissingException;
+import io.davit.hpa.decision.Sample;
+import io.davit.hpa.http.BoundedHttpClient;
+import io.davit.hpa.http.Endpoint;
+import io.davit.hpa.http.EndpointAllowlist;
+import io.davit.hpa.prometheus.Prometheus;
+import io.davit.hpa.prometheus.PrometheusApi;
+import io.davit.hpa.prometheus.QueryResult;
+import io.davit.operator.runtime.api.ApiClient;
+import io.davit.operator.runtime.event.CredentialRedactor;
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeSet;
+import java.util.concurrent.FutureTask;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** Reads the values of an Autoscaler's triggers from their sources. */
+public final class TriggerReader implements AutoCloseable {
+
+    private static final ObjectMapper JSON = new ObjectMapper();
+    private static final int LONGEST_MESSAGE = 500;
+
+    /** The time for reading the Secret, and for a request to report its own timeout. */
+    private static final Duration GRACE = Duration.ofSeconds(5);
+
+    private final EndpointAllowlist allowlist;
+    private final BoundedHttpClient http;
+    private final @Nullable Prometheus defaultPrometheus;
+    private final Map<String, TriggerSource> sources;
+    private final Duration timeout;
+    private final Duration maxAge;
+
+    /**
+     * @param defaultPrometheus the server for queries without a URL; its credentials are never sent to another one
+     * @param maxAge the maximum age of a Prometheus sample
+     */
+    public TriggerReader(
+            EndpointAllowlist allowlist,
+            @Nullable Prometheus defaultPrometheus,
+            List<TriggerSource> sources,
+            Duration timeout,
+            Duration maxAge) {
+        this.allowlist = allowlist;
+        this.defaultPrometheus = defaultPrometheus;
+        this.sources = sources.stream().collect(Collectors.toUnmodifiableMap(TriggerSource::type, source -> source));
+        this.timeout = timeout;
+        this.maxAge = maxAge;
+        this.http = new BoundedHttpClient(allowlist);
+    }
+
+    /** Reads all triggers concurrently. A failure is reported in the trigger's status. */
+    public List<TriggerStatus> read(ApiClient api, String namespace, List<Trigger> triggers) {
+        List<FutureTask<TriggerStatus>> tasks = triggers.stream()
+                .map(trigger -> new FutureTask<>(() -> read(api, namespace, trigger)))
+                .toList();
+        tasks.forEach(task -> Thread.ofVirtual().name("trigger").start(task));
+        long deadline = System.nanoTime() + timeout.plus(GRACE).toNanos();
+        List<TriggerStatus> statuses = new ArrayList<>();
+        for (int i = 0; i < tasks.size(); i++) {
+            try {
+                statuses.add(BoundedHttpClient.await(
+                        tasks.get(i), Duration.ofNanos(deadline - System.nanoTime()), timeout.plus(GRACE)));
+            } catch (MissingException e) {
+                statuses.add(new TriggerStatus(triggers.get(i).name(), null, message(String.valueOf(e.getMessage()))));
+            }
+        }
+        return statuses;
+    }
+
+    private TriggerStatus read(ApiClient api, String namespace, Trigger trigger) throws Exception {
+        TriggerCredentials credentials = TriggerCredentials.read(api, namespace, trigger.secretRef());
+        Request request = new Request(namespace, trigger, credentials);
+        if (trigger.prometheus() != null) {
+            List<Sample> samples =
+                    request.query(trigger.prometheus().query()).select(null).samples();
+            return status(
+                    trigger,
+                    samples.stream().mapToDouble(Sample::milli).sum() / 1000,
+                    Sample.gapIn(samples).orElse(null));
+        }
+        if (trigger.http() != null) {
+            return status(trigger, number(request.get(), trigger.http().jsonPointer()), null);
+        }
+        String type = Objects.requireNonNull(trigger.custom()).type();
+        TriggerSource source = sources.get(type);
+        if (source == null) {
+            throw new MissingException("the operator has no TriggerSource of type %s, only %s"
+                    .formatted(type, new TreeSet<>(sources.keySet())));
+        }
+        return status(trigger, source.read(request), null);
+    }
+
+    /** Many servers report an unknown value as -1. */
+    private static TriggerStatus status(Trigger trigger, double value, @Nullable String gap) throws MissingException {
+        if (!Double.isFinite(value) || value < 0) {
+            throw new MissingException("the value " + value + " is not a non-negative number");
+        }
+        String decimal = BigDecimal.valueOf(Math.round(value * 1000), 3)
+                .stripTrailingZeros()
+                .toPlainString();
+        return new TriggerStatus(trigger.name(), decimal, gap == null ? null : message(gap));
+    }
+
+    private static String message(String text) {
+        return CredentialRedactor.redact(
+                text.length() <= LONGEST_MESSAGE ? text : text.substring(0, LONGEST_MESSAGE) + "…");
+    }
+
+    /** The messages do not quote the response, which the Autoscaler's readers may not be allowed to see. */
+    private static double number(String body, String pointer) throws MissingException {
+        JsonNode value;
+        try {
+            value = JSON.readTree(body).at(pointer);
+        } catch (JsonProcessingException e) {
+            throw new MissingException("the response is not JSON");
+        }
+        if (value.isMissingNode()) {
+            throw new MissingException("the response has nothing at '" + pointer + "'");
+        }
+        double number = value.isNumber() || value.isTextual() ? value.asDouble(Double.NaN) : Double.NaN;
+        if (Double.isNaN(number)) {
+            throw new MissingException("the value at '" + pointer + "' is not a number");
+        }
+        return number;
+    }
+
+    @Override
+    public void close() {
+        http.close();
+    }
+
+    private final class Request implements TriggerRequest {
+
+        private final String namespace;
+        private final Trigger trigger;
+        private final TriggerCredentials credentials;
+
+        Request(String namespace, Trigger trigger, TriggerCredentials credentials) {
+            this.namespace = namespace;
+            this.trigger = trigger;
+            this.credentials = credentials;
+        }
+
+        @Override
+        public String namespace() {
+            return namespace;
+        }
+
+        @Override
+        public Map<String, String> parameters() {
+            Trigger.Custom custom = trigger.custom();
+            return custom == null || custom.parameters() == null ? Map.of() : custom.parameters();
+        }
+
+        @Override
+        public Map<String, String> secret() {
+            return credentials.data();
+        }
+
+        @Override
+        public String get() throws IOException {
+            try {
+                BoundedHttpClient.Response response = http.send(endpoint(), null, timeout);
+                if (response.status() != 200) {
+                    throw new IOException(response.describeStatus());
+                }
+                return response.body();
+            } catch (MissingException e) {
+                throw new IOException(e.getMessage(), e);
+            }
+        }
+
+        QueryResult query(String query) throws MissingException {
+            if (trigger.url() != null) {
+                return new PrometheusApi(http, endpoint(), timeout, maxAge).query(query);
+            }
+            if (defaultPrometheus == null) {
+                throw new MissingException(
+                        "no Prometheus is configured: set the trigger's url, or davit.hpa.prometheus.url");
+            }
+            return defaultPrometheus.query(namespace, query);
+        }
+
+        private Endpoint endpoint() throws MissingException {
+            Endpoint endpoint = credentials.endpoint(trigger);
+            allowlist.check(endpoint, namespace);
+            return endpoint;
+        }
+    }
+}

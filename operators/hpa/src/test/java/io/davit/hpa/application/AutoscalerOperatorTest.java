@@ -1,0 +1,453 @@
+package io.davit.hpa.application;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpServer;
+import com.sun.net.httpserver.HttpsConfigurator;
+import com.sun.net.httpserver.HttpsParameters;
+import com.sun.net.httpserver.HttpsServer;
+import io.davit.apiserver.DavitServer;
+import io.davit.apiserver.DavitServerOptions;
+import io.davit.apiserver.security.StaticToken;
+import io.davit.await.Await;
+import io.davit.hpa.http.BoundedHttpClient;
+import io.davit.hpa.http.Endpoint;
+import io.davit.hpa.http.EndpointAllowlist;
+import io.davit.hpa.trigger.TriggerRequest;
+import io.davit.hpa.trigger.TriggerSource;
+import io.davit.operator.runtime.Operators;
+import io.davit.pki.Credential;
+import io.davit.pki.HostNames;
+import io.davit.pki.Keyring;
+import io.davit.pki.Pem;
+import io.davit.registry.request.Caller;
+import io.davit.storage.Store;
+import io.davit.storage.memory.MemoryStore;
+import io.fabric8.kubernetes.api.model.Event;
+import io.fabric8.kubernetes.api.model.SecretBuilder;
+import io.fabric8.kubernetes.client.Config;
+import io.fabric8.kubernetes.client.ConfigBuilder;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientBuilder;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.KeyStore;
+import java.security.cert.X509Certificate;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.Base64;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import javax.net.ssl.KeyManagerFactory;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLParameters;
+import javax.net.ssl.TrustManagerFactory;
+import org.awaitility.core.ThrowingRunnable;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInfo;
+import org.springframework.context.ApplicationContextInitializer;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.support.GenericApplicationContext;
+
+/** The operator of Autoscalers with the chart's CRD and permissions, and metrics servers on the loopback interface. */
+@Tag("e2e")
+class AutoscalerOperatorTest {
+
+    private static final Store STORE = MemoryStore.create();
+    private static final Keyring KEYRING = Keyring.inMemory(HostNames.ofApiServer("10.0.0.1"), Clock.systemUTC());
+    private static final Map<String, String> BODIES = new ConcurrentHashMap<>();
+    private static final Map<String, String> REQUESTS = new ConcurrentHashMap<>();
+
+    private static DavitServer server;
+    private static KubernetesClient client;
+    private static HttpServer plain;
+    private static HttpsServer mutual;
+    private static ConfigurableApplicationContext application;
+
+    private String name = "";
+
+    /** A custom source that reads a plain number. */
+    static final class PlainText implements TriggerSource {
+
+        @Override
+        public String type() {
+            return "plain-text";
+        }
+
+        @Override
+        public double read(TriggerRequest request) throws IOException {
+            return Double.parseDouble(request.get().strip());
+        }
+    }
+
+    @BeforeAll
+    static void start() throws IOException {
+        InetSocketAddress loopback = new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), 0);
+        plain = HttpServer.create(loopback, 0, "/", AutoscalerOperatorTest::respond);
+        plain.start();
+        mutual = HttpsServer.create(loopback, 0, "/", AutoscalerOperatorTest::respond);
+        mutual.setHttpsConfigurator(new HttpsConfigurator(serverTls()) {
+            @Override
+            public void configure(HttpsParameters parameters) {
+                SSLParameters required = getSSLContext().getDefaultSSLParameters();
+                required.setNeedClientAuth(true);
+                parameters.setSSLParameters(required);
+            }
+        });
+        mutual.start();
+        server = DavitServer.start(DavitServerOptions.of(STORE, KEYRING)
+                .withTokens(List.of(
+                        new StaticToken("admin", Caller.of("admin", "system:masters")),
+                        new StaticToken("hpa", Caller.of("hpa", "system:authenticated")))));
+        client = new KubernetesClientBuilder().withConfig(config("admin")).build();
+        Path files = ChartTest.CHART.resolve("files");
+        apply(Files.readString(files.resolve("crds/autoscalers.davit.io.yaml")));
+        apply("""
+                apiVersion: rbac.authorization.k8s.io/v1
+                kind: ClusterRole
+                metadata: {name: hpa}
+                rules:
+                %s%s
+                ---
+                apiVersion: rbac.authorization.k8s.io/v1
+                kind: ClusterRoleBinding
+                metadata: {name: hpa}
+                roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: hpa}
+                subjects: [{apiGroup: rbac.authorization.k8s.io, kind: User, name: hpa}]
+                """.formatted(
+                        Files.readString(files.resolve("rbac/cluster.yaml")),
+                        Files.readString(files.resolve("rbac/watched.yaml"))));
+        application = HpaApplication.builder()
+                .sources(PlainText.class)
+                .initializers((ApplicationContextInitializer<GenericApplicationContext>)
+                        context -> context.registerBean(Config.class, () -> config("hpa")))
+                .run(
+                        "--spring.main.web-application-type=none",
+                        "--davit.operator.leader-election.enabled=false",
+                        "--davit.hpa.trigger-timeout=30s",
+                        "--davit.hpa.prometheus.url=" + url("/default"),
+                        "--davit.hpa.prometheus.headers.X-Scope-OrgID={namespace}",
+                        "--davit.hpa.allowed-endpoints=%s,%s".formatted(url("/allowed"), secureUrl()),
+                        "--davit.hpa.allowed-networks=127.0.0.1/32");
+    }
+
+    private static SSLContext serverTls() {
+        try {
+            KeyStore keys = KeyStore.getInstance("PKCS12");
+            keys.load(null, null);
+            keys.setKeyEntry(
+                    "serving",
+                    KEYRING.serving().key(),
+                    new char[0],
+                    KEYRING.serving().chain().toArray(X509Certificate[]::new));
+            keys.setCertificateEntry("authority", KEYRING.authority());
+            KeyManagerFactory identity = KeyManagerFactory.getInstance("PKIX");
+            identity.init(keys, new char[0]);
+            TrustManagerFactory trust = TrustManagerFactory.getInstance("PKIX");
+            trust.init(keys);
+            SSLContext context = SSLContext.getInstance("TLS");
+            context.init(identity.getKeyManagers(), trust.getTrustManagers(), null);
+            return context;
+        } catch (GeneralSecurityException | IOException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+
+    @AfterAll
+    static void stop() {
+        application.close();
+        client.close();
+        server.close();
+        STORE.close();
+        plain.stop(0);
+        mutual.stop(0);
+    }
+
+    @BeforeEach
+    void createDeployment(TestInfo test) {
+        name = test.getTestMethod().orElseThrow().getName().toLowerCase(Locale.ROOT);
+        apply("""
+                apiVersion: apps/v1
+                kind: Deployment
+                metadata: {name: %1$s}
+                spec:
+                  replicas: 0
+                  selector: {matchLabels: {app: %1$s}}
+                  template: {metadata: {labels: {app: %1$s}}, spec: {containers: [{name: app, image: app}]}}
+                """.formatted(name));
+    }
+
+    private static void respond(HttpExchange exchange) throws IOException {
+        String path = exchange.getRequestURI().getPath();
+        REQUESTS.put(
+                path,
+                exchange.getRequestHeaders().getFirst("Authorization") + ", "
+                        + exchange.getRequestHeaders().getFirst("X-Scope-OrgID"));
+        byte[] body = BODIES.getOrDefault(path, "moved").getBytes(StandardCharsets.UTF_8);
+        exchange.getResponseHeaders().add("Location", url("/internal"));
+        exchange.sendResponseHeaders(BODIES.containsKey(path) ? 200 : 302, body.length);
+        try (exchange) {
+            exchange.getResponseBody().write(body);
+        }
+    }
+
+    private static String url(String path) {
+        return "http://127.0.0.1:" + plain.getAddress().getPort() + path;
+    }
+
+    private static String secureUrl() {
+        return "https://127.0.0.1:" + mutual.getAddress().getPort() + "/secure";
+    }
+
+    private static String vector(int value) {
+        return "{\"status\": \"success\", \"data\": {\"resultType\": \"vector\", \"result\": [{\"value\": [1, \"%d\"]}]}}"
+                .formatted(value);
+    }
+
+    private static Config config(String token) {
+        return new ConfigBuilder(Config.empty())
+                .withMasterUrl(server.url().toString())
+                .withCaCertData(Base64.getEncoder()
+                        .encodeToString(
+                                Pem.certificates(List.of(KEYRING.authority())).getBytes(StandardCharsets.US_ASCII)))
+                .withOauthToken(token)
+                .withNamespace("default")
+                .build();
+    }
+
+    private static void apply(String yaml) {
+        client.load(new ByteArrayInputStream(yaml.getBytes(StandardCharsets.UTF_8)))
+                .forceConflicts()
+                .serverSideApply();
+    }
+
+    private void autoscale(String fields) {
+        autoscale(name, fields);
+    }
+
+    private void autoscale(String autoscaler, String fields) {
+        apply("""
+                apiVersion: davit.io/v1
+                kind: Autoscaler
+                metadata: {name: %s}
+                spec: {scaleTargetRef: {name: %s}, minReplicas: 0, maxReplicas: 9, %s}
+                """.formatted(autoscaler, name, fields));
+    }
+
+    private static String http(String url, String more) {
+        return "triggers: [{name: queue, url: '%s', http: {jsonPointer: /queue/length}, target: {averageValue: 10}, %s}]"
+                .formatted(url, more);
+    }
+
+    private void secret(Map<String, String> data, String label) {
+        client.resource(new SecretBuilder()
+                        .withNewMetadata()
+                        .withName(name)
+                        .addToLabels("hpa.davit.io/credentials", label)
+                        .endMetadata()
+                        .withStringData(data)
+                        .build())
+                .unlock()
+                .createOr(existing -> existing.update());
+    }
+
+    /** Advances the clock by one period at a time until the assertion holds. */
+    private static void eventually(ThrowingRunnable assertion) {
+        Operators operators = application.getBean(Operators.class);
+        Await.atMost(Duration.ofSeconds(60))
+                .pollInterval(Duration.ofMillis(100))
+                .untilAsserted(() -> {
+                    if (operators.isQuiet()) {
+                        operators.advance(Duration.ofSeconds(15));
+                    }
+                    assertion.run();
+                });
+    }
+
+    private int replicas() {
+        return client.apps().deployments().withName(name).get().getSpec().getReplicas();
+    }
+
+    private static JsonNode status(String autoscaler) {
+        return new ObjectMapper()
+                .valueToTree(client.genericKubernetesResources("davit.io/v1", "Autoscaler")
+                        .withName(autoscaler)
+                        .get())
+                .path("status");
+    }
+
+    private static void awaitNotReady(String autoscaler, String reason, String message) {
+        eventually(() -> assertThat(status(autoscaler).path("conditions")).anySatisfy(condition -> {
+            assertThat(condition.path("type").asText() + " "
+                            + condition.path("reason").asText())
+                    .isEqualTo("Ready " + reason);
+            assertThat(condition.path("message").asText()).contains(message);
+        }));
+    }
+
+    @Test
+    void scalesToAndFromZeroAndFallsBack() {
+        BODIES.put("/default/api/v1/query", vector(70));
+        autoscale(
+                "fallback: {replicas: 2}, cooldownPeriod: 1m, triggers: [{name: queue, prometheus: {query: jobs}, target: {averageValue: 10}}]");
+        eventually(() -> assertThat(replicas()).isEqualTo(7));
+        assertThat(REQUESTS).containsEntry("/default/api/v1/query", "null, default");
+
+        BODIES.put("/default/api/v1/query", vector(0));
+        eventually(() -> assertThat(replicas()).isZero());
+
+        BODIES.put("/default/api/v1/query", "<html>");
+        eventually(() -> assertThat(replicas()).isEqualTo(2));
+        awaitNotReady(name, "FailedGetMetric", "not a Prometheus API response");
+        eventually(() -> assertThat(client.v1()
+                        .events()
+                        .withField("involvedObject.name", name)
+                        .list()
+                        .getItems())
+                .extracting(Event::getMessage)
+                .contains(
+                        "New size: 0; reason: the workload has been inactive for its cooldown period",
+                        "New size: 2; reason: the fallback applies while metrics fail"));
+    }
+
+    @Test
+    void sendsCredentialsOnlyFromALabeledSecret() {
+        BODIES.put("/allowed/login", "{\"queue\": {\"length\": \"30\"}}");
+        secret(Map.of("token", "abc\n"), "false");
+        autoscale(http(url("/allowed/login"), "secretRef: {name: %s}, headers: {X-Scope-OrgID: a}".formatted(name)));
+        awaitNotReady(name, "FailedGetMetric", "lacks the label hpa.davit.io/credentials=true");
+        assertThat(REQUESTS).doesNotContainKey("/allowed/login");
+
+        secret(Map.of("token", "abc\n"), "true");
+        eventually(() -> assertThat(replicas()).isEqualTo(3));
+        assertThat(REQUESTS).containsEntry("/allowed/login", "Bearer abc, a");
+
+        secret(Map.of("username", "me", "password", "secret", "header.x-scope-orgid", "b"), "true");
+        eventually(() -> assertThat(REQUESTS).containsEntry("/allowed/login", Endpoint.basic("me", "secret") + ", b"));
+    }
+
+    @Test
+    void usesAPrivateCaAndDoesNotShareAClientCertificate() {
+        BODIES.put("/secure/api/v1/query", vector(20));
+        String authority = Pem.certificates(List.of(KEYRING.authority()));
+        Credential user = KEYRING.client("tenant", List.of());
+        secret(Map.of("ca.crt", authority, "tls.crt", user.certificatePem(), "tls.key", user.keyPem()), "true");
+        autoscale(
+                "triggers: [{name: queue, url: '%s', secretRef: {name: %s}, prometheus: {query: jobs}, target: {averageValue: 10}}]"
+                        .formatted(secureUrl(), name));
+        eventually(() -> assertThat(replicas()).isEqualTo(2));
+        assertThat(REQUESTS).as("the default server's header").containsEntry("/secure/api/v1/query", "null, null");
+
+        secret(Map.of("ca.crt", authority), "true");
+        awaitNotReady(name, "FailedGetMetric", "unable to fetch metrics from Prometheus");
+        secret(Map.of("token", "abc"), "true");
+        awaitNotReady(name, "FailedGetMetric", "unable to find valid certification path");
+        assertThat(replicas()).isEqualTo(2);
+    }
+
+    @Test
+    void reachesNothingOutsideOfTheAllowlist() {
+        BODIES.put("/internal", "{\"queue\": {\"length\": 30}}");
+        autoscale(http(url("/internal"), ""));
+        awaitNotReady(name, "FailedGetMetric", "is not an allowed endpoint");
+
+        autoscale(http(url("/allowed/redirect"), ""));
+        awaitNotReady(name, "FailedGetMetric", "HTTP status 302 (redirects are not followed)");
+
+        try (BoundedHttpClient http = new BoundedHttpClient(new EndpointAllowlist(List.of(), List.of()))) {
+            Endpoint byName = new Endpoint(
+                    URI.create(url("/internal").replace("127.0.0.1", "localhost")), Map.of(), Endpoint.Tls.DEFAULT);
+            assertThatThrownBy(() -> http.send(byName, null, Duration.ofSeconds(30)))
+                    .hasMessageContaining("of localhost is not allowed");
+        }
+        assertThat(REQUESTS).doesNotContainKey("/internal");
+    }
+
+    @Test
+    void rejectsUnusableResponses() {
+        autoscale(http(url("/allowed/odd"), ""));
+        Map.of(
+                        "{}",
+                        "has nothing at '/queue/length'",
+                        "{\"queue\": {\"length\": null}}",
+                        "is not a number",
+                        "{\"queue\": {\"length\": -1}}",
+                        "not a non-negative number",
+                        " ".repeat(3 << 20),
+                        "larger than 2 MiB")
+                .forEach((body, message) -> {
+                    BODIES.put("/allowed/odd", body);
+                    awaitNotReady(name, "FailedGetMetric", message);
+                });
+    }
+
+    @Test
+    void onlyRecommendsNextToAnHpa() {
+        BODIES.put("/allowed/shared", "{\"queue\": {\"length\": 30}}");
+        String hpa = """
+                apiVersion: autoscaling/v2
+                kind: HorizontalPodAutoscaler
+                metadata: {name: %1$s}
+                spec: {maxReplicas: 1, scaleTargetRef: {apiVersion: apps/v1, kind: Deployment, name: %1$s}}
+                """.formatted(name);
+        apply(hpa);
+        autoscale("paused: true, " + http(url("/allowed/shared"), ""));
+        awaitNotReady(name, "TargetConflict", "HorizontalPodAutoscaler " + name + " also scales");
+
+        autoscale("recommendOnly: true, " + http(url("/allowed/shared"), ""));
+        eventually(
+                () -> assertThat(status(name).path("desiredReplicas").asInt()).isEqualTo(3));
+        assertThat(replicas()).isZero();
+
+        client.resource(hpa).delete();
+        autoscale(http(url("/allowed/shared"), ""));
+        eventually(() -> assertThat(replicas()).isEqualTo(3));
+
+        autoscale("younger", "paused: true, pausedReplicas: 9, " + http(url("/allowed/shared"), ""));
+        awaitNotReady("younger", "TargetConflict", "Autoscaler " + name + " also scales");
+        assertThat(replicas()).isEqualTo(3);
+    }
+
+    @Test
+    void pausesAndResumesWithACustomSource() {
+        BODIES.put("/allowed/plain", "40\n");
+        String trigger = "triggers: [{name: queue, url: '%s', custom: {type: plain-text}, target: {averageValue: 10}}]"
+                .formatted(url("/allowed/plain"));
+        autoscale("paused: true, pausedReplicas: 1, " + trigger);
+        eventually(() -> assertThat(replicas()).isEqualTo(1));
+        assertThat(REQUESTS).doesNotContainKey("/allowed/plain");
+
+        autoscale(trigger);
+        eventually(() -> assertThat(replicas()).isEqualTo(4));
+    }
+
+    @Test
+    void reportsInvalidSpecsAndMissingTargets() {
+        assertThatThrownBy(() -> autoscale(
+                        "triggers: [{name: a, secretRef: {name: b}, prometheus: {query: c}, target: {value: 1}}]"))
+                .hasMessageContaining("url is required");
+        autoscale("schedules: [{start: noon, end: '0 18 * * *', replicas: 1}]");
+        awaitNotReady(name, "InvalidSpec", "spec.schedules[0]: 'noon' is not a cron expression");
+
+        client.apps().deployments().withName(name).delete();
+        autoscale("schedules: [{start: '0 8 * * *', end: '0 18 * * *', replicas: 1}]");
+        awaitNotReady(name, "FailedGetScale", "not found");
+    }
+}

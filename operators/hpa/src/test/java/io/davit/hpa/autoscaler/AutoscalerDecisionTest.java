@@ -1,0 +1,189 @@
+package io.davit.hpa.autoscaler;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.davit.crds.autoscaling.Autoscaler;
+import io.davit.crds.autoscaling.Autoscaler.TriggerStatus;
+import io.davit.hpa.decision.HpaSettings;
+import io.davit.hpa.decision.Metrics;
+import io.davit.hpa.decision.Sample;
+import io.davit.hpa.decision.Workload;
+import io.davit.operator.runtime.api.KubernetesJson;
+import io.fabric8.kubernetes.api.model.LabelSelector;
+import io.fabric8.kubernetes.api.model.autoscaling.v2.CrossVersionObjectReference;
+import io.fabric8.kubernetes.api.model.autoscaling.v2.MetricIdentifier;
+import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class AutoscalerDecisionTest {
+
+    private static final String QUEUE =
+            "triggers: [{name: queue, prometheus: {query: q}, target: {averageValue: 10}, activationThreshold: 2}]\n";
+    private static final String OFFICE_HOURS =
+            "schedules: [{start: '0 8 * * 1-5', end: '0 18 * * *', timeZone: Europe/Berlin, replicas: 3}]\n";
+
+    private Autoscaler.Spec spec = spec(QUEUE);
+    private AutoscalerState state = AutoscalerState.NONE;
+    private Instant now = Instant.parse("2026-03-01T12:00:00Z");
+    private int replicas;
+
+    private static Autoscaler.Spec spec(String fields) {
+        String yaml =
+                "scaleTargetRef: {apiVersion: apps/v1, kind: Deployment, name: web}\nmaxReplicas: 10\ncooldownPeriod: 10m\n"
+                        + fields;
+        return new KubernetesJson()
+                .mapper()
+                .convertValue(new KubernetesSerialization().unmarshal(yaml, Map.class), Autoscaler.Spec.class);
+    }
+
+    /** Evaluates once after the given time, with the state stored as in the status. A null value is a failure. */
+    private int after(Duration time, @Nullable String value, @Nullable String gap) {
+        now = now.plus(time);
+        Metrics apis = new Metrics() {
+            @Override
+            public Map<String, Sample> resource(
+                    String namespace, LabelSelector pods, String resource, @Nullable String container)
+                    throws MissingException {
+                throw new MissingException("no metrics-server");
+            }
+
+            @Override
+            public Map<String, Sample> ofPods(String namespace, LabelSelector pods, MetricIdentifier metric)
+                    throws MissingException {
+                throw new MissingException("no adapter");
+            }
+
+            @Override
+            public Sample ofObject(String namespace, CrossVersionObjectReference object, MetricIdentifier metric)
+                    throws MissingException {
+                throw new MissingException("no adapter");
+            }
+
+            @Override
+            public List<Sample> external(String namespace, MetricIdentifier metric) {
+                return List.of(new Sample(30_000, now, Duration.ZERO));
+            }
+        };
+        AutoscalerDecision decision = AutoscalerDecision.of(
+                spec,
+                new Workload("shop", replicas, replicas, new LabelSelector(), List.of()),
+                new TriggerMetrics(
+                        List.of(new TriggerStatus("queue", value, value == null ? "connection refused" : gap)),
+                        apis,
+                        now),
+                state,
+                HpaSettings.USUAL,
+                now);
+        state = decision.isChange() ? decision.scaled(spec, now) : decision.state();
+        replicas = decision.replicas();
+        return replicas;
+    }
+
+    private int after(int minutes, @Nullable String value) {
+        return after(Duration.ofMinutes(minutes), value, null);
+    }
+
+    @Test
+    void scalesFromZeroAboveTheThresholdAndBackAfterTheCooldown() {
+        assertThat(after(1, "2")).isZero();
+        assertThat(after(1, "2.5")).isEqualTo(1);
+        assertThat(after(1, "80")).as("four pods per step").isEqualTo(5);
+        assertThat(after(1, "80")).isEqualTo(8);
+        assertThat(after(1, "0")).as("the stabilization window").isEqualTo(8);
+        assertThat(after(9, "0")).isEqualTo(1);
+        assertThat(after(1, "0")).isZero();
+    }
+
+    @Test
+    void activityFailuresAndGapsRestartTheCooldown() {
+        replicas = 1;
+        assertThat(after(1, "0")).isEqualTo(1);
+        assertThat(after(10, "3")).isEqualTo(1);
+        assertThat(after(1, "0")).isEqualTo(1);
+        assertThat(after(10, null)).isEqualTo(1);
+        assertThat(after(1, "0")).isEqualTo(1);
+        assertThat(after(Duration.ofMinutes(10), "1", "a series is NaN")).isEqualTo(1);
+        assertThat(after(1, "0")).isEqualTo(1);
+        assertThat(after(10, "0")).isZero();
+    }
+
+    @Test
+    void fallsBackUpwardOnly() {
+        spec = spec(QUEUE + "fallback: {replicas: 3, after: 2m}");
+        assertThat(after(1, null)).isZero();
+        assertThat(after(1, null)).isZero();
+        assertThat(after(1, null)).isEqualTo(3);
+        assertThat(after(1, "60")).isEqualTo(6);
+        assertThat(after(1, null)).isEqualTo(6);
+        assertThat(after(60, null)).isEqualTo(6);
+    }
+
+    @Test
+    void scalesUpButNotDownWhileAnotherMetricFails() {
+        spec = spec(QUEUE + "metrics: [{type: Resource, resource: {name: cpu, target: {averageUtilization: 80}}}]");
+        assertThat(after(1, "0")).isZero();
+        assertThat(after(1, "30")).isEqualTo(3);
+        assertThat(after(1, "0")).isEqualTo(3);
+        assertThat(after(60, "0")).isEqualTo(3);
+    }
+
+    @Test
+    void externalMetricsActivateAWorkload() {
+        spec = spec("metrics: [{type: External, external: {metric: {name: jobs}, target: {averageValue: 10}}}]");
+        assertThat(after(1, "0")).isEqualTo(3);
+    }
+
+    @Test
+    void keepsTheMinimumWhileMetricsFail() {
+        spec = spec(QUEUE + "minReplicas: 2");
+        assertThat(after(1, null)).isEqualTo(2);
+    }
+
+    @Test
+    void followsAScheduleInItsTimeZoneAcrossDaylightSavingTime() {
+        spec = spec(OFFICE_HOURS);
+        assertThat(at("2026-03-27T06:59:59Z")).isZero();
+        assertThat(at("2026-03-27T07:00:00Z")).isEqualTo(3);
+        assertThat(at("2026-03-27T17:00:00Z")).as("the cooldown").isEqualTo(1);
+        assertThat(at("2026-03-28T12:00:00Z")).as("Saturday").isZero();
+        assertThat(at("2026-03-30T06:00:00Z")).isEqualTo(3);
+    }
+
+    private int at(String time) {
+        return after(Duration.between(now, Instant.parse(time)), "0", null);
+    }
+
+    @Test
+    void metricsScaleAboveASchedule() {
+        spec = spec(QUEUE + OFFICE_HOURS);
+        assertThat(at("2026-03-27T08:00:00Z")).isEqualTo(3);
+        assertThat(after(1, "50")).isEqualTo(5);
+        assertThat(after(10, "0")).isEqualTo(3);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+            schedules: [{start: '0 8 * *', end: '0 9 * * *', timeZone: UTC, replicas: 1}]             | spec.schedules[0]: '0 8 * *' is not a cron expression
+            schedules: [{start: '0 8 * * *', end: '0 9 * * *', timeZone: Mars, replicas: 1}]          | unknown time zone 'Mars'
+            metrics: [{type: Resource, resource: {name: cpu, target: {averageUtilization: 80}}}]      | spec.minReplicas: 0 requires a trigger
+            metrics: [{type: Pods, resource: {name: cpu}}]                                            | spec.metrics[0]: a metric of type Pods needs
+            triggers: [{name: a, prometheus: {query: q}, target: {value: 0}}]                         | exactly one positive averageValue or value
+            triggers: [{name: a, url: 'prometheus:9090', target: {value: 1}}]                         | spec.triggers[0].url: must be a URL
+            triggers: [{name: a, headers: {Host: other}, target: {value: 1}}]                         | the header 'Host' cannot be set
+            triggers: [{name: a, target: {value: 1}}, {name: a, target: {value: 1}}]                  | is also named a
+            behavior: {scaleUp: {policies: [{type: Pods}]}}                                           | spec.behavior.scaleUp.policies[0]: needs
+            """)
+    void namesTheInvalidField(String fields, String error) {
+        assertThat(AutoscalerValidation.errors(spec(fields)))
+                .singleElement()
+                .asString()
+                .contains(error);
+    }
+}
