@@ -152,7 +152,8 @@ class ChartsTest {
                 .containsExactly(
                         "strict-davit-backup-aggregate-to-admin [backupruns]",
                         "strict-davit-backup-aggregate-to-admin [backups]",
-                        "strict-davit-backup-aggregate-to-admin [restores]");
+                        "strict-davit-backup-aggregate-to-admin [restores]",
+                        "strict-davit-hpa-aggregate-to-edit [autoscalers]");
     }
 
     /** Argo CD would delete and recreate a hook with each sync. */
@@ -219,7 +220,7 @@ class ChartsTest {
                         .customResourceDefinitions()
                         .list()
                         .getItems())
-                .hasSize(11)
+                .hasSize(12)
                 .allSatisfy(
                         each -> assertThat(notes).contains(each.getMetadata().getName()));
         String release = "app.kubernetes.io/instance=davit";
