@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.davit.test.ExploreFaults;
 import io.davit.test.OperatorTest;
 import io.davit.test.TestCluster;
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.Secret;
@@ -110,7 +111,7 @@ class PostgresTest {
                 .containsEntry("memory", new Quantity("1Gi"));
         assertThat(cluster.awaitReady(database).getStatus().url()).endsWith(".svc/shop-db");
         assertThat(((RecordingSql) sql).passwords).containsEntry("shop-db", text(cluster.get(Secret.class, "shop-owner"), "password"));
-        cluster.apply(MONITOR_CRD);
+        HasMetadata crd = cluster.apply(MONITOR_CRD);
 
         // The migration completes before the rollout.
         yaml = yaml.replace("17.5", "17.6");
@@ -135,7 +136,10 @@ class PostgresTest {
         assertThat(cluster.awaitReady(server).getStatus().version()).isEqualTo("17.6");
         assertThatThrownBy(() -> cluster.apply(SERVER.replace("NAME", "main"))).hasMessageContaining("volumes cannot shrink");
 
+        // The Prometheus Operator was installed meanwhile, and is removed again.
         cluster.await(ServiceMonitor.class, "main");
+        cluster.delete(crd);
+        cluster.awaitGone(crd);
 
         cluster.delete(database);
         cluster.awaitGone(database);

@@ -31,6 +31,7 @@ import io.fabric8.kubernetes.model.annotation.Group;
 import io.fabric8.kubernetes.model.annotation.Kind;
 import io.fabric8.kubernetes.model.annotation.Version;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
@@ -229,6 +230,9 @@ final class ModelOperators {
         Optional<Job> migration(Thing thing) {
             PodTemplateSpec pods = thing.pods(thing.value());
             pods.getSpec().setRestartPolicy("Never");
+            if (thing.value().equals("db:slow")) {
+                pods.getMetadata().setAnnotations(Map.of("simulated.davit.io/run-for", "1000h"));
+            }
             return Optional.of(
                     new JobBuilder().withNewSpec().withTemplate(pods).endSpec().build());
         }

@@ -188,13 +188,12 @@ class ProgrammingModelTest {
         Job first = cluster.pretendReady(Job.class, "once");
         cluster.awaitReady(thing);
 
-        thing = cluster.apply(Thing.of("once", "db:2"));
-        cluster.await(Job.class, "once", it -> !uid(it).equals(uid(first)));
+        cluster.apply(Thing.of("once", "db:slow"));
+        cluster.await(Job.class, "once", it -> !uid(it).equals(uid(first)) && hasStarted(it));
         cluster.awaitQuiet();
         assertThat(value(cluster, "once")).isEqualTo("db:1");
 
-        cluster.pretendReady(Job.class, "once");
-        cluster.awaitReady(thing);
+        cluster.awaitReady(cluster.apply(Thing.of("once", "db:2")));
         assertThat(value(cluster, "once")).isEqualTo("db:2");
     }
 
@@ -243,6 +242,10 @@ class ProgrammingModelTest {
 
     private static String value(TestCluster cluster, String name) {
         return String.valueOf(cluster.get(ConfigMap.class, name).getData().get("value"));
+    }
+
+    private static boolean hasStarted(Job job) {
+        return job.getStatus().getStartTime() != null;
     }
 
     private static String uid(HasMetadata object) {
