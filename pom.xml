@@ -52,6 +52,7 @@
     <module>framework/sdk/annotations</module>
     <module>framework/sdk/generator</module>
     <module>framework/sdk/maven-plugin</module>
+    <module>framework/sdk/gradle-plugin</module>
     <module>framework/sdk/operator</module>
     <module>framework/sdk/webhook</module>
     <module>crds</module>

@@ -1,0 +1,61 @@
+package io.davit.gradle;
+
+import org.gradle.api.file.ConfigurableFileCollection;
+import org.gradle.api.file.DirectoryProperty;
+import org.gradle.api.file.RegularFileProperty;
+import org.gradle.api.provider.Property;
+
+/** The {@code davit} block of a build script. Its properties have the names of the Maven plugin's parameters. */
+public interface DavitExtension {
+
+    /** Files and directories with existing CRDs, which are shipped instead of generated ones. */
+    ConfigurableFileCollection getCrdSources();
+
+    /** The application's image without a tag. The tag is the project version. */
+    Property<String> getImage();
+
+    /** The minimum Kubernetes version that the application supports, such as 1.30. */
+    Property<String> getKubeVersion();
+
+    /** The output directory for the Helm chart. */
+    DirectoryProperty getChart();
+
+    /** A directory of additional chart files. They may replace generated ones. */
+    DirectoryProperty getChartFiles();
+
+    /** The output directory for plain manifests and their kustomization. */
+    DirectoryProperty getManifests();
+
+    /** Skips the plain manifests. */
+    Property<Boolean> getSkipManifests();
+
+    /** An existing namespace for the plain manifests. By default they create one. */
+    Property<String> getNamespace();
+
+    /** The optional file of chart values for the plain manifests and the OLM bundle. */
+    RegularFileProperty getManifestValues();
+
+    /** The output directory for the OLM bundle. */
+    DirectoryProperty getBundle();
+
+    /** Skips the OLM bundle. */
+    Property<Boolean> getSkipBundle();
+
+    /** A directory of additional metadata and manifests for the OLM bundle. */
+    DirectoryProperty getBundleFiles();
+
+    /** The optional file of RBAC permissions recorded by tests. */
+    RegularFileProperty getRights();
+
+    /** The directory with the CRDs of the last release. */
+    DirectoryProperty getBaseline();
+
+    /** Writes the current CRDs to the baseline. */
+    Property<Boolean> getUpdateBaseline();
+
+    /** Fails the build if a CRD change breaks stored objects. */
+    Property<Boolean> getStrict();
+
+    /** Skips generation. */
+    Property<Boolean> getSkip();
+}

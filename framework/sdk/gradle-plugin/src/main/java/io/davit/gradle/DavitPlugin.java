@@ -1,0 +1,166 @@
+package io.davit.gradle;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.ResourceBundle;
+import org.gradle.api.Plugin;
+import org.gradle.api.Project;
+import org.gradle.api.artifacts.Configuration;
+import org.gradle.api.artifacts.component.ModuleComponentIdentifier;
+import org.gradle.api.artifacts.component.ProjectComponentIdentifier;
+import org.gradle.api.attributes.Category;
+import org.gradle.api.attributes.Usage;
+import org.gradle.api.attributes.java.TargetJvmEnvironment;
+import org.gradle.api.file.Directory;
+import org.gradle.api.file.DirectoryProperty;
+import org.gradle.api.file.FileCollection;
+import org.gradle.api.model.ObjectFactory;
+import org.gradle.api.plugins.JavaPlugin;
+import org.gradle.api.provider.MapProperty;
+import org.gradle.api.provider.Provider;
+import org.gradle.api.provider.ProviderFactory;
+import org.gradle.api.tasks.JavaExec;
+import org.gradle.api.tasks.SourceSet;
+import org.gradle.api.tasks.SourceSetContainer;
+import org.gradle.api.tasks.TaskProvider;
+
+/** Adds the task {@code davitGenerate}, which runs the generator with the project's toolchain as part of {@code classes}. */
+public final class DavitPlugin implements Plugin<Project> {
+
+    @Override
+    public void apply(Project project) {
+        project.getPluginManager().apply(JavaPlugin.class);
+        DavitExtension davit = project.getExtensions().create("davit", DavitExtension.class);
+        setConventions(project, davit);
+        SourceSet main =
+                project.getExtensions().getByType(SourceSetContainer.class).getByName(SourceSet.MAIN_SOURCE_SET_NAME);
+        Provider<Directory> resources = project.getLayout().getBuildDirectory().dir("davit/resources");
+        Configuration generator = generatorClassPath(project);
+
+        TaskProvider<JavaExec> generate = project.getTasks().register("davitGenerate", JavaExec.class, task -> {
+            task.setGroup("build");
+            task.setDescription(
+                    "Generates CRDs, a Helm chart, plain manifests and an OLM bundle from the operator's classes.");
+            Provider<Boolean> skip = davit.getSkip();
+            task.onlyIf(any -> !skip.get());
+            task.getMainClass().set("io.davit.generator.build.GeneratorMain");
+            task.classpath(main.getOutput().getClassesDirs(), generator);
+            task.jvmArgs("-XX:TieredStopAtLevel=1", "-Dslf4j.internal.verbosity=ERROR");
+
+            Map<String, FileCollection> paths = new HashMap<>(Map.of(
+                    "crdSources", davit.getCrdSources(),
+                    "additions", project.files(davit.getChartFiles()),
+                    "manifestValues", project.files(davit.getManifestValues()),
+                    "bundleFiles", project.files(davit.getBundleFiles()),
+                    "rights", project.files(davit.getRights()),
+                    "baseline", project.files(davit.getBaseline()),
+                    "libraries", libraries(project, generator),
+                    "classes", main.getOutput().getClassesDirs()));
+            paths.forEach((name, files) -> task.getInputs().files(files).withPropertyName(name));
+            Provider<Map<String, String>> values = values(project, davit, resources);
+            task.getInputs().property("settings", values);
+            task.getOutputs()
+                    .dirs(Map.of(
+                            "resources",
+                            resources,
+                            "chart",
+                            davit.getChart(),
+                            "manifests",
+                            davit.getManifests(),
+                            "bundle",
+                            davit.getBundle()));
+            task.getArgumentProviders().add(new GeneratorArguments(values, paths));
+        });
+        main.getOutput().dir(Map.of("builtBy", generate), resources);
+    }
+
+    private static void setConventions(Project project, DavitExtension davit) {
+        ProviderFactory providers = project.getProviders();
+        Directory sources = project.getLayout().getProjectDirectory().dir("src/main");
+        DirectoryProperty build = project.getLayout().getBuildDirectory();
+        davit.getImage().convention(providers.gradleProperty("davit.image").orElse(project.getName()));
+        davit.getKubeVersion().convention(providers.gradleProperty("davit.kubeVersion"));
+        davit.getNamespace().convention(providers.gradleProperty("davit.namespace"));
+        davit.getChart().convention(build.dir("davit/chart"));
+        davit.getManifests().convention(build.dir("davit/manifests"));
+        davit.getBundle().convention(build.dir("davit/bundle"));
+        davit.getChartFiles().convention(sources.dir("chart"));
+        davit.getManifestValues().convention(sources.file("manifest-values.yaml"));
+        davit.getBundleFiles().convention(sources.dir("bundle"));
+        davit.getRights().convention(sources.file("rights.yaml"));
+        davit.getBaseline().convention(sources.dir("crds"));
+        davit.getSkip().convention(flag(providers, "davit.skip"));
+        davit.getSkipManifests().convention(flag(providers, "davit.skipManifests"));
+        davit.getSkipBundle().convention(flag(providers, "davit.skipBundle"));
+        davit.getUpdateBaseline().convention(flag(providers, "davit.baseline.update"));
+        davit.getStrict().convention(flag(providers, "davit.baseline.strict"));
+    }
+
+    /** As in Maven, a property without a value is true. */
+    private static Provider<Boolean> flag(ProviderFactory providers, String name) {
+        return providers
+                .gradleProperty(name)
+                .map(value -> value.isEmpty() || Boolean.parseBoolean(value))
+                .orElse(false);
+    }
+
+    /** Returns the settings that are not input files. An empty value means that the setting is absent. */
+    private static Provider<Map<String, String>> values(
+            Project project, DavitExtension davit, Provider<Directory> resources) {
+        MapProperty<String, String> values = project.getObjects().mapProperty(String.class, String.class);
+        values.put("name", project.getName());
+        values.put("version", project.provider(() -> project.getVersion().toString()));
+        values.put("description", project.provider(() -> Objects.requireNonNullElse(project.getDescription(), "")));
+        values.put("image", davit.getImage());
+        values.put("kubeVersion", davit.getKubeVersion().orElse(""));
+        values.put("namespace", davit.getNamespace().orElse(""));
+        values.put("update", davit.getUpdateBaseline().map(String::valueOf));
+        values.put("strict", davit.getStrict().map(String::valueOf));
+        values.put("definitions", resources.map(directory -> path(directory.dir("META-INF/fabric8"))));
+        values.put("chart", davit.getChart().map(DavitPlugin::path));
+        values.put(
+                "manifests",
+                davit.getManifests().zip(davit.getSkipManifests(), (directory, skip) -> skip ? "" : path(directory)));
+        values.put(
+                "bundle",
+                davit.getBundle().zip(davit.getSkipBundle(), (directory, skip) -> skip ? "" : path(directory)));
+        return values;
+    }
+
+    private static String path(Directory directory) {
+        return directory.getAsFile().getPath();
+    }
+
+    /** The project's dependencies plus the generator, resolved together so that each library has one version. */
+    private static Configuration generatorClassPath(Project project) {
+        Configuration generator = project.getConfigurations().create("davitGenerator");
+        generator.setCanBeConsumed(false);
+        ObjectFactory objects = project.getObjects();
+        generator
+                .getAttributes()
+                .attribute(Usage.USAGE_ATTRIBUTE, objects.named(Usage.class, Usage.JAVA_RUNTIME))
+                .attribute(Category.CATEGORY_ATTRIBUTE, objects.named(Category.class, Category.LIBRARY))
+                .attribute(
+                        TargetJvmEnvironment.TARGET_JVM_ENVIRONMENT_ATTRIBUTE,
+                        objects.named(TargetJvmEnvironment.class, TargetJvmEnvironment.STANDARD_JVM));
+        for (String name : List.of("implementation", "compileOnly", "runtimeOnly")) {
+            generator.extendsFrom(project.getConfigurations().getByName(name));
+        }
+        String version = ResourceBundle.getBundle("io.davit.gradle.davit").getString("version");
+        project.getDependencies().add(generator.getName(), "io.davit:davit-generator:" + version);
+        return generator;
+    }
+
+    /** Operators in other projects of the build, and in modules of the project's group, belong to the application. */
+    private static FileCollection libraries(Project project, Configuration classPath) {
+        Provider<String> group = project.provider(() -> project.getGroup().toString());
+        return classPath
+                .getIncoming()
+                .artifactView(view -> view.componentFilter(component -> component instanceof ProjectComponentIdentifier
+                        || (component instanceof ModuleComponentIdentifier module
+                                && module.getGroup().equals(group.get()))))
+                .getFiles();
+    }
+}
