@@ -16,6 +16,8 @@
     <!-- This module is built last, and its long tests are mostly idle. -->
     <forkCount>2</forkCount>
     <maven.deploy.skip>true</maven.deploy.skip>
+    <!-- For projects that davit new creates from a CRD. -->
+    <java-generator.version>7.7.0</java-generator.version>
   </properties>
 
   <dependencies>
@@ -182,6 +184,60 @@
       <type>test-jar</type>
       <scope>test</scope>
     </dependency>
+
+    <!-- Only for the build order: these jars and those of their dependencies are embedded for davit new. -->
+    <dependency>
+      <groupId>io.davit</groupId>
+      <artifactId>davit-maven-plugin</artifactId>
+      <version>${project.version}</version>
+      <type>pom</type>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>io.davit</groupId>
+      <artifactId>io.davit.gradle.plugin</artifactId>
+      <version>${project.version}</version>
+      <type>pom</type>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>io.davit</groupId>
+      <artifactId>davit-development</artifactId>
+      <version>${project.version}</version>
+      <type>pom</type>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>io.davit</groupId>
+      <artifactId>davit-operator-test</artifactId>
+      <version>${project.version}</version>
+      <type>pom</type>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
   </dependencies>
 
   <build>
@@ -195,6 +251,7 @@
         <targetPath>project</targetPath>
         <excludes>
           <exclude>pom.xml</exclude>
+          <exclude>build.gradle.kts</exclude>
         </excludes>
       </resource>
       <resource>
@@ -202,6 +259,7 @@
         <targetPath>project</targetPath>
         <includes>
           <include>pom.xml</include>
+          <include>build.gradle.kts</include>
         </includes>
         <filtering>true</filtering>
       </resource>
@@ -212,6 +270,20 @@
           <include>mvnw</include>
           <include>.mvn/find-jdk.sh</include>
           <include>.mvn/wrapper/*</include>
+        </includes>
+      </resource>
+      <resource>
+        <directory>../..</directory>
+        <targetPath>libraries/parent</targetPath>
+        <includes>
+          <include>pom.xml</include>
+        </includes>
+      </resource>
+      <resource>
+        <directory>../../framework/bom</directory>
+        <targetPath>libraries/bom</targetPath>
+        <includes>
+          <include>pom.xml</include>
         </includes>
       </resource>
     </resources>
@@ -251,6 +323,51 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-dependency-plugin</artifactId>
         <executions>
+          <!-- The libraries of a new project that are not on this application's class path. -->
+          <execution>
+            <id>project-libraries</id>
+            <phase>prepare-package</phase>
+            <goals>
+              <goal>copy</goal>
+            </goals>
+            <configuration>
+              <outputDirectory>${project.build.outputDirectory}/libraries</outputDirectory>
+              <stripVersion>true</stripVersion>
+              <overWriteSnapshots>true</overWriteSnapshots>
+              <artifactItems>
+                <artifactItem>
+                  <groupId>io.davit</groupId>
+                  <artifactId>davit-generator</artifactId>
+                  <version>${project.version}</version>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>io.davit</groupId>
+                  <artifactId>davit-maven-plugin</artifactId>
+                  <version>${project.version}</version>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>io.davit</groupId>
+                  <artifactId>io.davit.gradle.plugin</artifactId>
+                  <version>${project.version}</version>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>io.davit</groupId>
+                  <artifactId>davit-development</artifactId>
+                  <version>${project.version}</version>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>io.davit</groupId>
+                  <artifactId>davit-test</artifactId>
+                  <version>${project.version}</version>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>io.davit</groupId>
+                  <artifactId>davit-operator-test</artifactId>
+                  <version>${project.version}</version>
+                </artifactItem>
+              </artifactItems>
+            </configuration>
+          </execution>
           <execution>
             <id>libraries</id>
             <phase>package</phase>

@@ -16,6 +16,28 @@
     <java.version>@maven.compiler.release@</java.version>
     <davit.version>@project.version@</davit.version>
   </properties>
+#if bundled
+
+  <!-- Davit's libraries, because this version is not published. -->
+  <repositories>
+    <repository>
+      <id>davit</id>
+      <url>${project.baseUri}.davit/repository</url>
+      <snapshots>
+        <updatePolicy>always</updatePolicy>
+      </snapshots>
+    </repository>
+  </repositories>
+  <pluginRepositories>
+    <pluginRepository>
+      <id>davit</id>
+      <url>${project.baseUri}.davit/repository</url>
+      <snapshots>
+        <updatePolicy>always</updatePolicy>
+      </snapshots>
+    </pluginRepository>
+  </pluginRepositories>
+#end
 
   <dependencyManagement>
     <dependencies>
@@ -38,6 +60,13 @@
       <groupId>jakarta.validation</groupId>
       <artifactId>jakarta.validation-api</artifactId>
     </dependency>
+#if kotlin
+    <!-- The Kubernetes client uses Jackson 2. -->
+    <dependency>
+      <groupId>com.fasterxml.jackson.module</groupId>
+      <artifactId>jackson-module-kotlin</artifactId>
+    </dependency>
+#end
 
     <!-- Health probes and Prometheus metrics, which the chart turns on. -->
     <dependency>
@@ -80,7 +109,52 @@
   </dependencies>
 
   <build>
+#if kotlin
+    <sourceDirectory>src/main/kotlin</sourceDirectory>
+    <testSourceDirectory>src/test/kotlin</testSourceDirectory>
+#end
     <plugins>
+#if crd
+      <!-- Generates classes from the CRDs. Davit's plugin ships these CRDs unchanged. -->
+      <plugin>
+        <groupId>io.fabric8</groupId>
+        <artifactId>java-generator-maven-plugin</artifactId>
+        <version>@java-generator.version@</version>
+        <configuration>
+          <source>src/main/api</source>
+        </configuration>
+        <executions>
+          <execution>
+            <goals>
+              <goal>generate</goal>
+            </goals>
+          </execution>
+        </executions>
+      </plugin>
+#end
+#if kotlin
+      <plugin>
+        <groupId>org.jetbrains.kotlin</groupId>
+        <artifactId>kotlin-maven-plugin</artifactId>
+        <configuration>
+          <!-- These make constraints visible on constructor properties and on type arguments. -->
+          <args>
+            <arg>-Xannotation-default-target=param-property</arg>
+            <arg>-Xemit-jvm-type-annotations</arg>
+          </args>
+          <compilerPlugins>
+            <plugin>spring</plugin>
+          </compilerPlugins>
+        </configuration>
+        <dependencies>
+          <dependency>
+            <groupId>org.jetbrains.kotlin</groupId>
+            <artifactId>kotlin-maven-allopen</artifactId>
+            <version>${kotlin.version}</version>
+          </dependency>
+        </dependencies>
+      </plugin>
+#end
       <plugin>
         <groupId>org.springframework.boot</groupId>
         <artifactId>spring-boot-maven-plugin</artifactId>
@@ -144,7 +218,7 @@
           </pluginExtensions>
         </configuration>
       </plugin>
-      <!-- Generates CustomResourceDefinitions and a Helm chart from the classes -->
+      <!-- Generates CustomResourceDefinitions, a Helm chart, plain manifests and an OLM bundle from the classes. -->
       <plugin>
         <groupId>io.davit</groupId>
         <artifactId>davit-maven-plugin</artifactId>

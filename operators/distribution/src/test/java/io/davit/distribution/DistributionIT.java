@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -36,13 +37,23 @@ class DistributionIT {
             assertThat(Command.run(temp, davit + " history namespace default")).contains("created");
         }
         Command.run(temp, davit + " new web-pages");
-        assertThat(temp.resolve("web-pages/pom.xml")).exists();
+        assertHasLibraries(temp.resolve("web-pages"));
+    }
+
+    private static void assertHasLibraries(Path project) {
+        assertThat(project.resolve("pom.xml")).content().contains(".davit/repository");
+        for (String library : List.of("davit-maven-plugin", "davit-apiserver")) {
+            assertThat(project.resolve(".davit/repository/io/davit/" + library + "/" + VERSION))
+                    .isDirectoryContaining("glob:**.jar");
+        }
     }
 
     @Test
     void theDebianPackageBringsItsJavaAndACacheThatFits() throws Exception {
         Command.run(temp, "dpkg-deb --extract '" + DIST + "'/davit_*.deb root");
         String davit = "env DAVIT_HOME=root/usr/lib/davit DAVIT_JAVA_OPTIONS=" + WITH_CACHE + " root/usr/bin/davit";
+        Command.run(temp, davit + " new web-pages");
+        assertHasLibraries(temp.resolve("web-pages"));
 
         try (Command up = new Command(temp, davit + " up --port 0")) {
             up.await(READY);

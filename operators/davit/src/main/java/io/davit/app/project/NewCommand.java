@@ -6,6 +6,8 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -20,7 +22,8 @@ import picocli.CommandLine.Spec;
 /** {@code davit new}: creates a project with a working operator. */
 @Command(
         name = "new",
-        description = "Creates a Spring Boot project with a sample WebPage operator and its test.",
+        description =
+                "Creates a Spring Boot project with an operator and its test: a WebPage sample, or one for an existing CRD.",
         footer = {"", "For example: davit new web-pages --group example.com"},
         mixinStandardHelpOptions = true)
 public final class NewCommand implements Callable<Integer> {
@@ -32,7 +35,7 @@ public final class NewCommand implements Callable<Integer> {
             names = "--group",
             paramLabel = "GROUP",
             description = "The API group of the project's custom resources (default: example.com).")
-    private String group = "example.com";
+    private @Nullable String group;
 
     @Option(
             names = "--package",
@@ -41,35 +44,59 @@ public final class NewCommand implements Callable<Integer> {
                     "The Java package (default: the reversed group plus the project name, such as com.example.webpages).")
     private @Nullable String packageName;
 
+    @Option(
+            names = "--crd",
+            paramLabel = "FILE",
+            description = "A file with existing CRDs. The build generates classes from them, and ships them unchanged.")
+    private @Nullable Path crd;
+
+    @Option(names = "--gradle", description = "Builds with Gradle 9.1 or later instead of Maven.")
+    private boolean gradle;
+
+    @Option(names = "--kotlin", description = "Writes the sources in Kotlin instead of Java.")
+    private boolean kotlin;
+
     @Spec
     private CommandSpec spec;
 
     @Override
     public Integer call() {
         Path place = directory.toAbsolutePath().normalize();
-        ProjectNames names = names(place);
-        write(names, place);
+        if (crd != null && group != null) {
+            throw new ParameterException(
+                    spec.commandLine(), "--group cannot be combined with --crd, which defines the group");
+        }
+        Optional<BundledLibraries> libraries = BundledLibraries.find(Instant.now());
+        ProjectVariant variant = new ProjectVariant(
+                gradle, kotlin, crd == null ? List.of() : ExistingCrd.read(crd), libraries.isPresent());
+        ProjectNames names = names(place, variant.crds());
+        write(new ProjectTemplate(names, variant), libraries, place);
         PrintWriter out = spec.commandLine().getOut();
         out.println("Created project " + names.project() + ". Next steps:");
         out.println();
-        InstalledPackages.installation()
-                .ifPresent(install -> out.println("  " + install + "  # once: this version of Davit is not published"));
         out.println("  cd " + directory);
-        out.println("  ./mvnw test");
-        out.println("  ./mvnw spring-boot:run");
+        out.println("  " + variant.testCommand());
+        out.println("  " + variant.runCommand());
         out.flush();
         return ExitCode.OK;
     }
 
-    private ProjectNames names(Path place) {
+    private ProjectNames names(Path place, List<ExistingCrd> crds) {
+        String project = String.valueOf(place.getFileName());
         try {
-            return ProjectNames.of(String.valueOf(place.getFileName()), group, packageName);
+            return ProjectNames.of(
+                    project,
+                    group == null ? "example.com" : group,
+                    packageName != null || crds.isEmpty()
+                            ? packageName
+                            : ProjectNames.defaultPackage(
+                                    project, crds.getFirst().group()));
         } catch (IllegalArgumentException e) {
             throw new ParameterException(spec.commandLine(), String.valueOf(e.getMessage()), e);
         }
     }
 
-    private void write(ProjectNames names, Path place) {
+    private void write(ProjectTemplate template, Optional<BundledLibraries> libraries, Path place) {
         try {
             if (Files.exists(place) && !Files.isDirectory(place)) {
                 throw new CommandException(directory + " is a file: choose a new directory");
@@ -79,7 +106,17 @@ public final class NewCommand implements Callable<Integer> {
                 throw new CommandException(
                         directory + " is not empty (it has " + obstacle.get() + "): choose a new or empty directory");
             }
-            new ProjectTemplate(names).writeTo(place);
+            template.writeTo(place);
+            if (crd != null) {
+                Path sources = Files.createDirectories(place.resolve("src/main/api"));
+                Files.copy(
+                        crd,
+                        sources.resolve(
+                                String.valueOf(crd.getFileName()).replaceFirst("(\\.(ya?ml|json))?$", ".yaml")));
+            }
+            if (libraries.isPresent()) {
+                libraries.get().writeTo(place.resolve(".davit/repository"));
+            }
         } catch (IOException e) {
             throw new CommandException("cannot write the project: " + DataDirectory.describe(e), e);
         }

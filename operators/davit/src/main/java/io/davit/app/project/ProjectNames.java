@@ -52,7 +52,7 @@ public record ProjectNames(String project, String group, String packageName) {
         return packageName.substring(0, packageName.lastIndexOf('.'));
     }
 
-    private static String defaultPackage(String project, String group) {
+    static String defaultPackage(String project, String group) {
         String domain = String.join(".", List.of(group.split("\\.")).reversed());
         return (domain + "." + project).replace("-", "");
     }

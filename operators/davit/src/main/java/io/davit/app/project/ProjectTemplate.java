@@ -7,28 +7,38 @@ import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.regex.MatchResult;
+import java.util.Set;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * The template for new projects: a WebPage operator.
+ * The template for new projects: a WebPage operator, or an operator for each of some existing CRDs.
  *
- * <p>Its files form a valid project named {@code web-pages}; only the names are substituted.
+ * <p>Its files form a project named {@code web-pages}, whose names are substituted. Lines between {@code #if CONDITION},
+ * {@code #else} and {@code #end} depend on the {@link ProjectVariant}. A file named after {@code MyKind} is written once for each CRD.
  */
-public final class ProjectTemplate {
+final class ProjectTemplate {
 
     private static final String ROOT = "/project";
+    private static final String KIND = "MyKind";
 
-    private static final Pattern NAMES =
-            Pattern.compile("com[./]example[./]webpages|com\\.example|example\\.com|web-pages");
+    private static final Pattern NAMES = Pattern.compile(
+            "com[./]example[./]webpages|com\\.example|example\\.com|web-pages|my\\.api\\.MyKind|MyKind|mykind"
+                    + "|WebPagesApplication|hello\\.yaml|target/davit");
 
     private final ProjectNames names;
+    private final ProjectVariant variant;
 
-    public ProjectTemplate(ProjectNames names) {
+    ProjectTemplate(ProjectNames names, ProjectVariant variant) {
+        this.variant = variant;
         this.names = names;
     }
 
@@ -38,7 +48,7 @@ public final class ProjectTemplate {
      * @param directory must be missing or empty, except for {@code .git}
      * @throws IOException if a file cannot be written
      */
-    public void writeTo(Path directory) throws IOException {
+    void writeTo(Path directory) throws IOException {
         URI root = root();
         if (root.getScheme().equals("jar")) {
             try (FileSystem jar = FileSystems.newFileSystem(root, Map.of())) {
@@ -50,7 +60,7 @@ public final class ProjectTemplate {
     }
 
     /** Returns an existing entry that prevents using the directory, if any. */
-    public static Optional<String> obstacle(Path directory) throws IOException {
+    static Optional<String> obstacle(Path directory) throws IOException {
         if (!Files.exists(directory)) {
             return Optional.empty();
         }
@@ -74,39 +84,87 @@ public final class ProjectTemplate {
     private void copy(Path template, Path directory) throws IOException {
         try (Stream<Path> files = Files.walk(template)) {
             for (Path file : files.filter(Files::isRegularFile).toList()) {
-                write(Files.readString(file), directory.resolve(place(template.relativize(file))));
+                String path = template.relativize(file).toString().replace('\\', '/');
+                if (variant.includes(path) && !path.contains(KIND)) {
+                    write(directory, path, selected(Files.readString(file), variant.conditions()), replacements());
+                } else if (variant.includes(path)) {
+                    for (ExistingCrd crd : variant.crds()) {
+                        writeFor(crd, directory, path, Files.readString(file));
+                    }
+                }
             }
+        }
+        for (ExistingCrd crd : variant.crds()) {
+            Path resources = Files.createDirectories(directory.resolve("src/test/resources"));
+            Files.writeString(
+                    resources.resolve(lowercase(crd) + ".yaml"),
+                    ExampleResource.of(crd).text());
         }
     }
 
-    /**
-     * Returns a file's target path. {@code .gitignore} is stored without its dot, because it would be excluded from the
-     * jar.
-     */
-    private String place(Path file) {
-        String path = file.toString();
-        return path.equals("gitignore") ? ".gitignore" : named(path);
+    private void writeFor(ExistingCrd crd, Path directory, String path, String text) throws IOException {
+        Set<String> conditions = variant.conditions();
+        conditions.add(crd.namespaced() ? "namespaced" : "cluster");
+        if (ExampleResource.of(crd).violations().isEmpty()) {
+            conditions.add("example");
+        }
+        Map<String, String> replacements = replacements();
+        replacements.putAll(Map.of("my.api.MyKind", crd.className(), KIND, crd.kind(), "mykind", lowercase(crd)));
+        write(directory, path, selected(text, conditions), replacements);
     }
 
-    private void write(String text, Path file) throws IOException {
+    private static String lowercase(ExistingCrd crd) {
+        return crd.kind().toLowerCase(Locale.ROOT);
+    }
+
+    /** Keeps the lines whose enclosing conditions all hold. */
+    private static String selected(String text, Set<String> conditions) {
+        StringBuilder kept = new StringBuilder();
+        Deque<Boolean> enclosing = new ArrayDeque<>();
+        text.lines().forEach(line -> {
+            if (line.startsWith("#if ")) {
+                enclosing.push(conditions.contains(line.substring("#if ".length())));
+            } else if (line.equals("#else")) {
+                enclosing.push(!enclosing.pop());
+            } else if (line.equals("#end")) {
+                enclosing.pop();
+            } else if (!enclosing.contains(false)) {
+                kept.append(line).append('\n');
+            }
+        });
+        return kept.toString();
+    }
+
+    private static void write(Path directory, String path, String text, Map<String, String> replacements)
+            throws IOException {
+        // The template stores .gitignore without its dot, because it would be excluded from the jar.
+        Path file = directory.resolve(path.equals("gitignore") ? ".gitignore" : named(path, replacements));
         Files.createDirectories(Objects.requireNonNull(file.getParent()));
-        Files.writeString(file, named(text));
+        Files.writeString(file, named(text, replacements));
         if (text.startsWith("#!") && !file.toFile().setExecutable(true, false)) {
             throw new IOException(file + " cannot be made executable");
         }
     }
 
-    private String named(String text) {
-        return NAMES.matcher(text).replaceAll(this::replacement);
+    private static String named(String text, Map<String, String> replacements) {
+        return NAMES.matcher(text)
+                .replaceAll(found -> Matcher.quoteReplacement(replacements.getOrDefault(found.group(), found.group())));
     }
 
-    private String replacement(MatchResult found) {
-        return switch (found.group()) {
-            case "com.example.webpages" -> names.packageName();
-            case "com/example/webpages" -> names.packageName().replace('.', '/');
-            case "com.example" -> names.groupId();
-            case "example.com" -> names.group();
-            default -> names.project();
-        };
+    private Map<String, String> replacements() {
+        Map<String, String> replacements = new HashMap<>(Map.of(
+                "com.example.webpages", names.packageName(),
+                "com/example/webpages", names.packageName().replace('.', '/'),
+                "com.example", names.groupId(),
+                "example.com", names.group(),
+                "web-pages", names.project()));
+        if (!variant.crds().isEmpty()) {
+            replacements.put("WebPagesApplication", "OperatorApplication");
+            replacements.put("hello.yaml", lowercase(variant.crds().getFirst()) + ".yaml");
+        }
+        if (variant.gradle()) {
+            replacements.put("target/davit", "build/davit");
+        }
+        return replacements;
     }
 }

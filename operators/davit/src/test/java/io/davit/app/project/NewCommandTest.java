@@ -8,6 +8,8 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -88,17 +90,89 @@ class NewCommandTest {
     }
 
     @Test
-    void tellsHowToInstallPackagesThatAreNotPublished() throws IOException {
-        Path checkout = Files.createDirectories(temp.resolve("davit"));
-        Path jar = checkout.resolve("operators/davit/target/davit/davit.jar");
-        Files.createFile(checkout.resolve("mvnw"));
+    void writesAKotlinProjectForGradle() throws IOException {
+        Path shop = temp.resolve("shop");
 
-        assertThat(InstalledPackages.installation("1.0-SNAPSHOT", temp, jar))
-                .contains("(cd " + checkout + " && ./mvnw -q -Dquick -DskipTests install)");
-        assertThat(InstalledPackages.installation("1.0", temp, jar)).isEmpty();
+        assertThat(run(shop.toString(), "--gradle", "--kotlin")).isEqualTo(ExitCode.OK);
 
-        Files.createDirectories(temp.resolve("io/davit/davit-bom/1.0-SNAPSHOT"));
-        assertThat(InstalledPackages.installation("1.0-SNAPSHOT", temp, jar)).isEmpty();
+        assertThat(out.toString()).contains("gradle test");
+        assertThat(files(shop))
+                .contains("build.gradle.kts", "WebPages.kt", "WebPagesTest.kt", "hello.yaml")
+                .noneMatch(name -> name.endsWith(".java") || name.matches("pom.xml|mvnw|MyKind.*"));
+        assertThat(shop.resolve("build.gradle.kts"))
+                .content()
+                .contains("jackson-module-kotlin")
+                .doesNotContain("@", "#", "java-generator");
+        assertThat(shop.resolve("README.md")).content().doesNotContain("mvnw", "target/", "#if");
+    }
+
+    private static String crd(String kind, String scope, String size) {
+        return """
+                ---
+                apiVersion: apiextensions.k8s.io/v1
+                kind: CustomResourceDefinition
+                metadata: {name: %ss.big-shop.acme.org}
+                spec:
+                  group: big-shop.acme.org
+                  scope: %s
+                  names: {kind: %s}
+                  versions:
+                  - {name: v1beta1, served: true, storage: false}
+                  - name: v1
+                    served: true
+                    storage: true
+                    schema: {openAPIV3Schema: {type: object, properties: {spec: {type: object, required: [size], properties: {size: %s}}}}}
+                """.formatted(kind.toLowerCase(Locale.ROOT), scope, kind, size);
+    }
+
+    @Test
+    void writesAnOperatorForEachExistingCrd() throws IOException {
+        Path file = Files.writeString(
+                temp.resolve("api.yml"),
+                crd("Cache", "Namespaced", "{type: integer, minimum: 3}")
+                        + crd("Pool", "Cluster", "{type: string, pattern: '^[0-9]+$'}"));
+        Path shop = temp.resolve("shop");
+
+        assertThat(run(shop.toString(), "--crd", file.toString())).isEqualTo(ExitCode.OK);
+
+        assertThat(shop.resolve("src/main/api/api.yaml")).hasSameBinaryContentAs(file);
+        assertThat(files(shop))
+                .contains("OperatorApplication.java", "PoolOperator.java")
+                .noneMatch(name -> name.startsWith("WebPage"));
+        assertThat(shop.resolve("pom.xml"))
+                .content()
+                .contains("java-generator-maven-plugin")
+                .doesNotContain("kotlin", "#");
+        Path tests = shop.resolve("src/test/java/org/acme/bigshop/shop");
+        assertThat(tests.resolve("CacheOperatorTest.java"))
+                .content()
+                .contains("import org.acme.big_shop.v1.Cache;", "createsTheSettings");
+        assertThat(shop.resolve("src/test/resources/cache.yaml")).content().contains("size: 3");
+        assertThat(tests.resolve("PoolOperatorTest.java")).content().contains("installsTheCrd");
+        assertThat(shop.resolve("src/test/resources/pool.yaml")).content().startsWith("# To be corrected: spec.size");
+    }
+
+    @Test
+    void rejectsAFileWithoutAUsableCrdBeforeItWritesAnything() throws IOException {
+        Path shop = temp.resolve("shop");
+        Path file = temp.resolve("api.yaml");
+
+        assertThat(run(shop.toString(), "--crd", file.toString())).isEqualTo(ExitCode.SOFTWARE);
+        Files.writeString(file, "apiVersion: v1\nkind: Namespace\nmetadata: {name: a}");
+        assertThat(run(shop.toString(), "--crd", file.toString())).isEqualTo(ExitCode.SOFTWARE);
+        Files.writeString(file, crd("Cache", "Cluster", "{}").replace("k8s.io/v1", "k8s.io/v1beta1"));
+        assertThat(run(shop.toString(), "--crd", file.toString())).isEqualTo(ExitCode.SOFTWARE);
+
+        assertThat(err.toString())
+                .contains("is not a file", "has no CustomResourceDefinition", "convert the CRD")
+                .hasLineCount(3);
+        assertThat(shop).doesNotExist();
+    }
+
+    private static List<String> files(Path project) throws IOException {
+        try (Stream<Path> files = Files.walk(project)) {
+            return files.map(file -> String.valueOf(file.getFileName())).toList();
+        }
     }
 
     private int run(String... arguments) {

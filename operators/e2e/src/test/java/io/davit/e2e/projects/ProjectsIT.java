@@ -57,8 +57,7 @@ class ProjectsIT {
     void theGuideLeadsToARunningOperator() throws Exception {
         List<String> commands = Guide.page("first-operator.md").commands();
         int run = commands.indexOf(RUN);
-        assertThat(commands.getFirst()).as("prepare() stands in for it").endsWith("-DskipTests install");
-        runAll(commands.subList(1, run));
+        runAll(commands.subList(0, run));
         try (Started application = terminal.start(RUN)) {
             Terminal second = terminal.another();
             second.run(application.awaitLine("export KUBECONFIG="));
@@ -184,6 +183,28 @@ class ProjectsIT {
         try (Started _ = up("three")) {
             terminal.run("cp -r " + Terminal.quote(Path.of("src/test/projects").toAbsolutePath()) + " ..");
             terminal.run("./mvnw -f ../projects test");
+        }
+    }
+
+    /** Gradle does not read Maven's local repository, so Davit's libraries come from the project alone. */
+    @Test
+    @Order(7)
+    void aKotlinProjectForAnExistingCrdBuildsWithGradle(@TempDir Path directory) throws Exception {
+        Terminal author = Checkout.terminal();
+        Path crd = Path.of("src/test/resources/caches.yaml").toAbsolutePath();
+        author.run("cd " + directory);
+        author.run(Checkout.DAVIT + " new caches --gradle --kotlin --crd " + Terminal.quote(crd));
+        author.run("cd caches");
+
+        author.run("gradle --no-daemon --configuration-cache -Dorg.gradle.jvmargs='-Xmx1g -XX:TieredStopAtLevel=1'"
+                + " -Pkotlin.compiler.execution.strategy=in-process test");
+
+        assertThat(author.run("cat build/test-results/test/*.xml")).contains("creates the settings");
+        for (String output : List.of(
+                "cat build/davit/chart/files/crds/*",
+                "cat build/davit/bundle/manifests/*definition.yaml",
+                "kubectl kustomize build/davit/manifests")) {
+            assertThat(author.run(output)).contains("self.minSize <= self.size", "default: 3", "specReplicasPath");
         }
     }
 

@@ -1,0 +1,165 @@
+package io.davit.app.project;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.ByteArrayInputStream;
+import java.io.FileNotFoundException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.JarURLConnection;
+import java.net.URL;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.HashSet;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipInputStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Writes Davit's libraries as a Maven repository, for projects that use an unpublished version. They are the jars on this
+ * application's class path, and those in its {@code /libraries} resources.
+ *
+ * @see <a href="https://maven.apache.org/repositories/layout.html">Maven repository layout</a>
+ */
+final class BundledLibraries {
+
+    private static final String SNAPSHOT = "-SNAPSHOT";
+    private static final Pattern DEPENDENCY = Pattern.compile(
+            "(?s)<dependency>\\s*<groupId>io\\.davit</groupId>\\s*<artifactId>(.+?)</artifactId>(.*?)</dependency>");
+    private static final DateTimeFormatter TIMESTAMP =
+            DateTimeFormatter.ofPattern("yyyyMMdd.HHmmss", Locale.ROOT).withZone(ZoneOffset.UTC);
+
+    /** What an operator project may depend on directly. */
+    private static final List<String> LIBRARIES = List.of(
+            "davit-operator",
+            "davit-webhook",
+            "davit-crds",
+            "davit-development",
+            "davit-operator-test",
+            "davit-maven-plugin",
+            "io.davit.gradle.plugin");
+
+    private final String version;
+    private final String timestamp;
+    private final Set<String> written = new HashSet<>();
+
+    private BundledLibraries(String version, Instant now) {
+        this.version = version;
+        this.timestamp = TIMESTAMP.format(now);
+    }
+
+    /**
+     * Returns the libraries, unless this is a published release or the application is not packaged.
+     *
+     * @param now the time of the snapshots, with which they supersede those that Maven has cached
+     */
+    static Optional<BundledLibraries> find(Instant now) {
+        return Optional.ofNullable(BundledLibraries.class.getPackage().getImplementationVersion())
+                .filter(version -> version.endsWith(SNAPSHOT))
+                .map(version -> new BundledLibraries(version, now));
+    }
+
+    void writeTo(Path repository) throws IOException {
+        write(repository, "davit", read(resource("/libraries/parent/pom.xml")), null);
+        write(repository, "davit-bom", read(resource("/libraries/bom/pom.xml")), null);
+        for (String library : LIBRARIES) {
+            writeWithDependencies(repository, library);
+        }
+    }
+
+    private void writeWithDependencies(Path repository, String artifact) throws IOException {
+        if (!written.add(artifact)) {
+            return;
+        }
+        String path = "META-INF/maven/io.davit/" + artifact + "/pom.xml";
+        URL embedded = BundledLibraries.class.getResource("/libraries/" + artifact + ".jar");
+        byte[] jar = read(embedded != null ? embedded : jarOf(resource("/" + path)));
+        byte[] pom = entry(jar, path);
+        write(repository, artifact, pom, jar);
+        // The build section has only the dependencies of plugins.
+        Matcher dependency = DEPENDENCY.matcher(new String(pom, UTF_8).split("<build>", 2)[0]);
+        while (dependency.find()) {
+            if (!dependency.group(2).matches("(?s).*<scope>(test|provided)</scope>.*")) {
+                writeWithDependencies(repository, dependency.group(1));
+            }
+        }
+    }
+
+    private void write(Path repository, String artifact, byte[] pom, byte @Nullable [] jar) throws IOException {
+        Path directory = Files.createDirectories(repository.resolve("io/davit/" + artifact + "/" + version));
+        String name = artifact + "-" + version.replace(SNAPSHOT, "-" + timestamp + "-1");
+        write(directory.resolve(name + ".pom"), pom);
+        if (jar != null) {
+            write(directory.resolve(name + ".jar"), jar);
+        }
+        String metadata = """
+                <?xml version="1.0" encoding="UTF-8"?>
+                <metadata>
+                  <groupId>io.davit</groupId>
+                  <artifactId>%s</artifactId>
+                  <version>%s</version>
+                  <versioning>
+                    <snapshot>
+                      <timestamp>%s</timestamp>
+                      <buildNumber>1</buildNumber>
+                    </snapshot>
+                    <lastUpdated>%s</lastUpdated>
+                  </versioning>
+                </metadata>
+                """.formatted(artifact, version, timestamp, timestamp.replace(".", ""));
+        write(directory.resolve("maven-metadata.xml"), metadata.getBytes(UTF_8));
+    }
+
+    /** Maven warns about a file without a checksum. */
+    private static void write(Path file, byte[] content) throws IOException {
+        Files.write(file, content);
+        try {
+            Files.writeString(
+                    Path.of(file + ".sha1"),
+                    HexFormat.of().formatHex(MessageDigest.getInstance("SHA-1").digest(content)));
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+
+    private static URL resource(String path) throws IOException {
+        URL url = BundledLibraries.class.getResource(path);
+        if (url == null) {
+            throw new FileNotFoundException("this build of Davit lacks " + path);
+        }
+        return url;
+    }
+
+    private static URL jarOf(URL entry) throws IOException {
+        return ((JarURLConnection) entry.openConnection()).getJarFileURL();
+    }
+
+    private static byte[] read(URL url) throws IOException {
+        try (InputStream in = url.openStream()) {
+            return in.readAllBytes();
+        }
+    }
+
+    private static byte[] entry(byte[] jar, String path) throws IOException {
+        try (ZipInputStream in = new ZipInputStream(new ByteArrayInputStream(jar))) {
+            for (ZipEntry entry = in.getNextEntry(); entry != null; entry = in.getNextEntry()) {
+                if (entry.getName().equals(path)) {
+                    return in.readAllBytes();
+                }
+            }
+        }
+        throw new FileNotFoundException("this build of Davit lacks " + path);
+    }
+}

@@ -1,0 +1,89 @@
+package io.davit.app.project;
+
+import io.davit.app.cli.Yaml;
+import io.davit.cel.Budget;
+import io.davit.cel.rule.Rules;
+import io.davit.model.error.FieldErrors;
+import io.davit.model.error.FieldPath;
+import io.davit.model.json.Json;
+import io.davit.schema.Defaulter;
+import io.davit.schema.Schema;
+import io.davit.schema.Validator;
+import java.util.List;
+import java.util.stream.Collectors;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * A resource with the fields that its CRD requires.
+ *
+ * @param violations the constraints that the placeholder values do not meet, such as patterns
+ */
+record ExampleResource(ObjectNode object, List<String> violations) {
+
+    private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
+
+    static ExampleResource of(ExistingCrd crd) {
+        ObjectNode object = Json.object()
+                .put("apiVersion", crd.group() + "/" + crd.version())
+                .put("kind", crd.kind());
+        object.putObject("metadata").put("name", "example");
+        if (crd.schema().path("properties").has("spec")) {
+            object.set("spec", value(crd.schema().at("/properties/spec")));
+        }
+        addRequired(object, crd.schema());
+        return new ExampleResource(object, violations(object.deepCopy(), Schema.read(crd.schema())));
+    }
+
+    private static void addRequired(ObjectNode object, JsonNode schema) {
+        schema.path("required")
+                .forEach(name -> object.putIfAbsent(
+                        name.asString(), value(schema.path("properties").path(name.asString()))));
+    }
+
+    private static JsonNode value(JsonNode schema) {
+        for (String given : List.of("/default", "/example", "/enum/0")) {
+            if (!schema.at(given).isMissingNode()) {
+                return schema.at(given);
+            }
+        }
+        return switch (schema.path("type").asString("")) {
+            case "object" -> {
+                ObjectNode object = Json.object();
+                addRequired(object, schema);
+                yield object;
+            }
+            case "array" -> {
+                ArrayNode array = Json.array();
+                yield schema.path("minItems").asInt(0) > 0 ? array.add(value(schema.path("items"))) : array;
+            }
+            case "integer", "number" -> NODES.numberNode(schema.path("minimum").asLong(1));
+            case "boolean" -> NODES.booleanNode(false);
+            case "string" -> NODES.stringNode("example");
+            default -> schema.has("x-kubernetes-int-or-string") ? NODES.numberNode(1) : Json.object();
+        };
+    }
+
+    private static List<String> violations(ObjectNode object, Schema schema) {
+        Defaulter.apply(object, schema);
+        FieldErrors errors = new FieldErrors();
+        errors.addAll(Validator.validate(object, schema));
+        Rules rules = errors.isEmpty() ? Rules.of(schema, true) : null;
+        if (rules != null) {
+            rules.check(FieldPath.root(), object, Budget.perObject(), errors);
+        }
+        return errors.causes().stream()
+                .map(cause -> cause.field() + ": " + cause.message())
+                .toList();
+    }
+
+    /** Returns the manifest, with a comment for each violation. */
+    String text() {
+        return violations.stream()
+                        .map(violation -> "# To be corrected: " + violation.replace('\n', ' ') + "\n")
+                        .collect(Collectors.joining())
+                + Yaml.of(object);
+    }
+}

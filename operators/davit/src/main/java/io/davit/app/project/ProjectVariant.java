@@ -1,0 +1,44 @@
+package io.davit.app.project;
+
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * The choices that select among the template's files and lines.
+ *
+ * @param crds the existing CRDs to write operators for; empty for the WebPage sample
+ * @param bundled whether the project contains Davit's libraries
+ */
+record ProjectVariant(boolean gradle, boolean kotlin, List<ExistingCrd> crds, boolean bundled) {
+
+    /** Returns the conditions that hold for {@code #if} lines. */
+    Set<String> conditions() {
+        Set<String> conditions = new HashSet<>(
+                Set.of(gradle ? "gradle" : "maven", kotlin ? "kotlin" : "java", crds.isEmpty() ? "sample" : "crd"));
+        if (bundled) {
+            conditions.add("bundled");
+        }
+        return conditions;
+    }
+
+    /** Returns whether the project has this file of the template. */
+    boolean includes(String path) {
+        if (path.endsWith(".gradle.kts")) {
+            return gradle;
+        }
+        if (path.equals("pom.xml") || path.equals("mvnw") || path.startsWith(".mvn/")) {
+            return !gradle;
+        }
+        boolean sample = path.matches(".*/(WebPage|WebPages|WebPagesTest|hello|aggregated)\\.\\w+");
+        return !path.endsWith(kotlin ? ".java" : ".kt") && (!sample || crds.isEmpty());
+    }
+
+    String testCommand() {
+        return gradle ? "gradle test" : "./mvnw test";
+    }
+
+    String runCommand() {
+        return gradle ? "gradle bootRun" : "./mvnw spring-boot:run";
+    }
+}
