@@ -1,0 +1,72 @@
+package io.davit.app;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Runs the {@code davit} script in a checkout whose build fails. */
+class LauncherTest {
+
+    @TempDir
+    private Path checkout;
+
+    @BeforeEach
+    void copyTheScripts() throws IOException {
+        Files.createDirectory(checkout.resolve(".mvn"));
+        for (String script : List.of("davit", ".mvn/find-jdk.sh")) {
+            Files.copy(Path.of("../..", script), checkout.resolve(script), StandardCopyOption.COPY_ATTRIBUTES);
+        }
+    }
+
+    @Test
+    void showsEachModuleAndMavensErrors() throws Exception {
+        maven("""
+                echo '[INFO] Building Davit model 0.1.0-SNAPSHOT        [2/40]'
+                echo '[INFO] Building jar: /checkout/target/model.jar'
+                echo '[INFO] Building Davit schema 0.1.0-SNAPSHOT       [5/40]'
+                echo '[ERROR] cannot find symbol'
+                """);
+
+        assertThat(errors())
+                .containsSubsequence(
+                        "davit: [1/40] Davit model", "davit: [2/40] Davit schema", "[ERROR] cannot find symbol")
+                .hasSize(5);
+    }
+
+    @Test
+    void showsWhyMavenDidNotStart() throws Exception {
+        maven("echo 'Maven is missing' >&2");
+
+        assertThat(errors()).contains("Maven is missing");
+    }
+
+    @Test
+    void failsIfItCannotCreateTheBuildDirectory() throws Exception {
+        // A file is in the way, because permissions do not stop root.
+        Files.createFile(checkout.resolve("operators"));
+
+        assertThat(errors().getFirst()).endsWith("operators/davit/target is not writable.");
+    }
+
+    private void maven(String script) throws IOException {
+        Path wrapper = Files.writeString(checkout.resolve("mvnw"), "#!/bin/sh\n" + script + "\nexit 1\n");
+        assertThat(wrapper.toFile().setExecutable(true)).isTrue();
+    }
+
+    private List<String> errors() throws Exception {
+        ProcessBuilder launcher = new ProcessBuilder(checkout.resolve("davit").toString(), "version");
+        launcher.environment().put("JAVA_HOME", System.getProperty("java.home"));
+        Process process = launcher.start();
+        List<String> lines = process.errorReader(StandardCharsets.UTF_8).lines().toList();
+        assertThat(process.waitFor()).isEqualTo(1);
+        return lines;
+    }
+}
