@@ -154,6 +154,13 @@ public record ClientConfig(
             JsonNode cluster =
                     entry("clusters", "cluster", context.path("cluster").asString(""));
             JsonNode user = entry("users", "user", context.path("user").asString(""));
+            // Ignoring these fields would act with more permissions than kubectl does.
+            for (String field : List.of("as", "as-uid", "as-groups", "as-user-extra")) {
+                if (!user.path(field).isEmpty()
+                        || !user.path(field).asString("").isEmpty()) {
+                    throw problem("uses impersonation (" + field + "), which is not supported");
+                }
+            }
             Instant expires = Instant.MAX;
             if (runsPlugin && user.hasNonNull("exec")) {
                 CredentialPlugin.Answer answer = CredentialPlugin.run(user.path("exec"), cluster, file);

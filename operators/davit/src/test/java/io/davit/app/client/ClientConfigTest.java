@@ -36,6 +36,15 @@ class ClientConfigTest {
                 .withMessageContaining("uses an exec credential plugin");
     }
 
+    @Test
+    void rejectsImpersonationInsteadOfIgnoringIt() throws IOException {
+        Path kubeconfig = kubeconfig("token: admin, as: carol");
+
+        assertThatExceptionOfType(ClientException.class)
+                .isThrownBy(() -> ClientConfig.readAsKubectl(kubeconfig))
+                .withMessageContaining("uses impersonation (as)");
+    }
+
     private Path kubeconfig(String user) throws IOException {
         return Files.writeString(directory.resolve("kubeconfig"), """
                 apiVersion: v1
