@@ -12,6 +12,10 @@ import io.davit.app.envtest.EnvtestCommand;
 import io.davit.app.envtest.KubeApiServerCommand;
 import io.davit.app.etcd.EtcdCommand;
 import io.davit.app.explain.ExplainCommand;
+import io.davit.app.help.CompletionCommand;
+import io.davit.app.help.HelpCommand;
+import io.davit.app.help.Suggestions;
+import io.davit.app.help.VersionCommand;
 import io.davit.app.history.HistoryCommand;
 import io.davit.app.hpa.HpaCommand;
 import io.davit.app.jvm.IdleGc;
@@ -74,10 +78,16 @@ public final class Davit implements Runnable {
             KubeApiServerCommand.class,
             TestCommand.class,
             BenchCommand.class,
-            TrainCommand.class);
+            TrainCommand.class,
+            CompletionCommand.class,
+            VersionCommand.class,
+            HelpCommand.class);
 
     /** The commands that start a server immediately. */
     private static final Set<String> SERVERS = Set.of("up", "kube-apiserver", "train");
+
+    /** The commands that describe the other commands. */
+    private static final Set<String> DESCRIBING = Set.of("help", "completion");
 
     private static final int LEAST_THREADS = 4;
 
@@ -121,9 +131,10 @@ public final class Davit implements Runnable {
         CommandLine davit = new CommandLine(new Davit());
         List<Class<?>> meant = COMMANDS.stream()
                 .filter(each -> typed.length > 0
+                        && !DESCRIBING.contains(typed[0])
                         && each.getAnnotation(Command.class).name().equals(typed[0]))
                 .toList();
-        (meant.isEmpty() ? COMMANDS : meant).forEach(davit::addSubcommand);
+        (meant.isEmpty() ? COMMANDS : meant).forEach(each -> davit.addSubcommand(new CommandLine(each)));
         return davit.setCaseInsensitiveEnumValuesAllowed(true)
                 .setParameterExceptionHandler((problem, arguments) -> misunderstood(problem))
                 .setExecutionExceptionHandler((problem, command, parsed) -> failed(problem, command));
@@ -144,7 +155,7 @@ public final class Davit implements Runnable {
     private static int misunderstood(ParameterException problem) {
         String command = problem.getCommandLine().getCommandSpec().qualifiedName();
         PrintWriter err = problem.getCommandLine().getErr();
-        err.println(command + ": " + oneLine(String.valueOf(problem.getMessage())) + " (try " + command + " --help)");
+        err.println(command + ": " + oneLine(Suggestions.describe(problem)) + " (try " + command + " --help)");
         err.flush();
         return ExitCode.USAGE;
     }

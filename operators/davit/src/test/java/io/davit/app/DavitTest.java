@@ -5,11 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
 
@@ -102,6 +104,62 @@ class DavitTest {
                 .contains("--help");
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            histroy           | davit: unknown command "histroy"; did you mean history? (try davit --help)
+            sail              | davit: unknown command "sail" (try davit --help)
+            snapshot sav      | davit snapshot: unknown command "sav"; did you mean save? (try davit snapshot --help)
+            help snapshot sav | davit snapshot: unknown command "sav"; did you mean save? (try davit snapshot --help)
+            up --prot=1       | davit up: Unknown option: '--prot=1'; did you mean --port? (try davit up --help)
+            """)
+    void suggestsWhatATypoResembles(String line, String error) {
+        assertThat(run(line.split(" "))).isEqualTo(2);
+        assertThat(err.toString().strip()).isEqualTo(error);
+    }
+
+    @Test
+    void theHelpOfUpFitsOneScreen() {
+        run("up", "--help");
+
+        assertThat(out.toString().lines()).hasSizeLessThanOrEqualTo(24);
+        assertThat(out.toString()).contains("--port", "--nodes", "davit help up");
+    }
+
+    @Test
+    void theHelpCommandListsEveryOptionInGroups() {
+        assertThat(run("help", "up")).isZero();
+
+        assertThat(out.toString()).containsSubsequence("--port", "Authentication:", "--oidc-client-id", "Admission:");
+        assertThat(Davit.commandLine()
+                        .getSubcommands()
+                        .get("up")
+                        .getCommandSpec()
+                        .options())
+                .filteredOn(option -> !option.hidden())
+                .allSatisfy(option -> assertThat(out.toString()).contains(option.longestName()));
+    }
+
+    @Test
+    void printsTheVersion() {
+        assertThat(run("version")).isZero();
+        assertThat(out.toString()).startsWith("davit ");
+    }
+
+    @Test
+    void bashCompletesSubcommands() throws IOException {
+        assertThat(run("completion", "bash")).isZero();
+        Path script = Files.writeString(temp.resolve("completion"), out.toString());
+
+        Process bash = new ProcessBuilder("bash", "-c", """
+                        source "$0"
+                        COMP_WORDS=(davit snapshot re) COMP_CWORD=2 COMP_LINE='davit snapshot re'
+                        _complete_davit
+                        echo "${COMPREPLY[@]}"
+                        """, script.toString()).start();
+
+        assertThat(bash.inputReader(StandardCharsets.UTF_8).lines()).containsExactly("restore");
+    }
+
     @Test
     void noCommandGetsOneLineAndExitCode2() {
         assertThat(run()).isEqualTo(2);
@@ -162,7 +220,7 @@ class DavitTest {
     }
 
     private int run(String... arguments) {
-        CommandLine davit = Davit.commandLine();
+        CommandLine davit = Davit.commandLine(arguments);
         davit.setOut(new PrintWriter(out));
         davit.setErr(new PrintWriter(err));
         return davit.execute(arguments);

@@ -1,6 +1,8 @@
 package io.davit.app.node;
 
 import io.davit.app.cli.CommandException;
+import io.davit.app.help.OptionGroup;
+import io.davit.app.help.OptionGroup.Heading;
 import io.davit.containers.NodeSetup;
 import io.davit.containers.linux.HostInfo;
 import io.davit.containers.linux.NodeException;
@@ -18,6 +20,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** The options of a node that runs containers, named after the kubelet's flags. */
+@OptionGroup(Heading.NODES)
 public final class AgentFlags {
 
     public static final int KUBELET_PORT = 10_250;

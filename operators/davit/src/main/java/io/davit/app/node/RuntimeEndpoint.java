@@ -1,11 +1,14 @@
 package io.davit.app.node;
 
+import io.davit.app.help.OptionGroup;
+import io.davit.app.help.OptionGroup.Heading;
 import io.davit.app.cli.CommandException;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /** The {@code --container-runtime-endpoint} option, shared by all commands that call containerd. */
+@OptionGroup(Heading.NODES)
 final class RuntimeEndpoint {
 
     @Option(

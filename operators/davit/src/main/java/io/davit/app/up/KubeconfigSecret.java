@@ -3,6 +3,8 @@ package io.davit.app.up;
 import io.davit.app.cli.CommandException;
 import io.davit.app.client.ClientConfig;
 import io.davit.app.client.RawApiClient;
+import io.davit.app.help.OptionGroup;
+import io.davit.app.help.OptionGroup.Heading;
 import io.davit.model.json.Json;
 import io.davit.pki.Kubeconfig;
 import java.net.URI;
@@ -18,6 +20,7 @@ import picocli.CommandLine.Option;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Publishes the admin kubeconfig to a Secret in the host cluster when Davit runs in a pod. */
+@OptionGroup(Heading.SERVING)
 public final class KubeconfigSecret {
 
     private static final Duration PERIOD = Duration.ofMinutes(1);

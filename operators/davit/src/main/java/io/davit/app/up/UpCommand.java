@@ -8,6 +8,9 @@ import io.davit.app.cli.DefaultPaths;
 import io.davit.app.cli.DurationFlag;
 import io.davit.app.cli.Logging;
 import io.davit.app.explain.SchedulerFile;
+import io.davit.app.help.GroupedUsage;
+import io.davit.app.help.OptionGroup;
+import io.davit.app.help.OptionGroup.Heading;
 import io.davit.app.jvm.GcOverheadMonitor;
 import io.davit.app.server.RunningServer;
 import io.davit.app.server.SharedStoreSettings;
@@ -56,6 +59,7 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "up",
         description = "Starts the API server, prints its address and kubeconfig path, and runs until Ctrl-C.",
+        modelTransformer = GroupedUsage.class,
         mixinStandardHelpOptions = true)
 public final class UpCommand implements Callable<Integer> {
 
@@ -79,18 +83,21 @@ public final class UpCommand implements Callable<Integer> {
             description = "Where to write the admin kubeconfig (default: kubeconfig in the data directory).")
     private @Nullable Path kubeconfig;
 
+    @OptionGroup(Heading.STORAGE)
     @Option(
             names = "--encryption-provider-config",
             paramLabel = "FILE",
             description = "An EncryptionConfiguration for encryption at rest, as for kube-apiserver.")
     private @Nullable Path encryption;
 
+    @OptionGroup(Heading.STORAGE)
     @Option(
             names = "--keep-history",
             paramLabel = "TIME",
             description = "The minimum time to retain object history, such as 30m, 12h or 7d (default: 5m).")
     private String keep = "5m";
 
+    @OptionGroup(Heading.STORAGE)
     @Option(
             names = "--event-ttl",
             paramLabel = "TIME",
@@ -98,6 +105,7 @@ public final class UpCommand implements Callable<Integer> {
                     "How long to retain Events after their last update, such as 1h or 7d; 0 is forever (default: 1h).")
     private String eventTtl = "1h";
 
+    @OptionGroup(Heading.CONTROLLERS)
     @Option(
             names = "--controllers",
             paramLabel = "NAMES",
@@ -107,6 +115,7 @@ public final class UpCommand implements Callable<Integer> {
                             + " (default: *).")
     private List<String> controllers = List.of("*");
 
+    @OptionGroup(Heading.CONTROLLERS)
     @Option(
             names = "--scheduler-config",
             paramLabel = "FILE",
@@ -156,6 +165,7 @@ public final class UpCommand implements Callable<Integer> {
     @Mixin
     private EvictionFlags eviction = new EvictionFlags();
 
+    @OptionGroup(Heading.STORAGE)
     @Option(
             names = "--open-damaged",
             description = "Opens a corrupt store at its last readable revision; later revisions are lost.")

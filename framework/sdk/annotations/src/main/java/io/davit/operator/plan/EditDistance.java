@@ -1,12 +1,12 @@
 package io.davit.operator.plan;
 
 /** Computes edit distances for "did you mean" suggestions. */
-final class EditDistance {
+public final class EditDistance {
 
     private EditDistance() {}
 
     /** Returns the Levenshtein distance. */
-    static int distance(String one, String other) {
+    public static int distance(String one, String other) {
         int[] row = new int[other.length() + 1];
         for (int j = 0; j < row.length; j++) {
             row[j] = j;

@@ -10,6 +10,8 @@ import io.davit.apiserver.jwt.ReloadingJwtAuthenticator;
 import io.davit.apiserver.security.Authenticator;
 import io.davit.apiserver.security.StaticToken;
 import io.davit.app.cli.CommandException;
+import io.davit.app.help.OptionGroup;
+import io.davit.app.help.OptionGroup.Heading;
 import io.davit.app.server.ServerAddresses;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -24,18 +26,21 @@ import picocli.CommandLine.Option;
 /** The {@code davit up} options for listening addresses and authentication, named after kube-apiserver's flags. */
 public final class AccessOptions {
 
+    @OptionGroup(Heading.SERVING)
     @Option(
             names = "--bind-address",
             paramLabel = "IP",
             description = "The IP address to listen on; 0.0.0.0 is all interfaces (default: 127.0.0.1).")
     private String bind = "127.0.0.1";
 
+    @OptionGroup(Heading.SERVING)
     @Option(
             names = "--advertise-address",
             paramLabel = "IP",
             description = "The IP address to advertise to other machines (default: --bind-address).")
     private @Nullable String advertised;
 
+    @OptionGroup(Heading.SERVING)
     @Option(
             names = "--tls-san",
             paramLabel = "HOST",
@@ -43,6 +48,7 @@ public final class AccessOptions {
             description = "Extra host names and IP addresses for the serving certificate, such as a load balancer's.")
     private List<String> others = List.of();
 
+    @OptionGroup(Heading.AUTHENTICATION)
     @Option(
             names = "--anonymous-auth",
             arity = "0..1",
@@ -51,6 +57,7 @@ public final class AccessOptions {
             description = "Allows requests without credentials, as system:anonymous (default: true).")
     private @Nullable Boolean anonymous;
 
+    @OptionGroup(Heading.AUTHENTICATION)
     @Option(
             names = "--token-auth-file",
             paramLabel = "FILE",
@@ -58,6 +65,7 @@ public final class AccessOptions {
                     "A static token file, one bearer token per line: token,user,uid[,\"group1,group2\"], as for kube-apiserver.")
     private @Nullable Path tokens;
 
+    @OptionGroup(Heading.AUTHENTICATION)
     @Option(
             names = "--enable-bootstrap-token-auth",
             arity = "0..1",
@@ -67,6 +75,7 @@ public final class AccessOptions {
                     "Lets new nodes authenticate with Secrets of type bootstrap.kubernetes.io/token (default: false).")
     private boolean bootstrapTokens;
 
+    @OptionGroup(Heading.AUTHENTICATION)
     @Option(
             names = "--authentication-config",
             paramLabel = "FILE",

@@ -10,6 +10,8 @@ import io.davit.apiserver.webhook.WebhookTarget;
 import io.davit.apiserver.webhook.WebhookUsers;
 import io.davit.app.cli.CommandException;
 import io.davit.app.client.ClientConfig;
+import io.davit.app.help.OptionGroup;
+import io.davit.app.help.OptionGroup.Heading;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.UnaryOperator;
@@ -17,6 +19,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /** The {@code davit up} options for admission plugins, named after kube-apiserver's flags. */
+@OptionGroup(Heading.ADMISSION)
 public final class AdmissionFlags {
 
     private static final String IMAGES = "ImagePolicyWebhook";

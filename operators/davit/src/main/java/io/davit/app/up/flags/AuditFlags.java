@@ -5,12 +5,15 @@ import io.davit.apiserver.audit.AuditOptions;
 import io.davit.apiserver.audit.AuditPolicy;
 import io.davit.apiserver.files.TextFiles;
 import io.davit.app.cli.CommandException;
+import io.davit.app.help.OptionGroup;
+import io.davit.app.help.OptionGroup.Heading;
 import java.nio.file.Path;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /** The {@code davit up} options for audit logging, named after kube-apiserver's flags. */
+@OptionGroup(Heading.OBSERVABILITY)
 public final class AuditFlags {
 
     @Option(

@@ -6,6 +6,8 @@ import io.davit.apiserver.configuration.ConfigurationException;
 import io.davit.apiserver.files.TextFiles;
 import io.davit.app.cli.CommandException;
 import io.davit.app.cli.DurationFlag;
+import io.davit.app.help.OptionGroup;
+import io.davit.app.help.OptionGroup.Heading;
 import io.davit.model.json.Json;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -22,6 +24,7 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** The {@code davit up} options for authorization, named after kube-apiserver's flags. */
+@OptionGroup(Heading.AUTHORIZATION)
 final class AuthorizationFlags {
 
     private static final String WEBHOOK = AuthorizerType.WEBHOOK.word();

@@ -2,6 +2,8 @@ package io.davit.app.up.flags;
 
 import io.davit.app.cli.CommandException;
 import io.davit.app.cli.DefaultPaths;
+import io.davit.app.help.OptionGroup;
+import io.davit.app.help.OptionGroup.Heading;
 import io.davit.copies.location.DefaultLocation;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -10,6 +12,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /** The {@code davit up} option for the default backup location. */
+@OptionGroup(Heading.STORAGE)
 public final class BackupFlags {
 
     private static final String NONE = "none";

@@ -5,6 +5,8 @@ import io.davit.app.cluster.Executables;
 import io.davit.app.cluster.JoinCredentials;
 import io.davit.app.cluster.MemberDirectory;
 import io.davit.app.cluster.MemberSettings;
+import io.davit.app.help.OptionGroup;
+import io.davit.app.help.OptionGroup.Heading;
 import io.davit.app.server.RunningServer;
 import io.davit.app.server.ServerAddresses;
 import java.io.PrintWriter;
@@ -18,6 +20,7 @@ import picocli.CommandLine.Option;
  * The {@code davit up} options for clusters with stacked etcd. The join flags are named after those of {@code kubeadm
  * join}.
  */
+@OptionGroup(Heading.HIGH_AVAILABILITY)
 public final class ClusterFlags {
 
     @Option(

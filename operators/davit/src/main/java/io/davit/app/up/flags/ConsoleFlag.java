@@ -6,6 +6,8 @@ import io.davit.apiserver.request.Query;
 import io.davit.apiserver.security.Frontend.Visitor;
 import io.davit.app.client.ClientConfig;
 import io.davit.app.console.ConsoleExplanations;
+import io.davit.app.help.OptionGroup;
+import io.davit.app.help.OptionGroup.Heading;
 import io.davit.app.history.Timeline;
 import io.davit.console.Console;
 import io.davit.model.error.ApiException;
@@ -19,6 +21,7 @@ import picocli.CommandLine.Option;
 import tools.jackson.databind.JsonNode;
 
 /** The {@code davit up} option for the web console. */
+@OptionGroup(Heading.SERVING)
 public final class ConsoleFlag {
 
     @Option(names = "--no-console", description = "Disables the web console.")

@@ -1,6 +1,8 @@
 package io.davit.app.up.flags;
 
 import io.davit.app.cli.CommandException;
+import io.davit.app.help.OptionGroup;
+import io.davit.app.help.OptionGroup.Heading;
 import io.davit.dns.ClusterDns;
 import java.io.IOException;
 import java.util.Optional;
@@ -8,6 +10,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /** The {@code davit up} option for cluster DNS. */
+@OptionGroup(Heading.NODES)
 public final class DnsFlag {
 
     @Option(

@@ -1,6 +1,8 @@
 package io.davit.app.up.flags;
 
 import io.davit.app.cli.CommandException;
+import io.davit.app.help.OptionGroup;
+import io.davit.app.help.OptionGroup.Heading;
 import io.davit.storage.etcd.EtcdOptions;
 import java.net.URI;
 import java.net.URISyntaxException;
@@ -11,6 +13,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /** The etcd client options (TLS and key prefix), named after kube-apiserver's flags. */
+@OptionGroup(Heading.HIGH_AVAILABILITY)
 public final class EtcdClientFlags {
 
     @Option(

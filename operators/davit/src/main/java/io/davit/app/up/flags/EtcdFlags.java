@@ -1,5 +1,7 @@
 package io.davit.app.up.flags;
 
+import io.davit.app.help.OptionGroup;
+import io.davit.app.help.OptionGroup.Heading;
 import io.davit.storage.etcd.EtcdOptions;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -7,6 +9,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** The options for storing objects in an external etcd. */
+@OptionGroup(Heading.HIGH_AVAILABILITY)
 final class EtcdFlags {
 
     @Option(

@@ -1,5 +1,7 @@
 package io.davit.app.up.flags;
 
+import io.davit.app.help.OptionGroup;
+import io.davit.app.help.OptionGroup.Heading;
 import io.davit.controllers.nodes.EvictionRates;
 import io.davit.controllers.nodes.NodeLifecycleController;
 import io.davit.controllers.nodes.PodGcController;
@@ -11,6 +13,7 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
 /** The options for node eviction and terminated pod garbage collection, named after kube-controller-manager's flags. */
+@OptionGroup(Heading.CONTROLLERS)
 public final class EvictionFlags {
 
     @Spec(Spec.Target.MIXEE)

@@ -3,11 +3,14 @@ package io.davit.app.up.flags;
 import io.davit.apiserver.DavitServerOptions;
 import io.davit.app.cli.CommandException;
 import io.davit.app.cli.DurationFlag;
+import io.davit.app.help.OptionGroup;
+import io.davit.app.help.OptionGroup.Heading;
 import java.time.Duration;
 import java.util.function.UnaryOperator;
 import picocli.CommandLine.Option;
 
 /** The {@code davit up} options for request concurrency and timeouts, named after kube-apiserver's flags. */
+@OptionGroup(Heading.SERVING)
 public final class FlowControlFlags {
 
     @Option(

@@ -2,11 +2,14 @@ package io.davit.app.up.flags;
 
 import io.davit.app.cli.CommandException;
 import io.davit.app.cli.DurationFlag;
+import io.davit.app.help.OptionGroup;
+import io.davit.app.help.OptionGroup.Heading;
 import io.davit.app.server.LeaderLeases;
 import io.davit.operator.runtime.lead.LeaseTimes;
 import picocli.CommandLine.Option;
 
 /** The leader election options, with kube-controller-manager's flag names and defaults. */
+@OptionGroup(Heading.HIGH_AVAILABILITY)
 final class LeaderElectionFlags {
 
     @Option(

@@ -1,6 +1,8 @@
 package io.davit.app.up.flags;
 
 import io.davit.app.cli.CommandException;
+import io.davit.app.help.OptionGroup;
+import io.davit.app.help.OptionGroup.Heading;
 import io.davit.balancer.IngressController;
 import io.davit.balancer.LoadBalancerController;
 import io.davit.balancer.LoopbackRange;
@@ -9,6 +11,7 @@ import java.util.List;
 import picocli.CommandLine.Option;
 
 /** The {@code davit up} option for the addresses of LoadBalancer Services and Ingresses. */
+@OptionGroup(Heading.NODES)
 public final class LoadBalancerFlag {
 
     private static final String NONE = "none";

@@ -2,6 +2,8 @@ package io.davit.app.up.flags;
 
 import io.davit.apiserver.files.TextFiles;
 import io.davit.app.cli.CommandException;
+import io.davit.app.help.OptionGroup;
+import io.davit.app.help.OptionGroup.Heading;
 import io.davit.model.json.Json;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
@@ -11,6 +13,7 @@ import picocli.CommandLine.Option;
 import tools.jackson.databind.node.ObjectNode;
 
 /** kube-apiserver's legacy {@code --oidc-*} flags, which configure a single issuer. */
+@OptionGroup(Heading.AUTHENTICATION)
 final class OidcOptions {
 
     @Option(

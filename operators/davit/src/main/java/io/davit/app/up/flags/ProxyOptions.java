@@ -3,6 +3,8 @@ package io.davit.app.up.flags;
 import io.davit.apiserver.aggregation.TrustedProxies;
 import io.davit.apiserver.files.TextFiles;
 import io.davit.app.cli.CommandException;
+import io.davit.app.help.OptionGroup;
+import io.davit.app.help.OptionGroup.Heading;
 import io.davit.pki.Pem;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -12,6 +14,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /** The {@code --requestheader-*} flags for an authenticating proxy. */
+@OptionGroup(Heading.AUTHENTICATION)
 final class ProxyOptions {
 
     @Option(

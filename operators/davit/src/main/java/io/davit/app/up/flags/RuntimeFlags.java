@@ -3,6 +3,8 @@ package io.davit.app.up.flags;
 import io.davit.app.cli.CommandException;
 import io.davit.app.client.ClientConfig;
 import io.davit.app.client.RawApiClient;
+import io.davit.app.help.OptionGroup;
+import io.davit.app.help.OptionGroup.Heading;
 import io.davit.app.node.AgentFlags;
 import io.davit.app.node.NodeAgent;
 import io.davit.app.node.NodeCommand;
@@ -54,6 +56,7 @@ public final class RuntimeFlags {
                     "The pod runtime: simulated, containerd on this machine (requires root), or none for a control plane whose nodes are other machines (default: simulated).")
     private Choice choice = Choice.SIMULATED;
 
+    @OptionGroup(Heading.NODES)
     @Option(
             names = "--cluster-cidr",
             paramLabel = "CIDR",

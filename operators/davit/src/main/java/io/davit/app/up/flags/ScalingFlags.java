@@ -1,10 +1,13 @@
 package io.davit.app.up.flags;
 
 import io.davit.app.cli.DurationFlag;
+import io.davit.app.help.OptionGroup;
+import io.davit.app.help.OptionGroup.Heading;
 import io.davit.scheduler.autoscaler.ScaleDownTimes;
 import picocli.CommandLine.Option;
 
 /** The node group scale-down options, named after Cluster Autoscaler's flags. */
+@OptionGroup(Heading.CONTROLLERS)
 public final class ScalingFlags {
 
     @Option(

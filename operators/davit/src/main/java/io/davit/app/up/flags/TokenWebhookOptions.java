@@ -6,6 +6,8 @@ import io.davit.apiserver.security.WebhookTokenAuthenticator;
 import io.davit.apiserver.webhook.WebhookTarget;
 import io.davit.app.cli.CommandException;
 import io.davit.app.cli.DurationFlag;
+import io.davit.app.help.OptionGroup;
+import io.davit.app.help.OptionGroup.Heading;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
@@ -14,6 +16,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /** The options for webhook token authentication. */
+@OptionGroup(Heading.AUTHENTICATION)
 final class TokenWebhookOptions {
 
     @Option(

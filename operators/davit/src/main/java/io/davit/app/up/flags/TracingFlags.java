@@ -5,11 +5,14 @@ import io.davit.apiserver.files.TextFiles;
 import io.davit.apiserver.tracing.TracingConfiguration;
 import io.davit.apiserver.tracing.TracingSettings;
 import io.davit.app.cli.CommandException;
+import io.davit.app.help.OptionGroup;
+import io.davit.app.help.OptionGroup.Heading;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /** The {@code davit up} option for tracing, named after kube-apiserver's flag. */
+@OptionGroup(Heading.OBSERVABILITY)
 public final class TracingFlags {
 
     @Option(
