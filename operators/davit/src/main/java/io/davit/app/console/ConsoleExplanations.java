@@ -17,7 +17,9 @@ import io.davit.app.explain.SchedulerFile;
 import io.davit.app.policy.PolicyScanCommand;
 import io.davit.app.policy.PolicySelection;
 import io.davit.controllers.diagnosis.Diagnosis;
+import io.davit.crds.autoscaling.Autoscaler;
 import io.davit.hpa.decision.HpaSettings;
+import io.davit.hpa.explanation.AutoscalerDryRun;
 import io.davit.hpa.explanation.DecisionDryRun;
 import io.davit.model.error.ApiException;
 import io.davit.model.error.Reason;
@@ -85,6 +87,7 @@ public record ConsoleExplanations(
             case "schedule" ->
                 SchedulingExplanation.of(name(query, "namespace"), name(query, "name"), configuration(), api::download);
             case "autoscaler" -> autoscaler(name(query, "namespace"), name(query, "name"));
+            case "davit-autoscaler" -> davitAutoscaler(name(query, "namespace"), name(query, "name"));
             case "connection" ->
                 Optional.of(Connections.read(cluster)
                         .way(query.first("from"), query.first("to"), name(query, "namespace"), query.first("protocol"))
@@ -121,6 +124,14 @@ public record ConsoleExplanations(
             return client.api()
                     .get(Kind.of(HorizontalPodAutoscaler.class), namespace, name)
                     .map(new DecisionDryRun(client.api(), HpaSettings.USUAL, Instant.now())::explain);
+        }
+    }
+
+    private Optional<String> davitAutoscaler(String namespace, String name) {
+        try (OperatorClient client = new OperatorClient(access)) {
+            return client.api()
+                    .get(Kind.of(Autoscaler.class), namespace, name)
+                    .map(new AutoscalerDryRun(client.api(), HpaSettings.USUAL, Instant.now())::explain);
         }
     }
 

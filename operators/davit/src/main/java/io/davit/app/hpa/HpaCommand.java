@@ -7,7 +7,9 @@ import io.davit.app.cli.NamespaceOption;
 import io.davit.app.cli.OperatorClient;
 import io.davit.app.client.ClientConfig;
 import io.davit.app.client.RawApiClient;
+import io.davit.crds.autoscaling.Autoscaler;
 import io.davit.hpa.decision.HpaSettings;
+import io.davit.hpa.explanation.AutoscalerDryRun;
 import io.davit.hpa.explanation.DecisionDryRun;
 import io.davit.hpa.replay.Comparison;
 import io.davit.hpa.replay.Replay;
@@ -15,11 +17,13 @@ import io.davit.hpa.replay.ReplayException;
 import io.davit.hpa.replay.SpecChange;
 import io.davit.operator.runtime.api.ApiClient;
 import io.davit.operator.runtime.api.Kind;
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.autoscaling.v2.HorizontalPodAutoscaler;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.io.PrintWriter;
 import java.time.Instant;
 import java.util.List;
+import java.util.Locale;
 import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -33,7 +37,8 @@ import picocli.CommandLine.Spec;
 /** {@code davit hpa}: explains an autoscaler's decisions and simulates spec changes. */
 @Command(
         name = "hpa",
-        description = "Explains HorizontalPodAutoscaler decisions and simulates spec changes.",
+        description =
+                "Explains the decisions of a HorizontalPodAutoscaler or an Autoscaler, and simulates spec changes.",
         mixinStandardHelpOptions = true,
         synopsisSubcommandLabel = "(explain | replay)")
 public final class HpaCommand implements Runnable {
@@ -44,7 +49,10 @@ public final class HpaCommand implements Runnable {
     /** The arguments that identify the autoscaler. */
     static final class Named {
 
-        @Parameters(paramLabel = "NAME", description = "The HorizontalPodAutoscaler's name.")
+        @Parameters(
+                paramLabel = "NAME",
+                description =
+                        "The name of a HorizontalPodAutoscaler or an Autoscaler. The prefix hpa/ or autoscaler/ selects the kind.")
         private String name = "";
 
         @Mixin
@@ -68,7 +76,10 @@ public final class HpaCommand implements Runnable {
     void explain(@Mixin Named named) {
         print(with(
                 named,
-                (api, autoscaler) -> new DecisionDryRun(api, HpaSettings.USUAL, Instant.now()).explain(autoscaler)));
+                (api, found) -> found instanceof Autoscaler autoscaler
+                        ? new AutoscalerDryRun(api, HpaSettings.USUAL, Instant.now()).explain(autoscaler)
+                        : new DecisionDryRun(api, HpaSettings.USUAL, Instant.now())
+                                .explain((HorizontalPodAutoscaler) found)));
     }
 
     @Command(
@@ -101,40 +112,67 @@ public final class HpaCommand implements Runnable {
         if (!List.of("text", "svg").contains(output)) {
             throw new ParameterException(spec.commandLine(), "-o must be text or svg, not " + output);
         }
-        Comparison comparison = with(
-                named,
-                (api, autoscaler) -> new Replay(api, HpaSettings.USUAL, Instant.now())
-                        .compare(
-                                autoscaler,
-                                changes == null
-                                        ? List.of()
-                                        : changes.stream()
-                                                .map(SpecChange::parse)
-                                                .toList(),
-                                load));
+        Comparison comparison = with(named, (api, found) -> {
+            Replay replay = new Replay(api, HpaSettings.USUAL, Instant.now());
+            List<SpecChange> parsed = changes == null
+                    ? List.of()
+                    : changes.stream().map(SpecChange::parse).toList();
+            return found instanceof Autoscaler autoscaler
+                    ? replay.compare(autoscaler, parsed, load)
+                    : replay.compare((HorizontalPodAutoscaler) found, parsed, load);
+        });
         print(output.equals("svg") ? comparison.svg() : comparison.text() + "\n" + comparison.sentence() + "\n");
     }
 
-    private static <T> T with(Named named, BiFunction<ApiClient, HorizontalPodAutoscaler, T> use) {
+    private <T> T with(Named named, BiFunction<ApiClient, HasMetadata, T> use) {
         Logging.verbosity(0);
         ClientConfig clientConfig = named.kubeconfig.access();
         String namespace = named.namespace.or(clientConfig);
-        Kind<HorizontalPodAutoscaler> kind = Kind.of(HorizontalPodAutoscaler.class);
-        try (RawApiClient plain = new RawApiClient(clientConfig)) {
-            RawApiClient.Answer answer = plain.get(kind.path(namespace, named.name));
-            if (!answer.ok()) {
-                throw new CommandException(
-                        answer.code() == 404
-                                ? "HorizontalPodAutoscaler \"%s\" not found in namespace %s: specify another namespace with -n, or see kubectl get hpa -A"
-                                        .formatted(named.name, namespace)
-                                : answer.message());
-            }
-        }
+        int slash = named.name.indexOf('/');
+        String name = named.name.substring(slash + 1);
+        List<Kind<?>> kinds = switch (named.name.substring(0, slash + 1).toLowerCase(Locale.ROOT)) {
+            case "" -> List.of(Kind.of(HorizontalPodAutoscaler.class), Kind.of(Autoscaler.class));
+            case "hpa/", "horizontalpodautoscaler/", "horizontalpodautoscaler.autoscaling/" ->
+                List.of(Kind.of(HorizontalPodAutoscaler.class));
+            case "autoscaler/", "autoscaler.davit.io/" -> List.of(Kind.of(Autoscaler.class));
+            default ->
+                throw new ParameterException(
+                        spec.commandLine(), "NAME must be a name, hpa/NAME or autoscaler/NAME, not " + named.name);
+        };
+        Kind<?> kind = find(clientConfig, kinds, namespace, name);
         try (OperatorClient client = new OperatorClient(clientConfig)) {
             return use.apply(
-                    client.api(), client.api().get(kind, namespace, named.name).orElseThrow());
+                    client.api(), client.api().get(kind, namespace, name).orElseThrow());
         } catch (KubernetesClientException | ReplayException e) {
             throw new CommandException(String.valueOf(e.getMessage()), e);
+        }
+    }
+
+    /** Returns the first of the kinds that has an object with this name. */
+    private Kind<?> find(ClientConfig clientConfig, List<Kind<?>> kinds, String namespace, String name) {
+        try (RawApiClient plain = new RawApiClient(clientConfig)) {
+            List<Kind<?>> found = kinds.stream()
+                    .filter(kind -> plain.get(kind.path(namespace, name)).ok())
+                    .toList();
+            if (found.size() > 1) {
+                spec.commandLine()
+                        .getErr()
+                        .println("An Autoscaler has the same name: select it with autoscaler/" + name);
+            }
+            if (!found.isEmpty()) {
+                return found.getFirst();
+            }
+            Kind<?> first = kinds.getFirst();
+            RawApiClient.Answer answer = plain.get(first.path(namespace, name));
+            throw new CommandException(
+                    answer.code() == 404
+                            ? "%s \"%s\" not found in namespace %s: specify another namespace with -n, or see kubectl get %s -A"
+                                    .formatted(
+                                            first.name(),
+                                            name,
+                                            namespace,
+                                            first.type() == Autoscaler.class ? "autoscalers" : "hpa")
+                            : answer.message());
         }
     }
 

@@ -5,11 +5,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.davit.app.Davit;
 import io.davit.app.server.RunningServer;
 import io.davit.app.server.RunningServerTest;
+import io.davit.await.Await;
+import io.davit.crds.autoscaling.Autoscaler;
 import io.davit.storage.embedded.EmbeddedStore;
+import io.fabric8.kubernetes.client.Config;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientBuilder;
+import java.io.File;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -43,7 +50,7 @@ class HpaCommandTest {
             assertThat(run(kubeconfig, "explain", "web", "-n", "shop"))
                     .startsWith("shop/web scales Deployment web, which has 3 of 2 to 10 replicas.")
                     .contains("1. The Resource metric is unavailable.", "Result: stay at 3 replicas.")
-                    .contains("hpa.davit.io/record=true");
+                    .contains("hpa.davit.io/record=true", "In charge: the HPA controller of Davit's control plane.");
             assertThat(run(kubeconfig, "explain", "web"))
                     .startsWith("davit hpa explain: HorizontalPodAutoscaler \"web\" not found in namespace default");
             assertThat(run(kubeconfig, "replay", "web", "-n", "shop"))
@@ -56,7 +63,63 @@ class HpaCommandTest {
                     .contains("spec.maxReplicas: Invalid value: 1: must be greater than or equal to `minReplicas`");
             assertThat(run(kubeconfig, "replay", "web", "-n", "shop", "--load", "steps", "-o", "svg"))
                     .startsWith("<svg");
+
+            explainsAndReplaysAnAutoscaler(kubeconfig);
         }
+    }
+
+    private void explainsAndReplaysAnAutoscaler(String kubeconfig) {
+        try (KubernetesClient client = new KubernetesClientBuilder()
+                .withConfig(Config.fromKubeconfig(new File(kubeconfig)))
+                .build()) {
+            client.load(Autoscaler.class.getResourceAsStream("/META-INF/fabric8/autoscalers.davit.io-v1.yml"))
+                    .create();
+            String yaml = """
+                    apiVersion: davit.io/v1
+                    kind: Autoscaler
+                    metadata: {name: web, namespace: shop}
+                    spec:
+                      scaleTargetRef: {name: web}
+                      minReplicas: 0
+                      maxReplicas: 10
+                      recommendOnly: true
+                      triggers: [{name: queue, prometheus: {query: jobs}, target: {averageValue: 10}}]
+                    status: {triggers: [{name: queue, value: "55"}]}
+                    """;
+            Await.atMost(Duration.ofSeconds(30))
+                    .ignoreExceptions()
+                    .until(() -> client.resource(yaml).create() != null);
+            client.resource(yaml).updateStatus();
+        }
+
+        assertThat(run(kubeconfig, "explain", "web", "-n", "shop")).contains("select it with autoscaler/web");
+        assertThat(run(kubeconfig, "explain", "autoscaler/web", "-n", "shop"))
+                .startsWith("Autoscaler shop/web scales Deployment web, which has 3 of 0 to 10 replicas.")
+                .contains(
+                        "Recommendation: scale from 3 to 6 replicas.",
+                        "In charge: HorizontalPodAutoscaler web, because");
+        assertThat(run(
+                        kubeconfig,
+                        "replay",
+                        "autoscaler/web",
+                        "-n",
+                        "shop",
+                        "--load",
+                        "steps",
+                        "--set",
+                        "minReplicas=5"))
+                .contains("+ with the change", "replica-hours instead of");
+        assertThat(run(
+                        kubeconfig,
+                        "replay",
+                        "autoscaler/web",
+                        "-n",
+                        "shop",
+                        "--load",
+                        "steps",
+                        "--set",
+                        "minReplicas=11"))
+                .contains("minReplicas must not exceed maxReplicas");
     }
 
     private static void put(EmbeddedStore store, String key, String value) {

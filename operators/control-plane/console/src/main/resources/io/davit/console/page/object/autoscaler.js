@@ -1,4 +1,4 @@
-// Charts of a HorizontalPodAutoscaler's metrics and decisions.
+// Charts of the metrics and decisions of a HorizontalPodAutoscaler or an Autoscaler.
 import { html, useAsync, useRef } from '../ui.js';
 import { ask, eachAtOnce } from '../api/client.js';
 import { readObject } from '../api/live.js';
@@ -22,10 +22,19 @@ function chartOfMetric(metric, states, until) {
     format=${value => rounded(value) + (field === 'averageUtilization' ? '%' : '')} />`;
 }
 
-/** The load recorded in the HPA's annotation, if recording is enabled. It goes back further than the retained revisions. */
-function recordedLoads({ metadata }, until) {
+/** A trigger reports its total, so a target per replica is compared with the total divided by the replicas. */
+function chartOfTrigger({ name, target }, states, until) {
+  const points = states.flatMap(({ time, state: { status } }) => itemsOf(status?.triggers)
+    .filter(each => each.name === name && each.value !== undefined)
+    .map(each => [time, Number(each.value) / (target.value === undefined ? Math.max(1, status.currentReplicas) : 1)]));
+  return html`<${Chart} title=${name} points=${points} until=${until} format=${rounded}
+    limit=${{ label: t.autoscaler.target, value: quantity(target.value ?? target.averageValue) }} />`;
+}
+
+/** The load recorded in an Autoscaler's status or an HPA's annotation. It goes back further than the retained revisions. */
+function recordedLoads({ metadata, status }, until) {
   try {
-    return Object.entries(JSON.parse(metadata.annotations['hpa.davit.io/history']).load).map(([name, { points }]) => html`
+    return Object.entries(JSON.parse(status?.history ?? metadata.annotations['hpa.davit.io/history']).load).map(([name, { points }]) => html`
       <${Chart} title=${t.autoscaler.load(name)} format=${rounded} until=${until} points=${points.map(([seconds, milli]) => [seconds * 1000, milli / 1000])} />`);
   } catch {
     return [];
@@ -49,12 +58,15 @@ export function Autoscaler({ kind, object, namespace, name, at }) {
   const until = shownTime.use() ?? Date.now();
   const known = [...byRevision].filter(([each]) => each <= revision).sort(([one], [other]) => one - other).map(([, each]) => each);
   const states = known.length ? known : [{ time: until, state: object }];
-  const replicas = states.filter(({ state }) => state.status?.desiredReplicas > 0).map(({ time, state }) => [time, state.status.desiredReplicas]);
+  // An HPA reports zero until its first decision.
+  const least = object.spec.minReplicas === 0 ? 0 : 1;
+  const replicas = states.filter(({ state }) => state.status?.desiredReplicas >= least).map(({ time, state }) => [time, state.status.desiredReplicas]);
   return html`<${Card} title=${t.autoscaler.title} wide><${Problem} error=${read.error} />
     ${!replicas.length && html`<${Quiet}>${t.autoscaler.undecided}<//>`}
     <div class="charts">
       <${Chart} title=${t.autoscaler.replicas} points=${replicas} format=${rounded} until=${until} limit=${{ label: t.autoscaler.most, value: object.spec.maxReplicas }} />
       ${itemsOf(object.spec.metrics).map(metric => chartOfMetric(metric, states, until))}
+      ${itemsOf(object.spec.triggers).map(trigger => chartOfTrigger(trigger, states, until))}
       ${recordedLoads(object, until)}
     </div>
   <//>`;

@@ -128,6 +128,7 @@ const CARDS = new Map(Object.entries({
   'daemonsets.apps': withRollout,
   'replicasets.apps': ofSelectingPods,
   'jobs.batch': ofSelectingPods,
+  'autoscalers.davit.io': props => html`<${Autoscaler} ...${props} /><${Why} topic="davit-autoscaler" every=${15_000} ...${props} />`,
   'horizontalpodautoscalers.autoscaling': props => html`<${Autoscaler} ...${props} /><${Why} topic="autoscaler" every=${15_000} ...${props} />`,
   'backups.davit.io': props => html`<${BackupRuns} namespace=${props.namespace} backup=${props.name} at=${props.at} />`,
   'backupruns.davit.io': props => html`<${BackupProof} run=${props.object} />`,

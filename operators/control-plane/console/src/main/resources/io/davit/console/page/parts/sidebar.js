@@ -6,7 +6,7 @@ import { link } from '../route.js';
 import { t } from '../texts.js';
 
 const EVERYDAY = {
-  workloads: ['pods', 'deployments.apps', 'statefulsets.apps', 'daemonsets.apps', 'jobs.batch', 'cronjobs.batch', 'horizontalpodautoscalers.autoscaling'],
+  workloads: ['pods', 'deployments.apps', 'statefulsets.apps', 'daemonsets.apps', 'jobs.batch', 'cronjobs.batch', 'horizontalpodautoscalers.autoscaling', 'autoscalers.davit.io'],
   network: ['services', 'ingresses.networking.k8s.io', 'networkpolicies.networking.k8s.io'],
   configuration: ['configmaps', 'secrets', 'persistentvolumeclaims'],
   cluster: ['nodes', 'namespaces', 'events'],
