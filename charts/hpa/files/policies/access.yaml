@@ -54,8 +54,7 @@ spec:
       'spec.scaleTargetRef: scaling ' + string(variables.target.name) + ' requires permission to update ' + variables.resource + '/scale'
     reason: Forbidden
   - expression: size(variables.denied) == 0
-    messageExpression: >-
-      'spec.triggers: using the Secret ' + string(variables.denied[0]) + ' requires permission to get it'
+    message: 'spec.triggers: using a Secret requires permission to get it'
     reason: Forbidden
 ---
 apiVersion: admissionregistration.k8s.io/v1

@@ -108,7 +108,7 @@ class AutoscalerIT {
                 .contains("requires permission to update deployments/scale"));
         grant("scale", "--verb update --resource deployments/scale --resource-name worker");
         eventually(() -> assertThat(cluster.run(create + " || true"))
-                .contains("using the Secret login requires permission to get it"));
+                .contains("using a Secret requires permission to get it"));
         grant("secret", "--verb get --resource secrets --resource-name login");
         eventually(() -> assertThat(cluster.run(create + " || true")).contains("created"));
     }
@@ -153,6 +153,6 @@ class AutoscalerIT {
     }
 
     private static void eventually(ThrowingRunnable assertion) {
-        Await.atMost(Duration.ofMinutes(3)).pollInterval(Duration.ofMillis(700)).untilAsserted(assertion);
+        Await.atMost(Duration.ofMinutes(2)).pollInterval(Duration.ofMillis(700)).untilAsserted(assertion);
     }
 }

@@ -20,7 +20,7 @@ import java.util.Map;
 import java.util.stream.IntStream;
 
 /**
- * Reads a load from CSV as Grafana and spreadsheets export it. The first column is the time. The others hold the total
+ * Reads a load from CSV as Grafana and spreadsheets export it. The time is the column of timestamps, or else the first. The others hold the total
  * usage for each metric, and are matched by their headings or else by their order.
  */
 final class LoadFile {
@@ -110,6 +110,16 @@ final class LoadFile {
         while (!rows.isEmpty() && rows.stream().allMatch(row -> row.cell(0).isEmpty())) {
             rows.replaceAll(row ->
                     new Row(row.line(), row.cells().subList(1, row.cells().size())));
+        }
+        return withTimeFirst(rows);
+    }
+
+    private static List<Row> withTimeFirst(List<Row> rows) {
+        int time = rows.isEmpty() ? 0 : TimeColumn.indexOfTimestamp(rows.getLast().cells());
+        for (Row row : rows) {
+            if (time < row.cells().size()) {
+                Collections.rotate(row.cells().subList(0, time + 1), 1);
+            }
         }
         return rows;
     }

@@ -11,6 +11,7 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Parses the times of a {@link LoadFile}: elapsed times, Unix times and timestamps, which default to UTC. */
@@ -57,6 +58,14 @@ final class TimeColumn {
                         .distinct()
                         .count()
                 == 1;
+    }
+
+    /** Returns the index of the first cell with a date, or 0 if there is none. */
+    static int indexOfTimestamp(List<String> cells) {
+        return IntStream.range(0, cells.size())
+                .filter(index -> TIMESTAMP.matcher(cells.get(index)).matches())
+                .findFirst()
+                .orElse(0);
     }
 
     static boolean isTime(String cell) {
