@@ -115,7 +115,8 @@ final class LoadFile {
     }
 
     private static List<Row> withTimeFirst(List<Row> rows) {
-        int time = rows.isEmpty() ? 0 : TimeColumn.indexOfTimestamp(rows.getLast().cells());
+        int time =
+                rows.isEmpty() ? 0 : TimeColumn.indexOfTimestamp(rows.getLast().cells());
         for (Row row : rows) {
             if (time < row.cells().size()) {
                 Collections.rotate(row.cells().subList(0, time + 1), 1);
