@@ -23,6 +23,7 @@ final class TemplateParser {
 
     private static final Pattern OPEN = Pattern.compile("\\{\\{(-\\s+)?(/\\*.*?\\*/)?", Pattern.DOTALL);
     private static final Pattern CLOSE = Pattern.compile("\\s+-}}\\s*|\\s*}}");
+    private static final Pattern ESCAPE = Pattern.compile("\\\\(x\\p{XDigit}{2}|[u]\\p{XDigit}{4}|[0-7]{3}|.)");
     private static final Pattern TOKEN =
             Pattern.compile("\\s*(\"(?:[^\"\\\\]|\\\\.)*+\"|`[^`]*`|:=|[=|(,]|\\)[.\\w]*|-?[$.\\w]+)");
 
@@ -147,7 +148,7 @@ final class TemplateParser {
     private Term term() {
         String token = tokens.removeFirst();
         return switch (token.charAt(0)) {
-            case '"' -> new Literal(token.substring(1, token.length() - 1).translateEscapes());
+            case '"' -> new Literal(unescaped(token.substring(1, token.length() - 1)));
             case '`' -> new Literal(token.substring(1, token.length() - 1));
             case '.' -> fields(new Variable("."), token);
             case '$' -> fields(new Variable(token.split("\\.", 2)[0]), token);
@@ -160,6 +161,17 @@ final class TemplateParser {
             }
             default -> word(token);
         };
+    }
+
+    private static String unescaped(String text) {
+        return ESCAPE.matcher(text).replaceAll(found -> Matcher.quoteReplacement(character(found.group())));
+    }
+
+    /** Java's escape sequences are those of Go, except for the hexadecimal ones. */
+    private static String character(String escape) {
+        return escape.length() > 2 && Character.isLetter(escape.charAt(1))
+                ? Character.toString(Integer.parseInt(escape.substring(2), 16))
+                : escape.translateEscapes();
     }
 
     private static Term word(String token) {
