@@ -24,9 +24,9 @@ class WebPages {
     fun server(page: WebPage, html: ConfigMap): Deployment =
         DeploymentBuilder().withNewSpec()
             // The Deployment selects its pods by label, and creates them from the template.
-            .withNewSelector().withMatchLabels(labels(page)).endSelector()
+            .withNewSelector().withMatchLabels<String, String>(labels(page)).endSelector()
             .withNewTemplate()
-                .withNewMetadata().withLabels(labels(page)).endMetadata()
+                .withNewMetadata().withLabels<String, String>(labels(page)).endMetadata()
                 .withNewSpec()
                     .addNewContainer().withName("nginx").withImage("nginx:1.29")
                         // Mounts the volume "html". Each additional volume needs its own mount path.
@@ -42,7 +42,7 @@ class WebPages {
     fun service(page: WebPage): Service =
         ServiceBuilder().withNewSpec()
             // Routes traffic to the pods with these labels.
-            .withSelector(labels(page))
+            .withSelector<String, String>(labels(page))
             .addNewPort().withPort(80).endPort()
             .endSpec().build()
 
