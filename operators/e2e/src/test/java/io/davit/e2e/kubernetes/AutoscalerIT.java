@@ -107,8 +107,8 @@ class AutoscalerIT {
         eventually(() -> assertThat(cluster.run(create + " || true"))
                 .contains("requires permission to update deployments/scale"));
         grant("scale", "--verb update --resource deployments/scale --resource-name worker");
-        eventually(() -> assertThat(cluster.run(create + " || true"))
-                .contains("using a Secret requires permission to get it"));
+        eventually(() ->
+                assertThat(cluster.run(create + " || true")).contains("using a Secret requires permission to get it"));
         grant("secret", "--verb get --resource secrets --resource-name login");
         eventually(() -> assertThat(cluster.run(create + " || true")).contains("created"));
     }
