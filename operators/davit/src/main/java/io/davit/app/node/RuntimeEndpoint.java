@@ -1,8 +1,8 @@
 package io.davit.app.node;
 
+import io.davit.app.cli.CommandException;
 import io.davit.app.help.OptionGroup;
 import io.davit.app.help.OptionGroup.Heading;
-import io.davit.app.cli.CommandException;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;

@@ -26,7 +26,9 @@ final class NodeCauses {
             conditions.forEach(each -> causes.add(
                     each.getType().equals(READY)
                             ? "it is not ready: " + each.getMessage()
-                            : (each.getType().endsWith("Pressure") ? "it is under resource pressure: " : each.getType() + ": ")
+                            : (each.getType().endsWith("Pressure")
+                                            ? "it is under resource pressure: "
+                                            : each.getType() + ": ")
                                     + each.getMessage()));
         }
         if (Boolean.TRUE.equals(node.getSpec().getUnschedulable())) {

@@ -76,7 +76,8 @@ final class SpdyClient implements AutoCloseable {
             head.append((char) in.readUnsignedByte());
         }
         if (!head.toString().startsWith("HTTP/1.1 101")) {
-            throw new IOException("the runtime's streaming server responded with " + head.substring(0, head.indexOf("\r")));
+            throw new IOException(
+                    "the runtime's streaming server responded with " + head.substring(0, head.indexOf("\r")));
         }
     }
 

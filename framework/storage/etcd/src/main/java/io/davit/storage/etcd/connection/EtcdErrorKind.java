@@ -66,14 +66,13 @@ enum EtcdErrorKind {
             case FULL ->
                 write ? UnknownOutcomeException.ambiguousError(QUOTA_REACHED, e) : new StoreException(QUOTA_REACHED, e);
             case BUSY -> UnavailableException.overloaded("etcd is overloaded: try again (" + why + ")", e);
-            case TOO_LARGE ->
-                new StoreException("the value exceeds etcd's --max-request-bytes", e);
+            case TOO_LARGE -> new StoreException("the value exceeds etcd's --max-request-bytes", e);
             case NOT_DONE -> UnavailableException.unreachable(unreachable(member, why), e);
             case UNANSWERED ->
                 write
                         ? new UnknownOutcomeException(
-                                "the etcd write timed out and may have been applied: read the object before you retry (" + why
-                                        + ")",
+                                "the etcd write timed out and may have been applied: read the object before you retry ("
+                                        + why + ")",
                                 e)
                         : UnavailableException.unreachable(unreachable(member, why), e);
             case REFUSED -> new StoreException("etcd at " + member + " rejected the request: " + why, e);
