@@ -10,10 +10,14 @@ import java.time.Duration;
  */
 public final class WorkerPool {
 
+    /** After this many changes in a row, the backlog gets a turn, so that constant changes cannot starve it. */
+    private static final int MAX_OVERTAKES = 4;
+
     private final int most;
     private final FairQueue<Work> live = new FairQueue<>();
     private final FairQueue<Work> backlog = new FairQueue<>();
     private int taken;
+    private int overtakes;
     private boolean open;
     private boolean ended;
 
@@ -78,7 +82,9 @@ public final class WorkerPool {
 
     private void admit() {
         while (open && taken < most && waiting() > 0) {
-            Work next = (live.size() > 0 ? live : backlog).next();
+            boolean fromBacklog = backlog.size() > 0 && (live.size() == 0 || overtakes == MAX_OVERTAKES);
+            overtakes = fromBacklog || backlog.size() == 0 ? 0 : overtakes + 1;
+            Work next = (fromBacklog ? backlog : live).next();
             taken++;
             Thread.ofVirtual().name(next.line() + " " + next.resource()).start(() -> run(next.action()));
         }

@@ -42,6 +42,16 @@ class WorkerPoolTest {
     }
 
     @Test
+    void constantChangesDoNotStarveTheBacklog() throws InterruptedException {
+        queue("old", true);
+        List.of("1", "2", "3", "4", "5").forEach(changed -> queue(changed, false));
+
+        workerPool.open();
+
+        assertThat(next(6)).containsExactly("1", "2", "3", "4", "old", "5");
+    }
+
+    @Test
     void whatChangesWhileItWaitsComesForward() throws InterruptedException {
         queue("a", true);
         queue("b", true);
