@@ -22,6 +22,11 @@
       <groupId>io.fabric8</groupId>
       <artifactId>generator-annotations</artifactId>
     </dependency>
+    <!-- Resolves the type variables of inherited methods -->
+    <dependency>
+      <groupId>org.springframework</groupId>
+      <artifactId>spring-core</artifactId>
+    </dependency>
     <!-- @Operator is a @Component when Spring is present -->
     <dependency>
       <groupId>org.springframework</groupId>
