@@ -3,6 +3,7 @@ package io.davit.app.help;
 import io.davit.operator.plan.EditDistance;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
@@ -34,12 +35,9 @@ public final class Suggestions {
     }
 
     static String unknownCommand(CommandSpec parent, String name) {
-        Stream<String> commands = parent.subcommands().keySet().stream()
-                .filter(each -> !parent.subcommands()
-                        .get(each)
-                        .getCommandSpec()
-                        .usageMessage()
-                        .hidden());
+        Stream<String> commands = parent.subcommands().entrySet().stream()
+                .filter(each -> !each.getValue().getCommandSpec().usageMessage().hidden())
+                .map(Map.Entry::getKey);
         return "unknown command \"" + name + "\"" + similar(name, commands);
     }
 
