@@ -2,6 +2,7 @@ package io.davit.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.davit.app.up.UpCommand;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -130,11 +131,7 @@ class DavitTest {
         assertThat(run("help", "up")).isZero();
 
         assertThat(out.toString()).containsSubsequence("--port", "Authentication:", "--oidc-client-id", "Admission:");
-        assertThat(Davit.commandLine()
-                        .getSubcommands()
-                        .get("up")
-                        .getCommandSpec()
-                        .options())
+        assertThat(new CommandLine(UpCommand.class).getCommandSpec().options())
                 .filteredOn(option -> !option.hidden())
                 .allSatisfy(option -> assertThat(out.toString()).contains(option.longestName()));
     }
