@@ -279,10 +279,10 @@ class BrokenOperatorsTest {
         }
     }
 
-    /** The informers of the Java Operator SDK deserialize a list as a whole. */
+    /** Davit's client decodes each object separately, also for the informers of java-operator-sdk. */
     @Test
-    void findsAnInformerThatOneObjectStops() {
-        assertThat(failureOf(Reading.class)).startsWith("When a list has an unreadable Order, the ");
+    void aReconcilerToleratesAnUnreadableNeighbor() {
+        assertThat(messagesOf(Reading.class)).isEmpty();
     }
 
     @OperatorTest(ReleasesWithoutRight.class)
