@@ -17,6 +17,8 @@ import io.fabric8.kubernetes.api.model.Event;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -210,34 +212,25 @@ class SymptomsTest {
 
     @Test
     void aNodeIsNotReady() throws InterruptedException {
-        client.nodes()
-                .withName("node2")
-                .edit(node -> node.edit()
-                        .editMetadata()
-                        .addToAnnotations("simulated.davit.io/trouble", "network")
-                        .endMetadata()
-                        .build());
+        setTrouble("\"network\"");
         explains(
                 "node node2",
                 "node node2: it is not ready: container runtime network not ready",
                 "Ready=False",
                 "KubeletNotReady");
-        client.nodes()
-                .withName("node2")
-                .edit(node -> node.edit()
-                        .editMetadata()
-                        .addToAnnotations("simulated.davit.io/trouble", "memory")
-                        .endMetadata()
-                        .build());
+        setTrouble("\"memory\"");
         explains("node node2", "it is under resource pressure: kubelet has insufficient memory available");
+        setTrouble("null");
+        explains("node node2", "node node2: nothing is wrong.");
+    }
+
+    /** A merge patch cannot conflict with the kubelet's status updates. */
+    private void setTrouble(String json) {
         client.nodes()
                 .withName("node2")
-                .edit(node -> node.edit()
-                        .editMetadata()
-                        .removeFromAnnotations("simulated.davit.io/trouble")
-                        .endMetadata()
-                        .build());
-        explains("node node2", "node node2: nothing is wrong.");
+                .patch(
+                        PatchContext.of(PatchType.JSON_MERGE),
+                        "{\"metadata\": {\"annotations\": {\"simulated.davit.io/trouble\": " + json + "}}}");
     }
 
     @Test
