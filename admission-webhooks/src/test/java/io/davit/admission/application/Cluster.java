@@ -118,8 +118,8 @@ final class Cluster implements AutoCloseable {
         return of(Config.fromKubeconfig(kubeconfig.toFile()));
     }
 
+    /** Its clients retry, as in production: kube-apiserver responds with 429 while it fills a new CRD's watch cache. */
     static Cluster of(Config config) {
-        config.setRequestRetryBackoffLimit(0);
         return new Cluster(config, () -> {});
     }
 
