@@ -14,6 +14,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -44,6 +45,7 @@ public final class InformerCache<T extends HasMetadata> {
         this.sharedInformer = sharedInformer;
         this.recent = new RecentWrites<>(sharedInformer::revision);
         sharedInformer.onChange(this::report);
+        sharedInformer.onList(this::reportMissedDeletions);
         sharedInformer.onEviction(object -> recent.forget(Key.of(object)));
     }
 
@@ -211,6 +213,14 @@ public final class InformerCache<T extends HasMetadata> {
         return object.getMetadata().getLabels() == null
                 ? Map.of()
                 : object.getMetadata().getLabels();
+    }
+
+    /**
+     * An object that was created and deleted between two lists causes no watch event. If it was written through this
+     * view, the controller has seen it and must be notified.
+     */
+    private void reportMissedDeletions(Predicate<T> missing) {
+        recent.pending().filter(missing).toList().forEach(object -> report(new ObjectChange<>(object, null)));
     }
 
     private void report(ObjectChange<T> change) {

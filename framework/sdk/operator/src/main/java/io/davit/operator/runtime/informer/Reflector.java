@@ -64,6 +64,7 @@ public final class Reflector<T extends HasMetadata> implements AutoCloseable {
     private final Consumer<ObjectChange<T>> listener;
     private final Indexer<T> objects = new Indexer<>();
     private final CompletableFuture<Void> started = new CompletableFuture<>();
+    private volatile Consumer<Predicate<T>> listListener = missing -> {};
     private volatile @Nullable Thread thread;
     private volatile String revision = "";
     private volatile @Nullable String problem = "the cache has not synced yet";
@@ -233,6 +234,14 @@ public final class Reflector<T extends HasMetadata> implements AutoCloseable {
         objects.index(name, keys);
     }
 
+    /**
+     * Sets the listener that is called after each list, before {@link #revision} advances. Its argument tests whether an
+     * object is old enough to be in that list, but is not.
+     */
+    void onList(Consumer<Predicate<T>> listener) {
+        listListener = listener;
+    }
+
     private void run(CompletableFuture<Void> synced) {
         long lost = System.nanoTime();
         while (!isCancelled()) {
@@ -313,6 +322,9 @@ public final class Reflector<T extends HasMetadata> implements AutoCloseable {
             put(object, json);
         });
         absent.forEach(this::remove);
+        listListener.accept(object -> RecentWrites.revision(object) <= RecentWrites.revision(listed)
+                && filter.test(object)
+                && objects.get(Key.of(object)) == null);
         revision = listed;
     }
 

@@ -30,6 +30,8 @@ final class SharedInformer<T extends HasMetadata> implements AutoCloseable {
 
     private final List<Consumer<T>> evictionListeners = new CopyOnWriteArrayList<>();
 
+    private final List<Consumer<Predicate<T>>> listListeners = new CopyOnWriteArrayList<>();
+
     /** @param filter selects the objects to cache */
     SharedInformer(WatchScope<T> scope, ApiClient api, Predicate<T> filter, Storage<T> storage) {
         this.scope = scope;
@@ -45,6 +47,10 @@ final class SharedInformer<T extends HasMetadata> implements AutoCloseable {
                         object -> api.observed(object, scope.manager()),
                         storage,
                         change -> IsolatedCallbacks.tell(listeners, change))));
+        for (Reflector<T> reflector : reflectors.values()) {
+            reflector.onList(missing -> listListeners.forEach(listener ->
+                    listener.accept(object -> reflector.equals(reflector(Key.of(object))) && missing.test(object))));
+        }
     }
 
     WatchScope<T> scope() {
@@ -57,6 +63,11 @@ final class SharedInformer<T extends HasMetadata> implements AutoCloseable {
 
     void onEviction(Consumer<T> listener) {
         evictionListeners.add(listener);
+    }
+
+    /** Registers a listener for {@linkplain Reflector#onList each list}. */
+    void onList(Consumer<Predicate<T>> listener) {
+        listListeners.add(listener);
     }
 
     /** Removes the objects that the filter no longer selects. */

@@ -26,6 +26,43 @@ class InformerCacheTest {
         return news;
     }
 
+    private static ConfigMap configMap(String name, int resourceVersion) {
+        return new ConfigMapBuilder()
+                .withNewMetadata()
+                .withNamespace("default")
+                .withName(name)
+                .withUid(name)
+                .withResourceVersion(Integer.toString(resourceVersion))
+                .endMetadata()
+                .build();
+    }
+
+    @Test
+    void reportsTheDeletionOfAnOwnWriteThatNoWatchHasSeen() throws Exception {
+        KubernetesJson json = new KubernetesJson();
+        try (ScriptedServer server = new ScriptedServer(100);
+                KubernetesClient client = Connections.to(server.config(), json).build();
+                InformerFactory informerFactory =
+                        new InformerFactory(new ApiClient(client, json, Duration.ofMinutes(1)))) {
+            InformerCache<ConfigMap> cache = informerFactory.of(WatchScope.all(Kind.of(ConfigMap.class), Set.of()));
+            List<String> changes = new CopyOnWriteArrayList<>();
+            cache.onChange(change -> changes.add(change.object().getMetadata().getName() + " " + change.verb()));
+            informerFactory.start(List.of(cache), Duration.ofMinutes(1));
+
+            cache.wrote(configMap("deleted", 7));
+            cache.wrote(configMap("listed", 9));
+            cache.wrote(configMap("newer", 10));
+            server.objects.put("listed", 9);
+            server.forget();
+
+            TestServer.await("the watch after the relist", () -> server.watches.size() == 2);
+            assertThat(changes).containsExactly("deleted was deleted");
+            assertThat(cache.all())
+                    .extracting(each -> each.getMetadata().getName())
+                    .containsExactly("listed", "newer");
+        }
+    }
+
     @Test
     void whatOneWritesIsNewsToTheOthers() throws Exception {
         KubernetesJson json = new KubernetesJson();
@@ -40,13 +77,7 @@ class InformerCacheTest {
             List<String> others = news(reader);
             informerFactory.start(List.of(writer, reader), Duration.ofMinutes(1));
 
-            ConfigMap written = new ConfigMapBuilder()
-                    .withNewMetadata()
-                    .withNamespace("default")
-                    .withName("a")
-                    .withResourceVersion("7")
-                    .endMetadata()
-                    .build();
+            ConfigMap written = configMap("a", 7);
             writer.wrote(written);
             assertThat(writer.get(Key.of(written))).contains(written);
             assertThat(reader.get(Key.of(written))).isEmpty();
