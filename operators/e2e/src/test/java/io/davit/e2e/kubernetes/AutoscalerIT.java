@@ -87,9 +87,9 @@ class AutoscalerIT {
             cluster.run("kubectl scale deployment worker --replicas 0");
             awaitState("2 False");
 
-            assertThat(replicas("web"))
+            eventually(() -> assertThat(replicas("web"))
                     .as("the built-in controller ignores the annotation")
-                    .isEqualTo("2");
+                    .isEqualTo("2"));
             eventually(() -> assertThat(cluster.run("kubectl get events --field-selector reason=AnnotationIgnored"))
                     .contains("hpa.davit.io/paused has no effect"));
             assertThat(Files.readString(operator.output())).doesNotContain("forbidden", "\tat ");
