@@ -31,9 +31,6 @@ public final class Bench {
     private static final int LISTERS = 4;
     private static final int FEW_WATCHERS = 100;
 
-    /** A million objects would keep a peer busy for an hour, half of it on cleanup. */
-    private static final int MOST_IN_PEER = 50_000;
-
     private static final Duration LONG_PATIENCE = Duration.ofMinutes(5);
 
     private final BenchOptions options;
@@ -41,6 +38,7 @@ public final class Bench {
     private final Path directory;
     private final Figures davit = new Figures();
     private final Figures beside = new Figures();
+    private @Nullable Figures peer;
     private String peerProblem = "";
 
     private Bench(BenchOptions options, PrintStream progress, Path directory) {
@@ -66,7 +64,6 @@ public final class Bench {
 
     private String run() {
         String machine = machine();
-        Figures peer = null;
         BenchOptions.Peer other = options.peer();
         boolean custom = other != null && !hasConfigMaps(other);
         try (ServerProcess raw = startRaw();
@@ -76,10 +73,6 @@ public final class Bench {
             copy(beside, Figure.READY_NEW, Figure.READY);
             warmUpClient(raw, rawTarget);
             measureDavit(raw, rawTarget, custom);
-            if (other != null) {
-                progress.println("peer at " + other.address());
-                peer = measurePeer(other, SampleObjects.of(custom));
-            }
         }
         String kinds =
                 custom ? "the peer has no ConfigMaps: both servers got custom resources, and ran no controllers\n" : "";
@@ -131,14 +124,14 @@ public final class Bench {
             settle();
             davit.put(Figure.MEMORY_IDLE, server.usage().memory() / 1e6);
             beside.put(Figure.MEMORY_IDLE, raw.usage().memory() / 1e6);
-            Suite suite =
-                    new Suite(target, samples, options, options.objects(), progress, () -> Heap.live(server.pid()));
-            Figures measured = suite.run();
+            Turns turns = new Turns(options.peer() == null ? 1 : 2);
+            Suite suite = new Suite(
+                    target, samples, options, options.objects(), turns, progress, () -> Heap.live(server.pid()));
+            Figures measured = runWithPeer(suite, samples, turns);
             for (Figure figure : Figure.values()) {
                 measured.get(figure).ifPresent(value -> davit.put(figure, value));
                 suite.beforeFill().get(figure).ifPresent(value -> beside.put(figure, value));
             }
-            davit.put(Figure.MEMORY_LOADED, server.usage().memory() / 1e6);
             davit.put(
                     Figure.LONGEST_STOP,
                     GcPauses.longest(read(directory.resolve("gc.log")).lines()));
@@ -153,6 +146,21 @@ public final class Bench {
             davit.put(Figure.MEMORY_RESTARTED, server.usage().memory() / 1e6);
         }
         measureBeside(raw, rawTarget, (int) beside.get(Figure.MEMORY_OBJECT).orElseThrow());
+    }
+
+    private Figures runWithPeer(Suite suite, SampleObjects samples, Turns turns) {
+        BenchOptions.Peer other = options.peer();
+        if (other == null) {
+            return suite.run();
+        }
+        progress.println("  alternating with the peer at " + other.address());
+        PeerRun run = new PeerRun(other, samples, options, turns, progress);
+        try (run) {
+            suite.run();
+            peer = run.figures();
+        }
+        peerProblem = run.problems();
+        return suite.figures();
     }
 
     private void measureDefinitions(String token) {
@@ -253,33 +261,6 @@ public final class Bench {
 
     private static Fanout.Result fanout(LoadTarget target, int watchers, Duration time, byte[] line) {
         return Fanout.run(target, "/watch", watchers, time, event -> target.create("/events", line));
-    }
-
-    private Figures measurePeer(BenchOptions.Peer peer, SampleObjects samples) {
-        ProcessUsage usage = new ProcessUsage(peer.processes());
-        try (LoadTarget target = new LoadTarget(peer.address(), peer.login(), CONNECTIONS, usage)) {
-            long idle = usage.memory();
-            Suite suite =
-                    new Suite(target, samples, options, Math.min(options.objects(), MOST_IN_PEER), progress, () -> 0);
-            Figures figures = suite.figures();
-            try {
-                suite.run();
-            } catch (RuntimeException e) {
-                // keep the earlier results, which took minutes, if the peer fails
-                peerProblem = "the peer's measurements are incomplete: " + e.getMessage() + "\n";
-                progress.println(peerProblem.strip());
-            }
-            if (idle > 0) {
-                figures.put(Figure.MEMORY_IDLE, idle / 1e6);
-                figures.put(Figure.MEMORY_LOADED, usage.memory() / 1e6);
-            }
-            progress.println("  cleaning up");
-            String left = suite.removeAll();
-            if (!left.isEmpty()) {
-                peerProblem += "the peer has not yet removed " + left + "\n";
-            }
-            return figures;
-        }
     }
 
     private ServerProcess startRaw() {

@@ -2,6 +2,7 @@ package io.davit.bench;
 
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.List;
 
 /**
  * The result of one load run against one server.
@@ -16,6 +17,14 @@ record LoadResult(long count, Duration time, Duration cpu, long[] nanos) {
     LoadResult {
         nanos = nanos.clone();
         Arrays.sort(nanos);
+    }
+
+    /** Combines consecutive runs, during which the server used the given CPU time. */
+    static LoadResult sum(List<LoadResult> runs, Duration cpu) {
+        long[] nanos =
+                runs.stream().flatMapToLong(run -> Arrays.stream(run.nanos)).toArray();
+        Duration time = runs.stream().map(LoadResult::time).reduce(Duration.ZERO, Duration::plus);
+        return new LoadResult(nanos.length, time, cpu, nanos);
     }
 
     double perSecond() {

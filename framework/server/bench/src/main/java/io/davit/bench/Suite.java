@@ -20,7 +20,7 @@ final class Suite {
 
     private static final int SEEDED = 1000;
     private static final int CLIENTS = 16;
-    private static final int FILLERS = 64;
+    static final int FILLERS = 64;
     private static final int FILL_AT_LEAST = 2000;
     private static final int LISTERS = 4;
     private static final int PAGE = 500;
@@ -36,6 +36,7 @@ final class Suite {
     private final LoadTarget target;
     private final BenchOptions options;
     private final int objects;
+    private final Turns turns;
     private final PrintStream progress;
     private final LongSupplier liveHeap;
     private final SampleObjects samples;
@@ -58,12 +59,14 @@ final class Suite {
             SampleObjects samples,
             BenchOptions options,
             int objects,
+            Turns turns,
             PrintStream progress,
             LongSupplier liveHeap) {
         this.liveHeap = liveHeap;
         this.objects = objects;
         this.target = target;
         this.options = options;
+        this.turns = turns;
         this.progress = progress;
         this.samples = samples;
         this.collection = samples.collection();
@@ -73,8 +76,10 @@ final class Suite {
 
     Figures run() {
         say("preparing");
-        samples.prepare(target);
-        fill(SEEDED);
+        turns.run(() -> {
+            samples.prepare(target);
+            fill(SEEDED);
+        });
         reads();
         writes();
         watch(Figure.WATCH_EMPTY_CPU);
@@ -83,6 +88,7 @@ final class Suite {
         lists();
         rules();
         watches();
+        putKnown(Figure.MEMORY_LOADED, target.usage().memory() / 1e6);
         return figures;
     }
 
@@ -145,29 +151,29 @@ final class Suite {
 
     private void reads() {
         say("consistent GET");
-        ClosedLoopLoad.run(target.usage(), CLIENTS, options.slice(), client -> getOneOf(SEEDED));
-        LoadResult get = ClosedLoopLoad.run(target.usage(), CLIENTS, options.slice(), client -> getOneOf(SEEDED));
+        turns.load(target.usage(), CLIENTS, options.slice(), client -> getOneOf(SEEDED));
+        LoadResult get = turns.load(target.usage(), CLIENTS, options.slice(), client -> getOneOf(SEEDED));
         figures.put(Figure.GET_RATE, get.perSecond());
         putKnown(Figure.GET_CPU, get.perCpuSecond());
         figures.put(Figure.GET_P50, get.percentile(0.5));
         figures.put(Figure.GET_P99, get.percentile(0.99));
         say("consistent GET over HTTP/2");
-        ClosedLoopLoad.run(target.usage(), CLIENTS, options.slice().dividedBy(2), client -> getOverHttp2());
-        LoadResult http2 = ClosedLoopLoad.run(target.usage(), CLIENTS, options.slice(), client -> getOverHttp2());
+        turns.load(target.usage(), CLIENTS, options.slice().dividedBy(2), client -> getOverHttp2());
+        LoadResult http2 = turns.load(target.usage(), CLIENTS, options.slice(), client -> getOverHttp2());
         figures.put(Figure.GET_HTTP2_RATE, http2.perSecond());
         putKnown(Figure.GET_HTTP2_CPU, http2.perCpuSecond());
     }
 
     private void writes() {
         say("create, 16 clients");
-        ClosedLoopLoad.run(target.usage(), CLIENTS, options.slice().dividedBy(2), client -> createNext());
-        LoadResult many = ClosedLoopLoad.run(target.usage(), CLIENTS, options.slice(), client -> createNext());
+        turns.load(target.usage(), CLIENTS, options.slice().dividedBy(2), client -> createNext());
+        LoadResult many = turns.load(target.usage(), CLIENTS, options.slice(), client -> createNext());
         figures.put(Figure.CREATE_16, many.perSecond());
         putKnown(Figure.CREATE_CPU, many.perCpuSecond());
         say("create, 1 client");
         figures.put(
                 Figure.CREATE_1,
-                ClosedLoopLoad.run(target.usage(), 1, options.slice(), client -> createNext())
+                turns.load(target.usage(), 1, options.slice(), client -> createNext())
                         .perSecond());
     }
 
@@ -179,13 +185,13 @@ final class Suite {
             versions[client] = stored == null ? "" : MetadataScanner.versionOfObject(stored);
         }
         say("update, 16 clients");
-        ClosedLoopLoad.run(target.usage(), CLIENTS, options.slice().dividedBy(2), this::updateOwn);
-        LoadResult updates = ClosedLoopLoad.run(target.usage(), CLIENTS, options.slice(), this::updateOwn);
+        turns.load(target.usage(), CLIENTS, options.slice().dividedBy(2), this::updateOwn);
+        LoadResult updates = turns.load(target.usage(), CLIENTS, options.slice(), this::updateOwn);
         figures.put(Figure.UPDATE_16, updates.perSecond());
         putKnown(Figure.UPDATE_CPU, updates.perCpuSecond());
         say("server-side apply, 16 clients");
-        ClosedLoopLoad.run(target.usage(), CLIENTS, options.slice().dividedBy(2), this::applyOwn);
-        LoadResult applies = ClosedLoopLoad.run(target.usage(), CLIENTS, options.slice(), this::applyOwn);
+        turns.load(target.usage(), CLIENTS, options.slice().dividedBy(2), this::applyOwn);
+        LoadResult applies = turns.load(target.usage(), CLIENTS, options.slice(), this::applyOwn);
         figures.put(Figure.APPLY_16, applies.perSecond());
         putKnown(Figure.APPLY_CPU, applies.perCpuSecond());
     }
@@ -210,41 +216,47 @@ final class Suite {
     }
 
     private void growth() {
-        if (objects > 2 * made.get()) {
-            putCosts(beforeFill, made.get(), getAmongAll(), createForASlice());
-        }
+        // one turn, because the condition differs between servers
+        turns.run(() -> {
+            if (objects > 2 * made.get()) {
+                Turns alone = new Turns(1);
+                putCosts(beforeFill, made.get(), getAmongAll(alone), createForASlice(alone));
+            }
+        });
         // a fast server already has most objects, and a short fill would mostly measure warm-up
         int missing = Math.max(Math.max(FILL_AT_LEAST, objects / 2), objects - made.get());
         say("create, 64 clients, until there are " + (made.get() + missing) + " objects");
-        long heapBefore = liveHeap.getAsLong();
-        long filling = System.nanoTime();
-        fill(missing);
-        figures.put(Figure.FILL, missing * 1e9 / (System.nanoTime() - filling));
-        putKnown(Figure.MEMORY_OBJECT, (double) (liveHeap.getAsLong() - heapBefore) / missing);
+        turns.run(() -> {
+            long heapBefore = liveHeap.getAsLong();
+            long filling = System.nanoTime();
+            fill(missing);
+            figures.put(Figure.FILL, missing * 1e9 / (System.nanoTime() - filling));
+            putKnown(Figure.MEMORY_OBJECT, (double) (liveHeap.getAsLong() - heapBefore) / missing);
+        });
         int all = made.get();
-        LoadResult get = getAmongAll();
+        LoadResult get = getAmongAll(turns);
         figures.put(Figure.GET_FULL_RATE, get.perSecond());
         putKnown(Figure.GET_FULL_CPU, get.perCpuSecond());
-        LoadResult create = createForASlice();
+        LoadResult create = createForASlice(turns);
         putCosts(figures, all, get, create);
         figures.put(Figure.CREATE_FULL_16, create.perSecond());
         putKnown(Figure.CREATE_FULL_CPU, create.perCpuSecond());
         figures.put(
                 Figure.CREATE_FULL_1,
-                ClosedLoopLoad.run(target.usage(), 1, options.slice(), client -> createNext())
+                turns.load(target.usage(), 1, options.slice(), client -> createNext())
                         .perSecond());
         watch(Figure.WATCH_FULL_CPU);
     }
 
-    private LoadResult getAmongAll() {
+    private LoadResult getAmongAll(Turns turns) {
         int all = made.get();
         say("consistent GET and create among " + all + " objects");
-        ClosedLoopLoad.run(target.usage(), CLIENTS, options.slice(), client -> getOneOf(all));
-        return ClosedLoopLoad.run(target.usage(), CLIENTS, options.slice(), client -> getOneOf(all));
+        turns.load(target.usage(), CLIENTS, options.slice(), client -> getOneOf(all));
+        return turns.load(target.usage(), CLIENTS, options.slice(), client -> getOneOf(all));
     }
 
-    private LoadResult createForASlice() {
-        return ClosedLoopLoad.run(target.usage(), CLIENTS, options.slice(), client -> createNext());
+    private LoadResult createForASlice(Turns turns) {
+        return turns.load(target.usage(), CLIENTS, options.slice(), client -> createNext());
     }
 
     private static void putCosts(Figures into, int stored, LoadResult get, LoadResult create) {
@@ -257,10 +269,13 @@ final class Suite {
         say("LIST 500 per page");
         String[] next = new String[LISTERS];
         Arrays.fill(next, "");
-        LoadResult pages =
-                ClosedLoopLoad.run(target.usage(), LISTERS, options.slice(), client -> nextPage(next, client));
+        LoadResult pages = turns.load(target.usage(), LISTERS, options.slice(), client -> nextPage(next, client));
         figures.put(Figure.LIST_PAGES, pages.perSecond());
         putKnown(Figure.LIST_PAGES_CPU, pages.perCpuSecond());
+        turns.run(this::fullLists);
+    }
+
+    private void fullLists() {
         say("LIST of " + made.get() + " objects");
         AtomicLong bytes = new AtomicLong();
         figures.put(Figure.LIST_ALL, quickest(target.read(collection).doOnNext(bytes::set)));
@@ -304,7 +319,7 @@ final class Suite {
 
     private void rules() {
         say("create with CEL rules");
-        ruled.run(figures, CLIENTS, options.slice());
+        turns.run(() -> ruled.run(figures, CLIENTS, options.slice()));
     }
 
     private void watches() {
@@ -324,13 +339,13 @@ final class Suite {
     private Fanout.Result watch(int watchers, Duration time) {
         byte[] list = target.get(watched + "?limit=1").block(LoadTarget.PATIENCE);
         String version = list == null ? "" : MetadataScanner.versionOfList(list);
-        return Fanout.run(
+        return turns.take(() -> Fanout.run(
                 target,
                 watched + "?watch=true&resourceVersion=" + version,
                 watchers,
                 time,
                 event -> Mono.defer(
-                        () -> target.create(watched, samples.watchedObject("event-" + events.getAndIncrement()))));
+                        () -> target.create(watched, samples.watchedObject("event-" + events.getAndIncrement())))));
     }
 
     private void fill(int count) {

@@ -25,7 +25,7 @@ final class PeerFlags {
             names = "--peer",
             paramLabel = "URL|KUBECONFIG",
             description =
-                    "Runs the same load against this API server and cleans up afterwards. If given by URL, its certificate is not verified.")
+                    "Runs the same load against this API server in alternating turns, and cleans up afterwards. If given by URL, its certificate is not verified.")
     private @Nullable String peer;
 
     @Option(names = "--token", paramLabel = "TOKEN", description = "The bearer token for the peer.")

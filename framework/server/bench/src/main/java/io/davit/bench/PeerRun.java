@@ -1,0 +1,76 @@
+package io.davit.bench;
+
+import java.io.OutputStream;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.util.concurrent.CompletableFuture;
+
+/** Runs the {@link Suite} against the peer, in alternating turns with Davit, and deletes its objects afterward. */
+final class PeerRun implements AutoCloseable {
+
+    /** A million objects would keep a peer busy for an hour, half of it on cleanup. */
+    private static final int MAX_OBJECTS = 50_000;
+
+    private final StringBuilder problems = new StringBuilder();
+    private final LoadTarget target;
+    private final Suite suite;
+    private final Turns turns;
+    private final PrintStream progress;
+    private final CompletableFuture<Void> measured;
+
+    /** Starts the run. */
+    PeerRun(BenchOptions.Peer peer, SampleObjects samples, BenchOptions options, Turns turns, PrintStream progress) {
+        this.turns = turns;
+        this.progress = progress;
+        this.target = new LoadTarget(peer.address(), peer.login(), Suite.FILLERS, new ProcessUsage(peer.processes()));
+        PrintStream silent = new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8);
+        this.suite =
+                new Suite(target, samples, options, Math.min(options.objects(), MAX_OBJECTS), turns, silent, () -> 0);
+        this.measured =
+                CompletableFuture.runAsync(this::measure, Thread.ofPlatform().name("peer")::start);
+    }
+
+    private void measure() {
+        long idle = target.usage().memory();
+        if (idle > 0) {
+            suite.figures().put(Figure.MEMORY_IDLE, idle / 1e6);
+        }
+        try {
+            suite.run();
+        } catch (RuntimeException e) {
+            // The earlier results took minutes, so they are kept.
+            report("the peer's measurements are incomplete: " + e.getMessage());
+        } finally {
+            turns.leave();
+        }
+    }
+
+    private void report(String problem) {
+        progress.println(problem);
+        problems.append(problem).append('\n');
+    }
+
+    /** Waits for the last turn and returns the results. */
+    Figures figures() {
+        measured.join();
+        return suite.figures();
+    }
+
+    /** Returns one line for each problem, once this run is closed. */
+    String problems() {
+        return problems.toString();
+    }
+
+    @Override
+    public void close() {
+        turns.cancel();
+        try (target) {
+            measured.join();
+            progress.println("  cleaning up the peer");
+            String left = suite.removeAll();
+            if (!left.isEmpty()) {
+                report("the peer has not yet removed " + left);
+            }
+        }
+    }
+}
