@@ -49,7 +49,10 @@ dependencies {
 #end
 
     // Health probes and Prometheus metrics, which the chart turns on.
-    implementation("org.springframework.boot:spring-boot-starter-webflux")
+    implementation("org.springframework.boot:spring-boot-starter-webflux") {
+        // HTTP/3 brings 12 MB of native libraries.
+        exclude("io.netty", "netty-codec-http3")
+    }
     implementation("org.springframework.boot:spring-boot-starter-actuator")
     implementation("io.micrometer:micrometer-registry-prometheus")
 
@@ -87,6 +90,13 @@ davit {
 
 tasks.test {
     useJUnitPlatform()
+    // Tests end before the optimizing JIT compiler pays off.
+    jvmArgs("-XX:TieredStopAtLevel=1")
+}
+
+// The Dockerfile expects a single jar.
+tasks.jar {
+    enabled = false
 }
 
 // Netty loads native libraries: without this, java -jar warns at each start.

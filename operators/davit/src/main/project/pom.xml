@@ -15,6 +15,8 @@
   <properties>
     <java.version>@maven.compiler.release@</java.version>
     <davit.version>@project.version@</davit.version>
+    <!-- Tests end before the optimizing JIT compiler pays off. -->
+    <argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</argLine>
   </properties>
 #if bundled
 
@@ -72,6 +74,13 @@
     <dependency>
       <groupId>org.springframework.boot</groupId>
       <artifactId>spring-boot-starter-webflux</artifactId>
+      <exclusions>
+        <!-- HTTP/3 brings 12 MB of native libraries. -->
+        <exclusion>
+          <groupId>io.netty</groupId>
+          <artifactId>netty-codec-http3</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
     <dependency>
       <groupId>org.springframework.boot</groupId>
@@ -171,7 +180,8 @@
           </archive>
         </configuration>
       </plugin>
-      <!-- The container image, without Docker: ./mvnw package jib:build -Dimage=NAME pushes it, jib:buildTar saves it as a file. -->
+      <!-- An alternative to the Dockerfile that needs no container engine, but has no AOT cache:
+           ./mvnw package jib:build -Dimage=NAME pushes it, jib:buildTar saves it as a file. -->
       <plugin>
         <groupId>com.google.cloud.tools</groupId>
         <artifactId>jib-maven-plugin</artifactId>
@@ -192,7 +202,7 @@
           </to>
           <container>
             <user>1000</user>
-            <entrypoint>java,-XX:+ExitOnOutOfMemoryError,-jar,/operator/${project.build.finalName}.jar</entrypoint>
+            <entrypoint>java,&#64;/operator/jvm.options,-jar,/operator/${project.build.finalName}.jar</entrypoint>
           </container>
           <!-- Use the packaged jar instead of Jib's own layers, which would include the optional dependencies. -->
           <extraDirectories>
@@ -200,6 +210,10 @@
               <path>
                 <from>${project.build.directory}</from>
                 <includes>${project.build.finalName}.jar</includes>
+                <into>/operator</into>
+              </path>
+              <path>
+                <from>src/main/image</from>
                 <into>/operator</into>
               </path>
             </paths>

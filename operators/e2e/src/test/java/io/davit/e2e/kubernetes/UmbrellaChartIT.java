@@ -9,6 +9,7 @@ import io.davit.e2e.Terminal;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Base64;
+import java.util.List;
 import java.util.Random;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -85,9 +86,14 @@ class UmbrellaChartIT extends BundledOperatorsContract {
         author.run("./davit new ../web-pages");
         author.run("cd ../web-pages");
         // The project's default base image would have to be pulled.
-        author.run("./mvnw package jib:buildTar -DskipTests -Djib.from.image=tar://"
-                + Checkout.artifact("davit-base", "tar"));
-        node.importArchive(quote(author.directory().resolve("target/jib-image.tar")));
+        String base = Checkout.artifact("davit-base", "tar");
+        author.run("./mvnw package jib:buildTar -DskipTests -Dimage=web-pages:jib -Djib.from.image=tar://" + base);
+        author.run("buildah --root ../images --runroot ../run --storage-driver vfs build --isolation chroot"
+                + " --build-arg BASE_IMAGE=docker-archive:" + base
+                + " --tag docker-archive:target/image.tar:web-pages:0.1.0-SNAPSHOT .");
+        for (String image : List.of("target/image.tar", "target/jib-image.tar")) {
+            node.importArchive(quote(author.directory().resolve(image)));
+        }
         String inProject = "cd " + quote(author.directory()) + "\n";
         Guide guide = Guide.page("first-chart.md");
 
@@ -96,5 +102,8 @@ class UmbrellaChartIT extends BundledOperatorsContract {
         node.run(guide.command("kubectl wait"));
 
         assertThat(node.run(guide.command("kubectl exec"))).contains("<h1>Ahoy</h1>");
+        assertThat(node.run("kubectl logs deployment/web-pages")).doesNotContain("[aot");
+
+        node.run(inProject + "helm upgrade web-pages target/davit/chart --reuse-values --set image.tag=jib --wait");
     }
 }
