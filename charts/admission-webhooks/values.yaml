@@ -61,7 +61,7 @@ watchdog:
   resources:
     requests:
       cpu: 10m
-      memory: 256Mi
+      memory: 128Mi
     limits:
       memory: 256Mi
 
@@ -144,7 +144,7 @@ dashboards:
 resources:
   requests:
     cpu: 200m
-    memory: 512Mi
+    memory: 256Mi
   limits:
     memory: 512Mi
 

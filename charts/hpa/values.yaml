@@ -83,7 +83,7 @@ dashboards:
 resources:
   requests:
     cpu: 50m
-    memory: 512Mi
+    memory: 256Mi
   limits:
     memory: 512Mi
 
