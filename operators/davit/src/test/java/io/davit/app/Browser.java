@@ -258,7 +258,8 @@ final class Browser implements AutoCloseable {
         for (String line = said.readLine(); line != null; line = said.readLine()) {
             Matcher started = STARTED.matcher(line);
             if (started.find()) {
-                Thread.ofVirtual().start(() -> drain(said));
+                // a virtual thread would occupy its carrier while it reads a pipe
+                Thread.ofPlatform().daemon().start(() -> drain(said));
                 return started.group(1);
             }
         }

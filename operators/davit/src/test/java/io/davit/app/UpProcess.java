@@ -56,7 +56,8 @@ final class UpProcess {
             }
         }
         UpProcess up = new UpProcess(builder.start());
-        Thread.ofVirtual().start(up::listen);
+        // a virtual thread would occupy its carrier while it reads a pipe
+        Thread.ofPlatform().daemon().start(up::listen);
         return up;
     }
 
