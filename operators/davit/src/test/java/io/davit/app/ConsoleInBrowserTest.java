@@ -400,6 +400,7 @@ class ConsoleInBrowserTest {
     void isReadableInTheDarkOnAPhoneAndAtDoubleSize() {
         show("list/pods?ns=shop");
         browser.see(".table tr", "talker");
+        browser.see(".heading a", "Create");
         browser.inspect("pods");
         browser.click("[aria-label='Switch between light and dark']", "");
         browser.inspect("pods-dark");
@@ -420,6 +421,14 @@ class ConsoleInBrowserTest {
 
     @Test
     void showsAUserOnlyWhatRbacAllows(@TempDir Path directory) {
+        apply("""
+                {apiVersion: rbac.authorization.k8s.io/v1, kind: Role, metadata: {name: scaler, namespace: shop},
+                 rules: [{apiGroups: [apps], resources: [deployments/scale], resourceNames: [web], verbs: [patch]}]}
+                """);
+        apply("""
+                {apiVersion: rbac.authorization.k8s.io/v1, kind: RoleBinding, metadata: {name: scaler, namespace: shop},
+                 roleRef: {kind: Role, name: scaler}, subjects: [{kind: User, name: vera}]}
+                """);
         signOut();
         browser.inspect("sign-in");
         enter(code(user(directory, "vera", "view")));
@@ -429,10 +438,24 @@ class ConsoleInBrowserTest {
             browser.see(".problem", "User \"vera\" cannot list resource \"secrets\"");
             show("object/pods/shop/greedy");
             browser.see(".verdict", "shop/greedy");
-            browser.click("button", "Delete");
-            browser.click("dialog button", "Delete");
-            browser.see("dialog .problem", "cannot delete resource");
+            browser.see(".tabs a", "Logs");
+            assertThat(browser.text(".tabs")).doesNotContain("Shell");
+            browser.press(CONTROL + "d");
+            browser.see("dialog .problem", "You do not have permission");
             browser.press(ESCAPE);
+            browser.gone("dialog");
+            assertThat(browser.text(".heading .tools")).isEmpty();
+            browser.press("s");
+            browser.see("main", "You do not have permission to open a shell");
+            show("list/deployments.apps?ns=shop");
+            browser.see(".table a", "web");
+            assertThat(browser.text(".heading .tools")).doesNotContain("Create");
+            show("object/deployments.apps/shop/web/yaml");
+            browser.see(".heading button", "Scale");
+            assertThat(browser.text(".heading .tools")).isEqualTo("Scale");
+            browser.see(".bar", "You do not have permission to edit");
+            browser.see("textarea[readonly]", "");
+            browser.inspect("viewer");
         } finally {
             signOut();
         }

@@ -19,6 +19,7 @@ export const t = {
     title: 'This view failed to load',
     code: code => `The server returned HTTP status ${code}.`,
     unreachable: 'The server cannot be reached.',
+    forbidden: 'You do not have permission to do this.',
     noName: name => `“${name}” is not a name.`,
     noView: 'Not found',
     noViewHint: 'This cluster has no such kind or view.',
@@ -269,6 +270,7 @@ export const t = {
     disconnect: 'Disconnect',
     ended: 'The shell has exited',
     refused: 'Cannot open a shell: the container must be running, and you need the pods/exec permission',
+    forbidden: 'You do not have permission to open a shell in this pod.',
     past: 'A shell is not available for a past revision.',
   },
 
@@ -276,6 +278,7 @@ export const t = {
     label: 'YAML of the object',
     hint: 'Ctrl+Space completes, Ctrl+S reviews.',
     past: 'A past revision cannot be edited, but it can be restored.',
+    forbidden: 'You do not have permission to edit this object.',
     create: kind => `New ${kind}`,
     discard: 'Discard',
     review: 'Review changes',

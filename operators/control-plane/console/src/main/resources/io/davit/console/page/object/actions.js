@@ -1,5 +1,6 @@
 // The scale, restart and delete actions. Each asks for confirmation.
 import { html, submit, useAction, useAsync } from '../ui.js';
+import { permission, useAllowed } from '../api/access.js';
 import { json } from '../api/client.js';
 import { pathOf } from '../api/kinds.js';
 import { patch } from '../api/write.js';
@@ -8,19 +9,38 @@ import { t } from '../texts.js';
 
 const RESTARTABLE = ['deployments.apps', 'statefulsets.apps', 'daemonsets.apps'];
 
-const WRITES = {
-  scale: (path, { replicas }) => patch(`${path}/scale`, { spec: { replicas: Number(replicas) } }),
-  restart: path => patch(path, { spec: { template: { metadata: { annotations: { 'kubectl.kubernetes.io/restartedAt': new Date().toISOString() } } } } }),
-  delete: (path, { uid }) => json(path, { method: 'DELETE', body: { propagationPolicy: 'Background', preconditions: uid && { uid } } }),
+const toPatch = (kind, target) => [permission('patch', kind, target)];
+
+/** For each action: the objects it `appliesTo`, the permissions it `needs`, and its `write`. */
+const ACTIONS = {
+  scale: {
+    appliesTo: kind => kind.subresources.includes('scale'),
+    needs: (kind, target) => ['get', 'patch'].map(verb => permission(verb, kind, { ...target, subresource: 'scale' })),
+    write: (path, { replicas }) => patch(`${path}/scale`, { spec: { replicas: Number(replicas) } }),
+  },
+  restart: {
+    appliesTo: kind => RESTARTABLE.includes(kind.id),
+    needs: toPatch,
+    write: path => patch(path, { spec: { template: { metadata: { annotations: { 'kubectl.kubernetes.io/restartedAt': new Date().toISOString() } } } } }),
+  },
+  delete: {
+    appliesTo: kind => kind.verbs.includes('delete'),
+    needs: (kind, target) => [permission('delete', kind, target)],
+    write: (path, { uid }) => json(path, { method: 'DELETE', body: { propagationPolicy: 'Background', preconditions: uid && { uid } } }),
+  },
 };
 
-export function actionsOf(kind) {
-  return [kind.subresources.includes('scale') && 'scale', RESTARTABLE.includes(kind.id) && 'restart', kind.verbs.includes('delete') && 'delete'].filter(Boolean);
+/** The buttons for the actions that apply to an object and that the user may perform. */
+export function ActionButtons({ kind, object, onChosen }) {
+  const names = Object.keys(ACTIONS).filter(name => ACTIONS[name].appliesTo(kind, object));
+  const allowed = useAllowed(Object.fromEntries(names.map(name => [name, ACTIONS[name].needs(kind, object.metadata)])));
+  return names.filter(name => allowed[name])
+    .map(name => html`<button class=${name === 'delete' ? 'danger' : ''} onClick=${() => onChosen(name)}>${t.actions[name].button}</button>`);
 }
 
 /** k9s-style shortcuts for an object: `show` opens a tab, and `act` starts an action. Past revisions are read-only. */
 export function actionKeys(kind, at, { show, act }) {
-  const action = name => !at && actionsOf(kind).includes(name) && (() => act(name));
+  const action = name => !at && ACTIONS[name].appliesTo(kind) && (() => act(name));
   const isPod = kind.id === 'pods';
   return {
     d: () => show('summary'),
@@ -40,13 +60,16 @@ export function ActionDialog({ kind, action, namespace, name, uid, onClose }) {
   const texts = t.actions[action];
   const what = `${kind.kind} ${namespace ? `${namespace}/` : ''}${name}`;
   const writing = useAction();
+  // a shortcut opens the dialog without a button
+  const { allowed } = useAllowed({ allowed: ACTIONS[action].needs(kind, { namespace, name }) });
   const scale = useAsync(async signal => action === 'scale' && json(`${path}/scale`, { signal }), []);
   const confirm = fields => writing.run(async () => {
-    await WRITES[action](path, { ...fields, uid });
+    await ACTIONS[action].write(path, { ...fields, uid });
     notify(texts.done(what));
     onClose();
   });
-  if (scale.loading) return null;
+  if (scale.loading || allowed === undefined) return null;
+  if (!allowed) return html`<${Dialog} title=${texts.title(what)} onClose=${onClose}><${Problem} error=${{ message: t.errors.forbidden }} /><//>`;
   return html`<${Dialog} title=${texts.title(what)} onClose=${onClose}>
     <form onSubmit=${submit(confirm)}>
       ${scale.value

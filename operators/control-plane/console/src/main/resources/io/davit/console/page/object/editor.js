@@ -1,6 +1,7 @@
 // The YAML editor, with field managers in the margin and schema-based completion.
 // It uses a plain textarea, which works with screen readers and phones; syntax highlighting is drawn in a layer behind it.
 import { html, useAsync, useEffect, useMemo, useRef, useState } from '../ui.js';
+import { permission, useAllowed } from '../api/access.js';
 import { loadSchema } from '../api/schema.js';
 import { pathText, without } from '../model/changes.js';
 import { completions, fromYaml, outline, ownersOf, toYaml } from '../model/yaml.js';
@@ -62,7 +63,9 @@ export function Editor({ kind, object, at, isNew, focus, onSaved }) {
   const [offer, setOffer] = useState();
   const [reviewing, setReviewing] = useState(false);
   const schemaAt = useAsync(signal => loadSchema(kind, signal), [kind.id]).value ?? (() => undefined);
-  const readOnly = Boolean(at) || !kind.verbs.includes(isNew ? 'create' : 'patch');
+  // a new object's namespace is part of the text, so its dry run decides
+  const { allowed } = useAllowed({ allowed: isNew ? [] : [permission('patch', kind, object.metadata)] });
+  const readOnly = Boolean(at) || allowed === false || !kind.verbs.includes(isNew ? 'create' : 'patch');
   // do not update the text while it has focus
   const [held, setHeld] = useState();
   // the response to a write may arrive before its watch event
@@ -131,8 +134,8 @@ export function Editor({ kind, object, at, isNew, focus, onSaved }) {
   const chosen = offer?.choices[offer.active];
   const firstChoice = Math.max(0, (offer?.active ?? 0) - MOST_CHOICES + 1);
   return html`<div class="tools bar">
-      <span class="quiet">${at ? t.editor.past : readOnly ? '' : t.editor.hint}</span>
-      ${!readOnly && html`<button disabled=${!draft} onClick=${() => setDraft()}>${t.editor.discard}</button>
+      <span class="quiet">${at ? t.editor.past : allowed === false ? t.editor.forbidden : readOnly ? '' : t.editor.hint}</span>
+      ${!readOnly && allowed && html`<button disabled=${!draft} onClick=${() => setDraft()}>${t.editor.discard}</button>
         <button class="primary" disabled=${!draft || !parsed.value} onClick=${review}>${t.editor.review}</button>`}
     </div>
     <div class="editor"><div>

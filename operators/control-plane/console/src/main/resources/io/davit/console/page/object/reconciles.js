@@ -1,5 +1,6 @@
 // The reconciles of a resource. An operator written with Davit records them as Events while the resource has an annotation.
 import { html, useAction } from '../ui.js';
+import { permission, useAllowed } from '../api/access.js';
 import { pathOfObject } from '../api/kinds.js';
 import { patch } from '../api/write.js';
 import { clock } from '../model/format.js';
@@ -15,6 +16,7 @@ const factsOf = (message = '') => message.split('\n').map(line => /^([A-Z][a-z ]
 export function Reconciles({ kind, object, at }) {
   const { events, error } = useEvents(object, at, 'Reconciled');
   const switching = useAction();
+  const { allowed } = useAllowed({ allowed: [permission('patch', kind, object.metadata)] });
   const isOn = object.metadata.annotations?.[ANNOTATION] === 'true';
   const toggle = () => switching.run(() => patch(pathOfObject(kind, object), { metadata: { annotations: { [ANNOTATION]: isOn ? null : 'true' } } }));
   const entry = event => html`<li key=${event.metadata.uid}>
@@ -22,7 +24,7 @@ export function Reconciles({ kind, object, at }) {
     <${Facts} facts=${factsOf(event.message)} />
   </li>`;
   return html`<${Card} title=${t.reconciles.title} wide
-    tools=${!at && html`<button disabled=${switching.busy} onClick=${toggle}>${isOn ? t.reconciles.stop : t.reconciles.record}</button>`}>
+    tools=${!at && allowed && html`<button disabled=${switching.busy} onClick=${toggle}>${isOn ? t.reconciles.stop : t.reconciles.record}</button>`}>
     <${Problem} error=${error ?? switching.error} />
     ${events.length ? html`<ol class="timeline">${events.map(entry)}</ol>` : html`<${Quiet}>${isOn ? t.reconciles.waiting : t.reconciles.off}<//>`}
   <//>`;

@@ -1,6 +1,7 @@
 // A shell in a container, line by line. It has no TTY, so its output is plain text.
 // The protocol is v4.channel.k8s.io: the first byte of a message names the stream.
 import { html, useEffect, useRef, useState } from '../ui.js';
+import { permission, useAllowed } from '../api/access.js';
 import { url } from '../api/client.js';
 import { pathOfObject } from '../api/kinds.js';
 import { key } from '../api/session.js';
@@ -10,6 +11,9 @@ import { KEPT_LINES, Output, useContainer, withoutEscapes } from './logs.js';
 
 const STDIN = 0;
 const STATUS = 3;
+
+/** A WebSocket handshake is a GET, and newer servers also require `create` for it. */
+export const toExec = (kind, target) => ['get', 'create'].map(verb => permission(verb, kind, { ...target, subresource: 'exec' }));
 
 function connect(path, container, { print, ended }) {
   const address = url(`${path}/exec`, { container, command: 'sh', stdin: true, stdout: true, stderr: true });
@@ -39,6 +43,7 @@ function connect(path, container, { print, ended }) {
 /** Nothing runs in the container until the user sends a command: a link to this tab starts no process. */
 export function Shell({ kind, object, at }) {
   const [container, choice] = useContainer(object);
+  const { allowed } = useAllowed({ allowed: toExec(kind, object.metadata) });
   const [text, setText] = useState('');
   const field = useRef();
   const shell = useRef();
@@ -53,6 +58,7 @@ export function Shell({ kind, object, at }) {
     return stop;
   }, [container, Boolean(at)]);
   if (at) return html`<${Quiet}>${t.shell.past}<//>`;
+  if (allowed === false) return html`<${Quiet}>${t.shell.forbidden}<//>`;
   const ended = reason => {
     shell.current = undefined;
     print(`[${reason}]\n`);

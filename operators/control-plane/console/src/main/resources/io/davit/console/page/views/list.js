@@ -1,5 +1,6 @@
 // The objects of a kind, with the server's own columns.
 import { html, useEffect, useRef, useState } from '../ui.js';
+import { permission, useAllowed } from '../api/access.js';
 import { titleOf } from '../api/kinds.js';
 import { useTable } from '../api/live.js';
 import { useKeys } from '../keys.js';
@@ -19,6 +20,7 @@ export function List({ kind, namespace, at, params }) {
   const [action, setAction] = useState();
   useEffect(() => setTyped(params.q ?? ''), [params.q]);
   const table = useTable(kind, { namespace, at, labelSelector: SELECTOR.exec(params.q ?? '')?.[1] });
+  const allowed = useAllowed(kind.verbs.includes('create') ? { create: [permission('create', kind, { namespace: namespace || 'default' })] } : {});
   const title = titleOf(kind);
   const clear = () => {
     setTyped('');
@@ -40,7 +42,7 @@ export function List({ kind, namespace, at, params }) {
       <input ref=${field} type="search" aria-label=${t.list.filter} placeholder=${t.list.filterHint} value=${typed} spellcheck=${false} autocapitalize="off"
         onInput=${event => setTyped(event.target.value)} onChange=${event => adjust({ q: event.target.value })} onKeyDown=${confirm} />
       <label class="check"><input type="checkbox" checked=${wide} onChange=${() => setWide(!wide)} />${t.list.wide}</label>
-      ${!at && kind.verbs.includes('create') && html`<a class="button" href=${link(['create', kind.id])}>${t.list.create}</a>`}
+      ${!at && allowed.create && html`<a class="button" href=${link(['create', kind.id])}>${t.list.create}</a>`}
     <//>
     <${Problem} error=${table.error} />
     ${table.error?.code === 403 && kind.namespaced && !namespace && html`<${Quiet}>${t.list.tryNamespace}<//>`}

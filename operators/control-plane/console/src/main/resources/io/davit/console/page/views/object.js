@@ -1,16 +1,17 @@
 // One object, in tabs.
 import { html, useState } from '../ui.js';
+import { permission, useAllowed } from '../api/access.js';
 import { titleOf } from '../api/kinds.js';
 import { useObject } from '../api/live.js';
 import { hasHistory, useChanges } from '../api/time.js';
 import { useKeys } from '../keys.js';
-import { ActionDialog, actionKeys, actionsOf } from '../object/actions.js';
+import { ActionButtons, ActionDialog, actionKeys } from '../object/actions.js';
 import { Editor } from '../object/editor.js';
 import { Events } from '../object/events.js';
 import { Graph } from '../object/graph.js';
 import { Logs } from '../object/logs.js';
 import { Restore } from '../object/review.js';
-import { Shell } from '../object/shell.js';
+import { Shell, toExec } from '../object/shell.js';
 import { Summary } from '../object/summary.js';
 import { Tree } from '../object/tree.js';
 import { Badge, Heading, Problem, Quiet } from '../parts/basics.js';
@@ -31,12 +32,21 @@ function tabsOf(kind) {
   return ['summary', 'tree', 'yaml', 'events', 'graph', ...(hasHistory() ? ['history'] : []), ...(kind.id === 'pods' ? ['logs', 'shell'] : [])];
 }
 
+/** Restoring patches the object, or creates it if it was deleted. */
+function RestoreButton({ kind, namespace, name, ...button }) {
+  const allowed = useAllowed({ patch: [permission('patch', kind, { namespace, name })], create: [permission('create', kind, { namespace })] });
+  return (allowed.patch || allowed.create) && html`<button class="primary" ...${button}>${t.review.restore}</button>`;
+}
+
 export default function ObjectView({ kind, parts: [, , scope = '', name = '', wanted], params, at }) {
   const namespace = scope === '-' ? '' : scope;
   const { object, at: objectAt, loading, error } = useObject(kind, namespace, name, at);
   const [action, setAction] = useState();
   const tabs = tabsOf(kind);
   const tab = tabs.includes(wanted) ? wanted : 'summary';
+  const restricted = kind.id === 'pods' ? { logs: [permission('get', kind, { namespace, name, subresource: 'log' })], shell: toExec(kind, { namespace, name }) } : {};
+  const allowed = useAllowed(restricted);
+  const offered = tabs.filter(each => each === tab || !restricted[each] || allowed[each]);
   const tabLink = (other, more) => objectLink(kind.id, namespace, name, other, more);
   useKeys({ ...actionKeys(kind, at, { show: (other, more) => go(tabLink(other, more)), act: other => object && setAction(other) }), Escape: () => go(link(['list', kind.id])) });
   const above = html`<a href=${link(['list', kind.id])}>${titleOf(kind)}</a>${namespace && html` / <a href=${link(['list', kind.id], { ns: namespace })}>${namespace}</a>`}`;
@@ -44,8 +54,9 @@ export default function ObjectView({ kind, parts: [, , scope = '', name = '', wa
   const close = () => setAction();
   return html`
     <${Heading} title=${name} above=${above} note=${object?.metadata?.deletionTimestamp && html`<${Badge} tone="busy">${t.object.terminating}<//>`}>
-      ${object && !at && actionsOf(kind).map(each => html`<button class=${each === 'delete' ? 'danger' : ''} onClick=${() => setAction(each)}>${t.actions[each].button}</button>`)}
-      ${object && at && kind.verbs.includes('patch') && html`<button class="primary" disabled=${objectAt !== at} onClick=${() => setAction('restore')}>${t.review.restore}</button>`}
+      ${object && !at && html`<${ActionButtons} kind=${kind} object=${object} onChosen=${setAction} />`}
+      ${object && at && kind.verbs.includes('patch') && html`<${RestoreButton} kind=${kind} namespace=${namespace} name=${name}
+        disabled=${objectAt !== at} onClick=${() => setAction('restore')} />`}
     <//>
     <${Problem} error=${error} />
     ${isMissing && html`<p class="verdict">${at ? t.object.missingThen(kind.kind) : t.object.missing(kind.kind)}</p>
@@ -53,7 +64,7 @@ export default function ObjectView({ kind, parts: [, , scope = '', name = '', wa
     ${loading && html`<${Quiet}>${t.loading}<//>`}
     ${object && html`
       <nav class="tabs" aria-label=${t.object.tabsLabel}>
-        ${tabs.map(each => html`<a href=${tabLink(each)} aria-current=${each === tab ? 'page' : undefined}>${t.object.tabs[each]}</a>`)}
+        ${offered.map(each => html`<a href=${tabLink(each)} aria-current=${each === tab ? 'page' : undefined}>${t.object.tabs[each]}</a>`)}
       </nav>
       <${TABS[tab]} key=${tab} kind=${kind} object=${object} namespace=${namespace} name=${name} at=${objectAt} focus=${params.edit} />`}
     ${action === 'restore'

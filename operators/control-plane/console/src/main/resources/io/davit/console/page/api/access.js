@@ -1,0 +1,30 @@
+// What the user may do, according to SelfSubjectAccessReviews, as in `kubectl auth can-i`.
+import { useAsync } from '../ui.js';
+import { json } from './client.js';
+import { key } from './session.js';
+
+const CACHED_FOR = 30_000;
+
+const reviews = new Map();
+
+/** Returns the attributes of a request. `target` is `{namespace, name, subresource}`. */
+export const permission = (verb, kind, { namespace, name, subresource } = {}) =>
+  ({ verb, group: kind.group, resource: kind.plural, subresource, namespace: kind.namespaced ? namespace : undefined, name });
+
+/** A failed review hides no control, because the server authorizes the request itself anyway. */
+function review(resourceAttributes) {
+  const id = JSON.stringify([key(), resourceAttributes]);
+  if (!reviews.has(id)) {
+    const body = { apiVersion: 'authorization.k8s.io/v1', kind: 'SelfSubjectAccessReview', spec: { resourceAttributes } };
+    reviews.set(id, json('/apis/authorization.k8s.io/v1/selfsubjectaccessreviews', { method: 'POST', body }).then(({ status }) => status.allowed === true, () => true));
+    setTimeout(() => reviews.delete(id), CACHED_FOR);
+  }
+  return reviews.get(id);
+}
+
+/** Takes a list of required permissions for each control, and returns whether the user has them: undefined until that is known. */
+export function useAllowed(controls) {
+  const decide = async ([name, permissions]) => [name, (await Promise.all(permissions.map(review))).every(Boolean)];
+  const load = async () => Object.fromEntries(await Promise.all(Object.entries(controls).map(decide)));
+  return useAsync(load, [JSON.stringify(controls)], CACHED_FOR).value ?? {};
+}
