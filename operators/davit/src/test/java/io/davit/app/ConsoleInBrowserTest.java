@@ -294,6 +294,33 @@ class ConsoleInBrowserTest {
     }
 
     @Test
+    void triggersAndSuspendsACronJob() {
+        apply("""
+                {apiVersion: batch/v1, kind: CronJob, metadata: {name: report, namespace: shop},
+                 spec: {schedule: '0 3 29 2 *', timeZone: Europe/Paris, jobTemplate: {metadata: {labels: {team: sales}},
+                   spec: {template: {spec: {restartPolicy: Never, containers: [{name: app, image: report}]}}}}}}
+                """);
+        apply("""
+                {apiVersion: batch/v1, kind: Job, metadata: {name: unrelated, namespace: shop},
+                 spec: {suspend: true, template: {spec: {restartPolicy: Never, containers: [{name: app, image: app}]}}}}
+                """);
+        show("object/cronjobs.batch/shop/report");
+        browser.see(".facts", "0 3 29 2 *");
+        browser.see(".quiet", "There are no Jobs");
+        act("Trigger");
+        browser.see(".simple a", "report-manual-");
+        act("Suspend");
+        browser.see(".facts .badge", "Suspended");
+        browser.see(".heading button", "Resume");
+        browser.inspect("cronjob");
+        act("Resume");
+        browser.gone(".facts .badge");
+        browser.click(".simple a", "report-manual-");
+        browser.see(".chips", "team=sales");
+        browser.see(".chips", "cronjob.kubernetes.io/instantiate=manual");
+    }
+
+    @Test
     void searchesEverythingAndDeletesWhatItFinds() {
         apply(
                 "{apiVersion: v1, kind: ServiceAccount, metadata: {name: old, namespace: shop, labels: {team: retired}}}");
@@ -536,6 +563,12 @@ class ConsoleInBrowserTest {
                 return new Promise(resolve => addEventListener('hashchange', () => setTimeout(resolve), { once: true }));
                 """, address);
         browser.see("main h1", "");
+    }
+
+    private static void act(String action) {
+        browser.click(".heading button", action);
+        browser.click("dialog button", action);
+        browser.gone("dialog");
     }
 
     private static void enter(String code) {

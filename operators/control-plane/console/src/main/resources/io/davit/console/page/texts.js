@@ -203,6 +203,20 @@ export const t = {
     noPods: 'There are no pods.',
   },
 
+  cronJob: {
+    schedule: 'Schedule',
+    suspended: 'Suspended',
+    timeZone: 'Time zone',
+    defaultTimeZone: 'that of the controller manager',
+    concurrency: 'Concurrency policy',
+    images: 'Images',
+    lastSchedule: 'Last scheduled',
+    lastSuccess: 'Last successful',
+    never: 'never',
+    jobs: 'Jobs',
+    noJobs: 'There are no Jobs.',
+  },
+
   autoscaler: {
     title: 'Decisions',
     replicas: 'Desired replicas',
@@ -305,6 +319,9 @@ export const t = {
   actions: {
     scale: { button: 'Scale', title: what => `Scale ${what}`, hint: 'Replicas', done: what => `${what} is scaled.` },
     restart: { button: 'Restart', title: what => `Restart ${what}?`, hint: 'A rollout replaces its pods.', done: what => `${what} is restarting.` },
+    trigger: { button: 'Trigger', title: what => `Trigger ${what}?`, hint: 'A Job is created now, regardless of the schedule and the concurrency policy.', done: what => `${what} is triggered.` },
+    suspend: { button: 'Suspend', title: what => `Suspend ${what}?`, hint: 'No new Jobs are scheduled. Running Jobs continue.', done: what => `${what} is suspended.` },
+    resume: { button: 'Resume', title: what => `Resume ${what}?`, hint: 'A missed Job may start immediately.', done: what => `${what} is resumed.` },
     delete: { button: 'Delete', title: what => `Delete ${what}?`, hint: 'Its dependents are deleted with it.', done: what => `${what} is being deleted.` },
   },
 

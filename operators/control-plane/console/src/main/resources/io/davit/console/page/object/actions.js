@@ -1,15 +1,34 @@
-// The scale, restart and delete actions. Each asks for confirmation.
+// The actions on an object, such as scale and delete. Each asks for confirmation.
 import { html, submit, useAction, useAsync } from '../ui.js';
 import { permission, useAllowed } from '../api/access.js';
 import { json } from '../api/client.js';
-import { pathOf } from '../api/kinds.js';
-import { patch } from '../api/write.js';
+import { kindById, pathOf } from '../api/kinds.js';
+import { MANAGER, patch } from '../api/write.js';
 import { Dialog, Problem, notify } from '../parts/basics.js';
 import { t } from '../texts.js';
 
 const RESTARTABLE = ['deployments.apps', 'statefulsets.apps', 'daemonsets.apps'];
 
 const toPatch = (kind, target) => [permission('patch', kind, target)];
+
+/** Like `kubectl create job --from=cronjob/NAME`. */
+async function trigger(path) {
+  const { apiVersion, kind, metadata: { namespace, name, uid }, spec: { jobTemplate } } = await json(path);
+  const metadata = {
+    generateName: `${name}-manual-`,
+    labels: jobTemplate.metadata?.labels,
+    annotations: { 'cronjob.kubernetes.io/instantiate': 'manual', ...jobTemplate.metadata?.annotations },
+    ownerReferences: [{ apiVersion, kind, name, uid, controller: true }],
+  };
+  await json(pathOf(kindById('jobs.batch'), namespace), { method: 'POST', query: MANAGER, body: { apiVersion, kind: 'Job', metadata, spec: jobTemplate.spec } });
+}
+
+/** An action that sets a boolean field of the spec, for objects in which it has the other value. */
+const setting = (kindId, field, value) => ({
+  appliesTo: (kind, object) => kind.id === kindId && Boolean(object.spec?.[field]) !== value,
+  needs: toPatch,
+  write: path => patch(path, { spec: { [field]: value } }),
+});
 
 /** For each action: the objects it `appliesTo`, the permissions it `needs`, and its `write`. */
 const ACTIONS = {
@@ -23,6 +42,13 @@ const ACTIONS = {
     needs: toPatch,
     write: path => patch(path, { spec: { template: { metadata: { annotations: { 'kubectl.kubernetes.io/restartedAt': new Date().toISOString() } } } } }),
   },
+  trigger: {
+    appliesTo: kind => kind.id === 'cronjobs.batch' && kindById('jobs.batch'),
+    needs: (kind, { namespace }) => [permission('create', kindById('jobs.batch'), { namespace })],
+    write: trigger,
+  },
+  suspend: setting('cronjobs.batch', 'suspend', true),
+  resume: setting('cronjobs.batch', 'suspend', false),
   delete: {
     appliesTo: kind => kind.verbs.includes('delete'),
     needs: (kind, target) => [permission('delete', kind, target)],

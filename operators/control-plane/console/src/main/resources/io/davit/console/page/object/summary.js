@@ -1,16 +1,16 @@
 // An object's summary and diagnosis.
 import { html, useState } from '../ui.js';
 import { url } from '../api/client.js';
-import { useClock } from '../api/time.js';
 import { isMap } from '../model/changes.js';
-import { age, clock, itemsOf, quantity, selectorText, toneOf, toneOfCondition } from '../model/format.js';
-import { Badge, Card, Facts, Quiet, Reference, SimpleTable } from '../parts/basics.js';
+import { clock, itemsOf, quantity, selectorText, toneOf, toneOfCondition } from '../model/format.js';
+import { Ago, Badge, Card, Facts, Quiet, Reference, SimpleTable } from '../parts/basics.js';
 import { Usage } from '../parts/chart.js';
 import { Explanation } from '../parts/explanation.js';
 import { link } from '../route.js';
 import { t } from '../texts.js';
 import { Autoscaler } from './autoscaler.js';
 import { BackupProof, BackupRuns } from './backups.js';
+import { CronJob } from './cronjob.js';
 import { Reconciles } from './reconciles.js';
 import { Pods, Rollout } from './workload.js';
 
@@ -23,11 +23,10 @@ function Pairs({ pairs }) {
 }
 
 function Metadata({ object: { apiVersion, kind, metadata } }) {
-  const now = useClock();
   const owners = metadata.ownerReferences?.map(owner => html`<div><${Reference} to=${owner} namespace=${metadata.namespace} /></div>`);
   return html`<${Card} title=${t.summary.metadata}><${Facts} facts=${[
     [t.summary.kind, `${kind} (${apiVersion})`],
-    [t.summary.created, t.summary.ago(clock(metadata.creationTimestamp), age(Date.parse(metadata.creationTimestamp), now))],
+    [t.summary.created, metadata.creationTimestamp && html`<${Ago} time=${metadata.creationTimestamp} />`],
     [t.summary.revision, metadata.resourceVersion],
     [t.summary.owners, owners],
     [t.summary.finalizers, metadata.finalizers?.join(', ')],
@@ -128,6 +127,7 @@ const CARDS = new Map(Object.entries({
   'daemonsets.apps': withRollout,
   'replicasets.apps': ofSelectingPods,
   'jobs.batch': ofSelectingPods,
+  'cronjobs.batch': props => html`<${CronJob} ...${props} />`,
   'autoscalers.davit.io': props => html`<${Autoscaler} ...${props} /><${Why} topic="davit-autoscaler" every=${15_000} ...${props} />`,
   'horizontalpodautoscalers.autoscaling': props => html`<${Autoscaler} ...${props} /><${Why} topic="autoscaler" every=${15_000} ...${props} />`,
   'backups.davit.io': props => html`<${BackupRuns} namespace=${props.namespace} backup=${props.name} at=${props.at} />`,

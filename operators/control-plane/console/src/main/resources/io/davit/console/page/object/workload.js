@@ -1,4 +1,4 @@
-// The progress of a rollout, and the pods of a workload.
+// The progress of a rollout, and the pods or Jobs of a workload.
 import { html } from '../ui.js';
 import { kindById } from '../api/kinds.js';
 import { useTable } from '../api/live.js';
@@ -9,7 +9,7 @@ import { cellOf } from '../parts/table.js';
 import { objectLink } from '../route.js';
 import { t } from '../texts.js';
 
-const MOST_PODS = 50;
+const MOST_ROWS = 50;
 
 function countsOf({ kind, spec, status = {} }) {
   if (kind === 'DaemonSet') {
@@ -38,18 +38,21 @@ export function Rollout({ object }) {
   <//>`;
 }
 
-export function Pods(options) {
-  const { columns, rows, loading, error } = useTable(kindById('pods'), options);
+/** The newest objects of a kind that match the list options and `filter`. */
+export function Related({ kindId, title, empty, filter = () => true, ...options }) {
+  const { columns, rows, loading, error } = useTable(kindById(kindId), options);
   const now = useClock();
   const shown = columns.map((column, index) => ({ ...column, index })).filter(column => !column.priority || column.name === 'Node');
   const cell = row => column => {
-    if (column.index === 0) return html`<a href=${objectLink('pods', row.namespace, row.name)}>${row.name}</a>`;
+    if (column.index === 0) return html`<a href=${objectLink(kindId, row.namespace, row.name)}>${row.name}</a>`;
     return column.name === 'Age' ? age(row.created, now) : cellOf(column, row.cells[column.index]);
   };
-  const newestFirst = rows.toSorted((one, other) => other.created - one.created || one.key.localeCompare(other.key));
-  return html`<${Card} title=${t.rollout.pods} wide><${Problem} error=${error} />
-    <${SimpleTable} label=${t.rollout.pods} columns=${shown.map(column => column.name)} empty=${loading ? t.loading : t.rollout.noPods}
-      rows=${newestFirst.slice(0, MOST_PODS).map(row => shown.map(cell(row)))} />
-    ${rows.length > MOST_PODS && html`<${Quiet}>${t.more(rows.length - MOST_PODS)}<//>`}
+  const newestFirst = rows.filter(filter).sort((one, other) => other.created - one.created || one.key.localeCompare(other.key));
+  return html`<${Card} title=${title} wide><${Problem} error=${error} />
+    <${SimpleTable} label=${title} columns=${shown.map(column => column.name)} empty=${loading ? t.loading : empty}
+      rows=${newestFirst.slice(0, MOST_ROWS).map(row => shown.map(cell(row)))} />
+    ${newestFirst.length > MOST_ROWS && html`<${Quiet}>${t.more(newestFirst.length - MOST_ROWS)}<//>`}
   <//>`;
 }
+
+export const Pods = options => html`<${Related} kindId="pods" title=${t.rollout.pods} empty=${t.rollout.noPods} ...${options} />`;

@@ -1,6 +1,8 @@
 // Basic components shared by all views.
 import { html, shared, useEffect, useLayoutEffect, useRef } from '../ui.js';
 import { kindOf } from '../api/kinds.js';
+import { useClock } from '../api/time.js';
+import { age, clock } from '../model/format.js';
 import { adjust, objectLink, route } from '../route.js';
 import { t } from '../texts.js';
 
@@ -52,6 +54,9 @@ export function SimpleTable({ label, columns, rows, empty }) {
 export function Facts({ facts }) {
   return html`<dl class="facts">${facts.filter(([, value]) => value || value === 0).map(([name, value]) => html`<dt>${name}</dt><dd>${value}</dd>`)}</dl>`;
 }
+
+/** A timestamp and its age. */
+export const Ago = ({ time }) => t.summary.ago(clock(time), age(Date.parse(time), useClock()));
 
 /** A link to the target of an object reference. */
 export function Reference({ to, namespace = to.namespace }) {
