@@ -321,6 +321,23 @@ class ConsoleInBrowserTest {
     }
 
     @Test
+    void revealsTheValueOfASecretOnRequest() {
+        apply("{apiVersion: v1, kind: Secret, metadata: {name: keys, namespace: shop},"
+                + " stringData: {password: sésame, user: alibaba}, data: {seed: /w==}}");
+        show("object/secrets/shop/keys");
+        browser.see(".simple tr", "password7 bytes");
+        assertThat(browser.text("main")).doesNotContain("sésame");
+        browser.click("[aria-label='Reveal password']", "");
+        browser.see(".simple code", "sésame");
+        browser.click("[aria-label='Reveal seed']", "");
+        browser.see(".simple code", "Binary data, in base64: /w==");
+        browser.inspect("secret");
+        browser.click("[aria-label='Hide password']", "");
+        browser.see("[aria-label='Reveal password']", "");
+        assertThat(browser.text("main")).doesNotContain("sésame", "alibaba");
+    }
+
+    @Test
     void searchesEverythingAndDeletesWhatItFinds() {
         apply(
                 "{apiVersion: v1, kind: ServiceAccount, metadata: {name: old, namespace: shop, labels: {team: retired}}}");

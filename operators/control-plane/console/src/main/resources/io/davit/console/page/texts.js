@@ -203,6 +203,15 @@ export const t = {
     noPods: 'There are no pods.',
   },
 
+  secret: {
+    columns: ['Key', 'Size', 'Value'],
+    size: count => counted(count, 'byte'),
+    reveal: 'Reveal',
+    hide: 'Hide',
+    binary: base64 => `Binary data, in base64: ${base64}`,
+    none: 'This Secret has no data.',
+  },
+
   cronJob: {
     schedule: 'Schedule',
     suspended: 'Suspended',

@@ -12,6 +12,7 @@ import { Autoscaler } from './autoscaler.js';
 import { BackupProof, BackupRuns } from './backups.js';
 import { CronJob } from './cronjob.js';
 import { Reconciles } from './reconciles.js';
+import { Secret } from './secret.js';
 import { Pods, Rollout } from './workload.js';
 
 const LONGEST_ANNOTATION = 200;
@@ -121,6 +122,7 @@ const CARDS = new Map(Object.entries({
   nodes: ofNode,
   services: ofService,
   configmaps: props => html`<${Data} ...${props} />`,
+  secrets: props => html`<${Secret} ...${props} />`,
   persistentvolumeclaims: props => html`<${Why} topic="claim" folded ...${props} />`,
   'deployments.apps': withRollout,
   'statefulsets.apps': withRollout,
