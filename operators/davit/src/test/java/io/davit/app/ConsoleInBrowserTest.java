@@ -338,6 +338,33 @@ class ConsoleInBrowserTest {
     }
 
     @Test
+    void showsTheAddressPortsAndEnvironmentOfAPod() {
+        apply("{apiVersion: v1, kind: Secret, metadata: {name: till, namespace: shop}, stringData: {pin: unseen}}");
+        apply("""
+                {apiVersion: v1, kind: Pod, metadata: {name: till, namespace: shop},
+                 spec: {containers: [{name: app, image: app, ports: [{name: http, containerPort: 8080}],
+                   envFrom: [{prefix: OPT_, configMapRef: {name: options, optional: true}}],
+                   env: [{name: MODE, value: fast}, {name: PIN, valueFrom: {secretKeyRef: {name: till, key: pin}}},
+                         {name: NODE, valueFrom: {fieldRef: {fieldPath: spec.nodeName}}}]}]}}
+                """);
+        show("object/pods/shop/till");
+        browser.see(".badge", "Running");
+        browser.see(
+                ".facts",
+                "Pod IP"
+                        + get("/api/v1/namespaces/shop/pods/till")
+                                .at("/status/podIP")
+                                .asString());
+        browser.see(".facts", "8080/TCP (http) of app");
+        browser.see(".environment tr", "OPT_*all keys of ConfigMap options");
+        browser.see(".environment tr", "MODEfast");
+        browser.see(".environment tr", "NODEfield spec.nodeName");
+        browser.see(".environment tr", "PINkey pin of Secret till");
+        assertThat(browser.text("main")).doesNotContain("unseen");
+        browser.inspect("pod");
+    }
+
+    @Test
     void searchesEverythingAndDeletesWhatItFinds() {
         apply(
                 "{apiVersion: v1, kind: ServiceAccount, metadata: {name: old, namespace: shop, labels: {team: retired}}}");

@@ -203,6 +203,22 @@ export const t = {
     noPods: 'There are no pods.',
   },
 
+  pod: {
+    network: 'Network',
+    ip: 'Pod IP',
+    noIp: 'not assigned',
+    hostIp: 'Host IP',
+    hostNetwork: 'Host network',
+    yes: 'yes',
+    port: ({ name, containerPort, protocol, hostPort }, container) =>
+      `${containerPort}/${protocol}${name ? ` (${name})` : ''} of ${container}${hostPort ? `, host port ${hostPort}` : ''}`,
+    environment: 'Environment',
+    environmentColumns: ['Container', 'Variable', 'Value'],
+    key: key => `key ${key} of`,
+    allKeys: 'all keys of',
+    field: path => `field ${path}`,
+  },
+
   secret: {
     columns: ['Key', 'Size', 'Value'],
     size: count => counted(count, 'byte'),

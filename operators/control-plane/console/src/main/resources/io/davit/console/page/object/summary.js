@@ -11,6 +11,7 @@ import { t } from '../texts.js';
 import { Autoscaler } from './autoscaler.js';
 import { BackupProof, BackupRuns } from './backups.js';
 import { CronJob } from './cronjob.js';
+import { Environment, Network, containersOf } from './pod.js';
 import { Reconciles } from './reconciles.js';
 import { Secret } from './secret.js';
 import { Pods, Rollout } from './workload.js';
@@ -61,7 +62,7 @@ function Containers({ object: { spec, status = {} } }) {
     return [name, image, html`<${Badge} tone=${toneOf(word)}>${word}<//>`, restartCount, last && t.summary.lastEnd(last.reason, last.exitCode, clock(last.finishedAt))];
   };
   return html`<${Card} title=${t.summary.containers} wide>
-    <${SimpleTable} label=${t.summary.containers} columns=${t.summary.containerColumns} rows=${[...(spec.initContainers ?? []), ...spec.containers].map(row)} /><//>`;
+    <${SimpleTable} label=${t.summary.containers} columns=${t.summary.containerColumns} rows=${containersOf(spec).map(row)} /><//>`;
 }
 
 /** The scheduling explanation is loaded on demand, because it lists all pods and nodes. */
@@ -88,6 +89,8 @@ function ofPod(props) {
   return html`<${Why} topic="pod" folded ...${props} />
     ${!spec.nodeName && html`<${Why} title=${t.why.scheduling} topic="schedule" ...${props} />`}
     <${Containers} ...${props} />
+    <${Network} ...${props} />
+    <${Environment} ...${props} />
     <${Usage} path=${`namespaces/${metadata.namespace}/pods/${metadata.name}`} limits=${requests} />
     ${spec.nodeName && html`<${Placement} ...${props} />`}`;
 }
