@@ -364,6 +364,53 @@ class ConsoleInBrowserTest {
         browser.inspect("pod");
     }
 
+    /** The node has no kubelet, so its pods have no grace period. */
+    @Test
+    void drainsANodeAsItsDisruptionBudgetsAllow() {
+        apply("{apiVersion: v1, kind: Node, metadata: {name: spare}}");
+        String pod = """
+                {apiVersion: v1, kind: Pod, metadata: {name: %1$s, namespace: shop, labels: {app: %1$s}, annotations: %2$s},
+                 spec: {nodeName: spare, terminationGracePeriodSeconds: 0, tolerations: [{operator: Exists}],
+                        containers: [{name: app, image: app}]}}
+                """;
+        apply(pod.formatted("loose", "{}"));
+        apply(pod.formatted("guarded", "{}"));
+        apply(pod.formatted("static", "{kubernetes.io/config.mirror: hash}"));
+        var pods = cluster.pods().inNamespace("shop");
+        pods.withName("guarded")
+                .subresource("status")
+                .patch(PatchContext.of(PatchType.JSON_MERGE), "{\"status\": {\"phase\": \"Running\"}}");
+        apply("{apiVersion: policy/v1, kind: PodDisruptionBudget, metadata: {name: guarded, namespace: shop},"
+                + " spec: {minAvailable: 1, selector: {matchLabels: {app: guarded}}}}");
+        show("object/nodes/-/spare");
+        act("Cordon");
+        browser.see(".badge", "Cordoned");
+        act("Uncordon");
+        browser.see(".badge", "Schedulable");
+        browser.click(".heading button", "Drain");
+        browser.see("dialog tr", "shop/loosehas no controller");
+        browser.see("dialog form:invalid", "");
+        browser.click("dialog label", "Evict pods that no controller will replace");
+        browser.click("dialog button", "Drain");
+        browser.see("dialog tr", "shop/guardedCannot evict pod as it would violate the pod's disruption budget");
+        browser.see("dialog", "Waiting for 1 pod.");
+        browser.inspect("drain");
+        cluster.policy()
+                .v1()
+                .podDisruptionBudget()
+                .inNamespace("shop")
+                .withName("guarded")
+                .delete();
+        browser.gone("dialog");
+        browser.see(".badge", "Cordoned");
+        assertThat(pods.withField("spec.nodeName", "spare").list().getItems())
+                .extracting(each -> each.getMetadata().getName())
+                .containsExactly("static");
+        browser.inspect("node");
+        pods.withName("static").delete();
+        cluster.nodes().withName("spare").delete();
+    }
+
     @Test
     void searchesEverythingAndDeletesWhatItFinds() {
         apply(

@@ -219,6 +219,18 @@ export const t = {
     field: path => `field ${path}`,
   },
 
+  node: { title: 'Node', cordoned: 'Cordoned', schedulable: 'Schedulable', taints: 'Taints', addresses: 'Addresses', kubelet: 'Kubelet', runtime: 'Container runtime' },
+
+  drain: {
+    columns: ['Pod', 'Note'],
+    none: 'There are no pods to evict.',
+    losses: { unmanaged: 'has no controller', emptyDir: 'has an emptyDir volume' },
+    accept: { unmanaged: 'Evict pods that no controller will replace', emptyDir: 'Delete the data in emptyDir volumes' },
+    changed: 'New pods need your confirmation. The node is cordoned, but no pod was evicted.',
+    waiting: count => `Waiting for ${counted(count, 'pod')}. If you stop, the node stays cordoned.`,
+    stop: 'Stop',
+  },
+
   secret: {
     columns: ['Key', 'Size', 'Value'],
     size: count => counted(count, 'byte'),
@@ -347,6 +359,9 @@ export const t = {
     trigger: { button: 'Trigger', title: what => `Trigger ${what}?`, hint: 'A Job is created now, regardless of the schedule and the concurrency policy.', done: what => `${what} is triggered.` },
     suspend: { button: 'Suspend', title: what => `Suspend ${what}?`, hint: 'No new Jobs are scheduled. Running Jobs continue.', done: what => `${what} is suspended.` },
     resume: { button: 'Resume', title: what => `Resume ${what}?`, hint: 'A missed Job may start immediately.', done: what => `${what} is resumed.` },
+    cordon: { button: 'Cordon', title: what => `Cordon ${what}?`, hint: 'No new pods are scheduled on it. Its pods keep running.', done: what => `${what} is cordoned.` },
+    uncordon: { button: 'Uncordon', title: what => `Uncordon ${what}?`, hint: 'New pods can be scheduled on it again.', done: what => `${what} is uncordoned.` },
+    drain: { button: 'Drain', title: what => `Drain ${what}?`, hint: 'This cordons the node and evicts these pods. DaemonSet pods and static pods stay.', done: what => `${what} is drained.` },
     delete: { button: 'Delete', title: what => `Delete ${what}?`, hint: 'Its dependents are deleted with it.', done: what => `${what} is being deleted.` },
   },
 

@@ -11,6 +11,7 @@ export class ApiError extends Error {
     super(status?.message || t.errors.code(code));
     this.code = code;
     this.reason = status?.reason;
+    this.causes = status?.details?.causes?.map(cause => cause.message);
   }
 }
 

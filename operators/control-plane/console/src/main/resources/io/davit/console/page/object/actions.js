@@ -6,6 +6,7 @@ import { kindById, pathOf } from '../api/kinds.js';
 import { MANAGER, patch } from '../api/write.js';
 import { Dialog, Problem, notify } from '../parts/basics.js';
 import { t } from '../texts.js';
+import { DrainDialog } from './drain.js';
 
 const RESTARTABLE = ['deployments.apps', 'statefulsets.apps', 'daemonsets.apps'];
 
@@ -30,7 +31,7 @@ const setting = (kindId, field, value) => ({
   write: path => patch(path, { spec: { [field]: value } }),
 });
 
-/** For each action: the objects it `appliesTo`, the permissions it `needs`, and its `write`. */
+/** For each action: the objects it `appliesTo`, the permissions it `needs`, and its `write` or its own `dialog`. */
 const ACTIONS = {
   scale: {
     appliesTo: kind => kind.subresources.includes('scale'),
@@ -49,6 +50,13 @@ const ACTIONS = {
   },
   suspend: setting('cronjobs.batch', 'suspend', true),
   resume: setting('cronjobs.batch', 'suspend', false),
+  cordon: setting('nodes', 'unschedulable', true),
+  uncordon: setting('nodes', 'unschedulable', false),
+  drain: {
+    appliesTo: kind => kind.id === 'nodes',
+    needs: (kind, target) => [...toPatch(kind, target), permission('list', kindById('pods')), permission('create', kindById('pods'), { subresource: 'eviction' })],
+    dialog: DrainDialog,
+  },
   delete: {
     appliesTo: kind => kind.verbs.includes('delete'),
     needs: (kind, target) => [permission('delete', kind, target)],
@@ -96,6 +104,7 @@ export function ActionDialog({ kind, action, namespace, name, uid, onClose }) {
   });
   if (scale.loading || allowed === undefined) return null;
   if (!allowed) return html`<${Dialog} title=${texts.title(what)} onClose=${onClose}><${Problem} error=${{ message: t.errors.forbidden }} /><//>`;
+  if (ACTIONS[action].dialog) return html`<${ACTIONS[action].dialog} name=${name} what=${what} onClose=${onClose} />`;
   return html`<${Dialog} title=${texts.title(what)} onClose=${onClose}>
     <form onSubmit=${submit(confirm)}>
       ${scale.value

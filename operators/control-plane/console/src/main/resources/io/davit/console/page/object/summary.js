@@ -96,8 +96,16 @@ function ofPod(props) {
 }
 
 function ofNode(props) {
-  const { metadata, status } = props.object;
+  const { metadata, spec = {}, status } = props.object;
+  const taint = ({ key, value, effect }) => html`<li>${key}${value && `=${value}`}:${effect}</li>`;
   return html`<${Why} topic="node" folded ...${props} />
+    <${Card} title=${t.node.title} wide><${Facts} facts=${[
+      [t.why.scheduling, html`<${Badge} tone=${spec.unschedulable ? 'busy' : 'good'}>${spec.unschedulable ? t.node.cordoned : t.node.schedulable}<//>`],
+      [t.node.taints, spec.taints && html`<ul class="chips">${spec.taints.map(taint)}</ul>`],
+      [t.node.addresses, status?.addresses?.map(each => `${each.address} (${each.type})`).join(', ')],
+      [t.node.kubelet, status?.nodeInfo?.kubeletVersion],
+      [t.node.runtime, status?.nodeInfo?.containerRuntimeVersion],
+    ]} /><//>
     <${Usage} path=${`nodes/${metadata.name}`} limits=${limitsOf(t.usage.allocatable, name => quantity(status?.allocatable?.[name]))} />
     <${Pods} at=${props.at} fieldSelector=${`spec.nodeName=${metadata.name}`} />`;
 }
