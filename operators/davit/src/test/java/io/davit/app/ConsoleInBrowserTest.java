@@ -25,6 +25,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URLEncoder;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -225,6 +226,32 @@ class ConsoleInBrowserTest {
         browser.click("dialog button", "Save");
         browser.see(".moment", "Live");
         assertThat(data("prices")).isEqualTo(Map.of("tea", "cheap"));
+    }
+
+    @Test
+    void showsDurationsAsTheyWereAtAPastRevision() {
+        apply("""
+                {apiVersion: batch/v1, kind: Job, metadata: {name: endless, namespace: shop},
+                 spec: {template: {spec: {restartPolicy: Never, containers: [{name: app, image: app, command: [sleep, 1d]}]}}}}
+                """);
+        var job = cluster.batch()
+                .v1()
+                .jobs()
+                .inNamespace("shop")
+                .withName("endless")
+                .waitUntilCondition(
+                        found -> found.getStatus() != null && found.getStatus().getStartTime() != null,
+                        2,
+                        TimeUnit.MINUTES);
+        String revision = job.getMetadata().getResourceVersion();
+        long then = browser.run("return import('./api/time.js').then(time => time.timeOf(arguments[0]))", revision)
+                .asLong();
+        long seconds = (then - Instant.parse(job.getStatus().getStartTime()).toEpochMilli()) / 1000;
+        browser.await("Date.now() > this[0] + 1000", then);
+
+        show("list/jobs.batch?ns=shop&q=endless&at=" + revision);
+        browser.see(".table tr", "endlessRunning0/1" + seconds + "s");
+        browser.inspect("past-jobs");
     }
 
     @Test

@@ -8,6 +8,8 @@ import io.davit.kinds.table.TablePrinter;
 import io.davit.model.error.ApiException;
 import io.davit.model.error.Reason;
 import io.davit.model.json.Json;
+import io.davit.model.text.Timestamp;
+import io.davit.model.text.UnreadableException;
 import java.time.Clock;
 import java.util.Comparator;
 import java.util.List;
@@ -42,12 +44,27 @@ public final class Transformer {
     /**
      * Creates a transformer for one kind.
      *
-     * @param query the query, whose {@code includeObject} is validated and applied for Tables
+     * @param query the query, whose {@code includeObject} and {@code relativeTo} are validated and applied for Tables
      * @param printer used only for Tables
      */
     public static Transformer of(Transform transform, Query query, String kind, TablePrinter printer, Clock clock) {
-        IncludeObject include = transform instanceof Transform.Table ? IncludeObject.of(query) : IncludeObject.METADATA;
-        return new Transformer(transform, include, kind, printer, clock);
+        return transform instanceof Transform.Table
+                ? new Transformer(transform, IncludeObject.of(query), kind, printer, clockOf(query, clock))
+                : new Transformer(transform, IncludeObject.METADATA, kind, printer, clock);
+    }
+
+    /** Applies {@code relativeTo}, Davit's parameter for the time that the ages in a Table refer to. */
+    private static Clock clockOf(Query query, Clock clock) {
+        String text = query.first("relativeTo");
+        if (text.isEmpty()) {
+            return clock;
+        }
+        try {
+            return Clock.fixed(Timestamp.parse(text, Timestamp.Form.SECONDS).instant(), clock.getZone());
+        } catch (UnreadableException e) {
+            throw ApiException.badRequest("Unable to convert to Table as requested: relativeTo: Invalid value: "
+                    + Json.quote(text) + ": must be an RFC 3339 time");
+        }
     }
 
     /** Transforms a single object. */

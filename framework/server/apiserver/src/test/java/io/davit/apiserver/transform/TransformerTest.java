@@ -8,6 +8,7 @@ import io.davit.apiserver.request.Query;
 import io.davit.kinds.table.RowCondition;
 import io.davit.kinds.table.TableColumn;
 import io.davit.kinds.table.TablePrinter;
+import io.davit.kinds.table.TablePrinters;
 import io.davit.model.error.ApiException;
 import io.davit.model.json.Json;
 import java.time.Clock;
@@ -15,6 +16,9 @@ import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -116,6 +120,26 @@ class TransformerTest {
         assertThatThrownBy(() -> transformer(new Transform.Table("v1"), "includeObject=All"))
                 .hasMessage("Unable to convert to Table as requested: includeObject: Invalid value: \"All\": must be"
                         + " 'Metadata', 'Object', 'None', or empty");
+    }
+
+    @Test
+    void computesAgesRelativeToAGivenTime() {
+        ObjectVersions thing = viewed("{\"metadata\":{\"name\":\"a\",\"creationTimestamp\":\"2026-01-01T00:00:00Z\"}}");
+        Query query = Query.parse("relativeTo=2026-01-01T00:01:30.250Z");
+
+        ObjectNode table = Transformer.of(new Transform.Table("v1"), query, "Scale", TablePrinters.scale(), CLOCK)
+                .object(thing);
+
+        assertThat(table.at("/rows/0/cells").values()).map(JsonNode::asString).endsWith("90s");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"yesterday", "2026-01-01", "%2B999999999-01-01T00:00:00Z"})
+    void refusesOtherValuesOfRelativeTo(String value) {
+        assertThatThrownBy(() -> transformer(new Transform.Table("v1"), "relativeTo=" + value))
+                .isInstanceOf(ApiException.class)
+                .hasMessageContaining("relativeTo: Invalid value")
+                .hasMessageEndingWith("must be an RFC 3339 time");
     }
 
     private static ObjectVersions viewed(String json) {

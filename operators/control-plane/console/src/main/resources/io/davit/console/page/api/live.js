@@ -2,6 +2,7 @@
 import { pause, useState, useTask } from '../ui.js';
 import { TABLE, asTable, exactly, json, pages, unlessMissing } from './client.js';
 import { pathOf } from './kinds.js';
+import { timeOf } from './time.js';
 import { watch } from './watch.js';
 
 /** Throttles rendering to five times a second. */
@@ -16,13 +17,15 @@ class Rows {
   #all = [];
   #removed = false;
 
-  constructor(whole) {
+  /** @param time what the ages in the cells refer to, if not the present */
+  constructor(whole, time) {
     this.whole = whole;
+    this.time = time;
   }
 
   take(table, type = 'ADDED') {
     if (table.columnDefinitions?.length) this.columns = table.columnDefinitions;
-    const received = Date.now();
+    const received = this.time ?? Date.now();
     for (const { cells, object } of table.rows ?? []) {
       const { namespace = '', name, creationTimestamp } = object.metadata;
       const key = `${namespace}/${name}`;
@@ -50,8 +53,9 @@ class Rows {
 
 async function follow(kind, { namespace, at, labelSelector, fieldSelector, whole }, signal, show) {
   const path = pathOf(kind, namespace);
-  const query = { labelSelector, fieldSelector, includeObject: whole ? 'Object' : 'Metadata' };
-  const rows = new Rows(whole);
+  const time = await timeOf(at, signal);
+  const query = { labelSelector, fieldSelector, includeObject: whole ? 'Object' : 'Metadata', relativeTo: time && new Date(time).toISOString() };
+  const rows = new Rows(whole, time);
   let loading = true;
   let timer;
   const draw = () => {

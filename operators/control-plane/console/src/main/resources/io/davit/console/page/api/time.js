@@ -18,10 +18,10 @@ export async function refreshKept(signal) {
   if (oldest !== kept.get()?.oldest || newest !== kept.get()?.newest) kept.set({ oldest, newest });
 }
 
-export function useTimeOf(revision) {
-  const load = async signal => (revision ? Date.parse((await ask('revisions', { at: revision }, signal)).time) || undefined : undefined);
-  return useAsync(load, [revision]).value;
-}
+/** Resolves to the time of a revision in milliseconds; undefined without a revision or if unknown. */
+export const timeOf = async (revision, signal) => (revision ? Date.parse((await ask('revisions', { at: revision }, signal)).time) || undefined : undefined);
+
+export const useTimeOf = revision => useAsync(signal => timeOf(revision, signal), [revision]).value;
 
 /** The reference time for ages. */
 export function useClock() {
