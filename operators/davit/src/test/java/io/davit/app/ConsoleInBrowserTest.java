@@ -459,7 +459,8 @@ class ConsoleInBrowserTest {
     @Test
     void explainsSchedulingConnectionsAutoscalersAndPolicies() {
         show("object/pods/shop/huge");
-        browser.see("pre", "NodeResourcesFit");
+        browser.see("pre", "NodeResourcesFit Insufficient cpu (requested 900, free ");
+        browser.inspect("unschedulable");
         show("connection?ns=shop&from=talker&to=web:80");
         browser.see(".verdict", "NetworkPolicy shop/closed isolates the pod");
         browser.inspect("connection");

@@ -5,9 +5,11 @@ import static java.util.stream.Collectors.toCollection;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.type.CollectionType;
+import io.davit.model.quantity.Quantity;
 import io.davit.operator.runtime.api.Kind;
 import io.davit.operator.runtime.api.KubernetesJson;
 import io.davit.operator.runtime.explain.TextTable;
+import io.davit.operator.runtime.match.PodRequests;
 import io.davit.operator.runtime.watch.Key;
 import io.davit.scheduler.cluster.ClusterSnapshot;
 import io.davit.scheduler.cluster.Listers;
@@ -21,6 +23,7 @@ import io.davit.scheduler.decision.SchedulerRandom;
 import io.davit.scheduler.plugin.FilterPlugin;
 import io.davit.scheduler.plugin.FilterPlugin.Reason;
 import io.davit.scheduler.plugin.FilterRunner;
+import io.davit.scheduler.plugin.nodes.NodeFilters;
 import io.davit.scheduler.profile.Profile;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Node;
@@ -37,9 +40,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.LongBinaryOperator;
 
 /** Explains, for each node, whether a pod could be scheduled on it now and how it scores. Read-only. */
 public final class SchedulingExplanation {
+
+    private static final long MEBIBYTE = 1 << 20;
 
     private final Pod pod;
     private final PodInfo demand;
@@ -182,20 +188,50 @@ public final class SchedulingExplanation {
                         .formatted(scheduler, profile.schedulerName());
     }
 
-    private static String reasons(Map<NodeInfo, Map<String, List<Reason>>> rejected) {
+    private String reasons(Map<NodeInfo, Map<String, List<Reason>>> rejected) {
         TextTable table = new TextTable();
         table.add(List.of("NODE", "REJECTED BY", "BECAUSE"));
         rejected.forEach((node, reasons) -> {
             String name = node.name();
             for (Map.Entry<String, List<Reason>> each : reasons.entrySet()) {
-                table.add(List.of(
-                        name,
-                        each.getKey(),
-                        each.getValue().stream().map(Reason::text).collect(joining(", "))));
-                name = "";
+                for (Reason reason : each.getValue()) {
+                    table.add(List.of(name, each.getKey(), withAmounts(reason, node)));
+                    name = "";
+                }
             }
         });
         return table.toString();
+    }
+
+    /** Adds the amounts to a lack of resources, which kube-scheduler's message omits. */
+    private String withAmounts(Reason reason, NodeInfo node) {
+        for (Map.Entry<String, Long> request : demand.requests().entrySet()) {
+            String resource = request.getKey();
+            if (reason.text().equals(NodeFilters.insufficient(resource))) {
+                return "%s (requested %s, free %s of %s)"
+                        .formatted(
+                                reason.text(),
+                                amount(resource, request.getValue(), Math::ceilDiv),
+                                amount(resource, Math.max(0, node.free(resource)), Math::floorDiv),
+                                amount(resource, node.allocatable(resource), Math::floorDiv));
+            }
+        }
+        return reason.text();
+    }
+
+    /** Formats an amount as a quantity, with bytes in whole mebibytes. */
+    private static String amount(String resource, long amount, LongBinaryOperator division) {
+        if (resource.equals(PodRequests.CPU)) {
+            return amount % 1000 == 0 ? Long.toString(amount / 1000) : amount + "m";
+        }
+        boolean isBytes = resource.equals(PodRequests.MEMORY)
+                || resource.equals("ephemeral-storage")
+                || resource.startsWith("hugepages-");
+        return isBytes
+                ? Quantity.ofBytes(MEBIBYTE)
+                        .times(division.applyAsLong(amount, MEBIBYTE))
+                        .toString()
+                : Long.toString(amount);
     }
 
     /** Describes which pods could be preempted for this pod. */

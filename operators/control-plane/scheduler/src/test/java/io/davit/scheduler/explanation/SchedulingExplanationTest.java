@@ -51,6 +51,21 @@ class SchedulingExplanationTest {
     }
 
     @Test
+    void showsTheRequestedAndFreeAmountsOfInsufficientResources() {
+        String requesting = "containers: [{name: c, resources: {requests: {%s}}}]";
+        clusterFixture.node("a");
+        clusterFixture.add(on("a", clusterFixture.pod("", requesting.formatted("cpu: 2500m, memory: 1G"))));
+
+        assertThat(explain(clusterFixture
+                        .pod("", requesting.formatted("cpu: 2, memory: 8Gi, example.com/gpu: 1"))
+                        .pod()))
+                .contains(
+                        "Insufficient cpu (requested 2, free 1500m of 4)",
+                        "Insufficient memory (requested 8Gi, free 7238Mi of 8Gi)",
+                        "Insufficient example.com/gpu (requested 1, free 0 of 0)");
+    }
+
+    @Test
     void forgetsWhereThePodIs() {
         clusterFixture.node("a");
         clusterFixture.node("b");

@@ -112,6 +112,11 @@ public final class NodeFilters {
         };
     }
 
+    /** Returns the text of the reason for a node that has too little of a resource. */
+    public static String insufficient(String resource) {
+        return "Insufficient " + resource;
+    }
+
     private static List<Reason> lack(NodeInfo node, Map<String, Long> requests, boolean tooMany) {
         List<Reason> reasons = new ArrayList<>();
         if (tooMany) {
@@ -119,7 +124,7 @@ public final class NodeFilters {
         }
         requests.forEach((resource, amount) -> {
             if (amount > node.free(resource)) {
-                reasons.add(new Reason("Insufficient " + resource, amount <= node.allocatable(resource)));
+                reasons.add(new Reason(insufficient(resource), amount <= node.allocatable(resource)));
             }
         });
         return reasons;
