@@ -44,6 +44,7 @@ import tools.jackson.databind.JsonNode;
 class ConsoleInBrowserTest {
 
     private static final String MARKUP = "<img src=x onerror=\"document.title='hacked'\"><b>bold</b>";
+    private static final String TERMINAL_ROWS = "document.querySelector('.xterm-accessibility-tree').children.length";
 
     private static UpProcess up;
     private static Browser browser;
@@ -313,11 +314,18 @@ class ConsoleInBrowserTest {
         browser.press("l");
         browser.see(".output", "<b>ready</b> <script>");
         browser.inspect("logs");
-        browser.click(".tabs a", "Shell");
-        browser.click(".prompt input", "");
-        browser.press("echo in $HOSTNAME" + ENTER);
-        browser.see(".output", "in talker");
+        openShell();
+        browser.press("stty size" + ENTER);
+        seeTerminalSize();
         browser.inspect("shell");
+        int rows = browser.run("return " + TERMINAL_ROWS).asInt();
+        browser.resize(1000, 600, 1);
+        browser.await(TERMINAL_ROWS + " < this[0]", rows);
+        browser.press("stty size" + ENTER);
+        seeTerminalSize();
+        browser.press("exit 3" + ENTER);
+        browser.see(".bar [role=status]", "exit code");
+        browser.see(".bar button", "Connect");
     }
 
     @Test
@@ -665,10 +673,7 @@ class ConsoleInBrowserTest {
             show("object/pods/shop/talker");
             browser.see(".verdict", "shop/talker");
             browser.see(".badge", "Running");
-            browser.click(".tabs a", "Shell");
-            browser.click(".prompt input", "");
-            browser.press("echo in $HOSTNAME" + ENTER);
-            browser.see(".output", "in talker");
+            openShell();
             assertThat(browser.text("body")).doesNotContain("Timeline", "History", "Live");
             browser.open("about:blank");
         }
@@ -682,6 +687,21 @@ class ConsoleInBrowserTest {
                 return new Promise(resolve => addEventListener('hashchange', () => setTimeout(resolve), { once: true }));
                 """, address);
         browser.see("main h1", "");
+    }
+
+    /** The terminal draws on a canvas. Its text is in the document only for screen readers. */
+    private static void openShell() {
+        browser.click(".tabs a", "Shell");
+        browser.click(".bar label:has(:enabled)", "Screen reader mode");
+        browser.click(".bar button", "Connect");
+        browser.see(".xterm-accessibility-tree", "#");
+        browser.press("echo in $HOSTNAME" + ENTER);
+        browser.see(".xterm-accessibility-tree", "in talker");
+    }
+
+    private static void seeTerminalSize() {
+        browser.await("[...document.querySelectorAll('.xterm-accessibility-tree > *')]"
+                + ".some(row => row.textContent.startsWith(" + TERMINAL_ROWS + " + ' '))");
     }
 
     private static void act(String action) {

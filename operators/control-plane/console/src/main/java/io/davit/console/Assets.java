@@ -61,7 +61,7 @@ final class Assets {
                 .map(line -> line.split(" "))
                 .filter(words -> words[0].equals(name))
                 .findFirst()
-                .map(words -> withRelativeImports(verified(words[2], words[1])));
+                .map(words -> withinPolicy(verified(words[2], words[1])));
     }
 
     private static byte[] verified(String resource, String checksum) {
@@ -72,12 +72,13 @@ final class Assets {
     }
 
     /**
-     * Rewrites the bare {@code preact} import of Preact's hooks. An import map would resolve it, but is an inline
-     * script.
+     * Rewrites what the Content Security Policy forbids: the bare {@code preact} import of Preact's hooks, whose import
+     * map would be an inline script, and the markup with which xterm.js fills an empty row for screen readers.
      */
-    private static byte[] withRelativeImports(byte[] module) {
+    private static byte[] withinPolicy(byte[] module) {
         return new String(module, UTF_8)
                 .replace("from\"preact\"", "from\"./preact.js\"")
+                .replace(".innerHTML=\"&nbsp;\"", ".textContent=\"\\xa0\"")
                 .getBytes(UTF_8);
     }
 

@@ -6,11 +6,11 @@ import { useKeys } from '../keys.js';
 import { Problem, Quiet } from '../parts/basics.js';
 import { t } from '../texts.js';
 
-export const KEPT_LINES = 5000;
+const KEPT_LINES = 5000;
 const DRAW_EVERY = 100;
 
 /** ANSI escape sequences. */
-export const withoutEscapes = text => text.replace(/\x1b\[[0-9;?]*[A-Za-z]/g, '');
+const withoutEscapes = text => text.replace(/\x1b\[[0-9;?]*[A-Za-z]/g, '');
 
 export function useContainer({ metadata, spec }) {
   const names = [...spec.containers, ...(spec.initContainers ?? []), ...(spec.ephemeralContainers ?? [])].map(each => each.name);
@@ -21,14 +21,14 @@ export function useContainer({ metadata, spec }) {
 }
 
 /** Text that auto-scrolls to its end, unless the user has scrolled up. */
-export function Output({ label, text, live }) {
+function Output({ label, text }) {
   const box = useRef();
   const atEnd = useRef(true);
   useLayoutEffect(() => {
     if (atEnd.current) box.current.scrollTop = box.current.scrollHeight;
   }, [text]);
   const scrolled = ({ target }) => (atEnd.current = target.scrollHeight - target.scrollTop - target.clientHeight < 30);
-  return html`<pre ref=${box} class="output" tabindex="0" role="log" aria-live=${live ? 'polite' : 'off'} aria-label=${label} onScroll=${scrolled}>${text}</pre>`;
+  return html`<pre ref=${box} class="output" tabindex="0" role="log" aria-live="off" aria-label=${label} onScroll=${scrolled}>${text}</pre>`;
 }
 
 export function Logs({ kind, object, at }) {

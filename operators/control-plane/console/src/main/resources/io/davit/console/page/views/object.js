@@ -1,6 +1,7 @@
 // One object, in tabs.
 import { html, useState } from '../ui.js';
 import { permission, useAllowed } from '../api/access.js';
+import { toExec } from '../api/exec.js';
 import { titleOf } from '../api/kinds.js';
 import { useObject } from '../api/live.js';
 import { hasHistory, useChanges } from '../api/time.js';
@@ -11,7 +12,7 @@ import { Events } from '../object/events.js';
 import { Graph } from '../object/graph.js';
 import { Logs } from '../object/logs.js';
 import { Restore } from '../object/review.js';
-import { Shell, toExec } from '../object/shell.js';
+import { Shell } from '../object/shell.js';
 import { Summary } from '../object/summary.js';
 import { Tree } from '../object/tree.js';
 import { Badge, Heading, Problem, Quiet } from '../parts/basics.js';
