@@ -1,12 +1,16 @@
 package io.davit.operator.runtime.boot;
 
-import io.fabric8.kubernetes.api.model.NamedContext;
+import io.davit.operator.runtime.kubeconfig.KubeconfigException;
+import io.davit.operator.runtime.kubeconfig.KubeconfigFiles;
 import io.fabric8.kubernetes.client.Config;
+import io.fabric8.kubernetes.client.utils.Utils;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Clock;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
+import org.springframework.util.StringUtils;
 
 /** Resolves the client configuration of the operators' cluster. */
 final class ClusterConfigs {
@@ -26,7 +30,34 @@ final class ClusterConfigs {
                     "No cluster is configured for the application's operators: no kubeconfig was found, and the application is not running in a pod.",
                     "Set KUBECONFIG or davit.operator.kubeconfig, or add the dependency io.davit:davit-development, which runs an API server inside the application.");
         }
-        return inContext(Config.autoConfigure(context), context, "The kubeconfig");
+        return discovered(usualFiles(), context);
+    }
+
+    /** Returns the files that fabric8 would read: those of {@code KUBECONFIG}, or else {@code ~/.kube/config}. */
+    private static List<Path> usualFiles() {
+        return Utils.getSystemPropertyOrEnvVar(Config.KUBERNETES_AUTH_TRYKUBECONFIG_SYSTEM_PROPERTY, true)
+                ? Config.getKubeconfigFilenames().stream()
+                        .map(Path::of)
+                        .filter(file -> Files.isRegularFile(file) && Files.isReadable(file))
+                        .toList()
+                : List.of();
+    }
+
+    /** Without a context, fabric8 uses the pod's service account. Its system properties and variables always apply. */
+    static Config discovered(List<Path> files, @Nullable String context) {
+        if (files.isEmpty() && StringUtils.hasLength(context)) {
+            throw new StartFailure(
+                    "The kubeconfig has no context '%s'.".formatted(context),
+                    "Use a kubeconfig that has this context, or remove the context property.");
+        }
+        try {
+            KubeconfigFiles merged = files.isEmpty() ? null : KubeconfigFiles.read(files);
+            return merged != null && (merged.hasCurrentContext() || StringUtils.hasLength(context))
+                    ? merged.context(context, "", Clock.systemUTC()).config(Config::configFromSysPropsOrEnvVars)
+                    : Config.autoConfigure(null);
+        } catch (KubeconfigException e) {
+            throw failure(e);
+        }
     }
 
     static Config from(Path kubeconfig, @Nullable String context) {
@@ -35,24 +66,18 @@ final class ClusterConfigs {
                     "The kubeconfig %s cannot be read.".formatted(kubeconfig.toAbsolutePath()),
                     "Correct davit.operator.kubeconfig, or the file's permissions.");
         }
-        return inContext(Config.fromKubeconfig(context, kubeconfig.toFile()), context, "The kubeconfig " + kubeconfig);
+        try {
+            return KubeconfigFiles.read(List.of(kubeconfig))
+                    .context(context, "", Clock.systemUTC())
+                    .config(_ -> {});
+        } catch (KubeconfigException e) {
+            throw failure(e);
+        }
     }
 
-    /**
-     * Verifies the selected context, because fabric8 silently falls back to the current context or the pod's service
-     * account if it is missing.
-     */
-    private static Config inContext(Config config, @Nullable String context, String source) {
-        NamedContext chosen = config.getCurrentContext();
-        if (context != null && !context.isEmpty() && (chosen == null || !context.equals(chosen.getName()))) {
-            List<String> known =
-                    config.getContexts().stream().map(NamedContext::getName).toList();
-            throw new StartFailure(
-                    "%s has no context '%s'.".formatted(source, context),
-                    known.isEmpty()
-                            ? "Use a kubeconfig that has this context, or remove the context property."
-                            : "Choose one of: " + String.join(", ", known));
-        }
-        return config;
+    private static StartFailure failure(KubeconfigException e) {
+        return new StartFailure(
+                StringUtils.capitalize(e.problem()) + ".",
+                e.remedy().isEmpty() ? "Correct the kubeconfig." : StringUtils.capitalize(e.remedy()));
     }
 }

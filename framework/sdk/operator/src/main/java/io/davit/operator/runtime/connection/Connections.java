@@ -5,6 +5,7 @@ import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import io.fabric8.kubernetes.client.http.HttpClient;
 import io.fabric8.kubernetes.client.utils.HttpClientUtils;
+import io.fabric8.kubernetes.client.utils.Utils;
 import java.time.Duration;
 
 /** Builds Kubernetes clients with the serialization and transport that operators need. */
@@ -47,8 +48,10 @@ public final class Connections {
     public static HttpClient.Factory http(Config config) {
         HttpClient.Factory found = HttpClientUtils.getHttpClientFactory();
         boolean usual = found.getClass().getName().equals(USUAL);
-        return usual && !config.isHttp2Disable() && config.getMasterUrl().startsWith("https:")
-                ? new Http2(SILENCE)
-                : found;
+        HttpClient.Factory http =
+                usual && !config.isHttp2Disable() && config.getMasterUrl().startsWith("https:")
+                        ? new Http2(SILENCE)
+                        : found;
+        return usual && Utils.isNotNullOrEmpty(config.getTlsServerName()) ? new WithServerName(http) : http;
     }
 }

@@ -1,0 +1,87 @@
+package io.davit.operator.runtime.connection;
+
+import java.security.SecureRandom;
+import java.util.List;
+import javax.net.ssl.KeyManager;
+import javax.net.ssl.SNIHostName;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLContextSpi;
+import javax.net.ssl.SSLEngine;
+import javax.net.ssl.SSLParameters;
+import javax.net.ssl.SSLServerSocketFactory;
+import javax.net.ssl.SSLSessionContext;
+import javax.net.ssl.SSLSocketFactory;
+import javax.net.ssl.TrustManager;
+
+/**
+ * Implements a kubeconfig's {@code tls-server-name}: the name that a client sends with SNI, and expects in the server's
+ * certificate, instead of the URL's host.
+ */
+public final class ServerName extends SSLContextSpi {
+
+    private final SSLContext tls;
+    private final String name;
+
+    private ServerName(SSLContext tls, String name) {
+        this.tls = tls;
+        this.name = name;
+    }
+
+    /** Returns a context whose engines expect this name. It creates no sockets. */
+    public static SSLContext expecting(String name, SSLContext tls) {
+        return new SSLContext(new ServerName(tls, name), tls.getProvider(), tls.getProtocol()) {};
+    }
+
+    @Override
+    protected SSLEngine engineCreateSSLEngine(String host, int port) {
+        SSLEngine engine = tls.createSSLEngine(name, port);
+        boolean isAddress = name.contains(":") || name.chars().allMatch(c -> c == '.' || Character.isDigit(c));
+        if (!isAddress) {
+            // By default, the JDK sends only names that contain a dot.
+            SSLParameters parameters = engine.getSSLParameters();
+            parameters.setServerNames(List.of(new SNIHostName(name)));
+            engine.setSSLParameters(parameters);
+        }
+        return engine;
+    }
+
+    @Override
+    protected SSLEngine engineCreateSSLEngine() {
+        return engineCreateSSLEngine(name, -1);
+    }
+
+    @Override
+    protected SSLSessionContext engineGetClientSessionContext() {
+        return tls.getClientSessionContext();
+    }
+
+    @Override
+    protected SSLSessionContext engineGetServerSessionContext() {
+        return tls.getServerSessionContext();
+    }
+
+    @Override
+    protected SSLParameters engineGetDefaultSSLParameters() {
+        return tls.getDefaultSSLParameters();
+    }
+
+    @Override
+    protected SSLParameters engineGetSupportedSSLParameters() {
+        return tls.getSupportedSSLParameters();
+    }
+
+    @Override
+    protected SSLSocketFactory engineGetSocketFactory() {
+        throw new UnsupportedOperationException("a socket would not expect the server name");
+    }
+
+    @Override
+    protected SSLServerSocketFactory engineGetServerSocketFactory() {
+        throw new UnsupportedOperationException("the context is for clients");
+    }
+
+    @Override
+    protected void engineInit(KeyManager[] keys, TrustManager[] trust, SecureRandom random) {
+        throw new UnsupportedOperationException("the context is already initialized");
+    }
+}

@@ -1,0 +1,79 @@
+package io.davit.operator.runtime.kubeconfig;
+
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** Keeps a user's credentials until they expire or the server rejects them. */
+final class CredentialCache {
+
+    /** How long credentials from files are used before they are read again, as in client-go. */
+    private static final Duration FILE_LIFETIME = Duration.ofMinutes(1);
+
+    private static final Duration RENEW_BEFORE = Duration.ofSeconds(10);
+
+    private record Cached(UserCredentials credentials, Instant until) {}
+
+    private final KubeconfigCluster cluster;
+    private final Supplier<Optional<KubeconfigUser>> reread;
+    private final Clock clock;
+    private final AtomicReference<@Nullable Cached> cached = new AtomicReference<>();
+    private volatile KubeconfigUser user;
+
+    /** @param reread returns the user entry as it is now, or empty to keep the known one */
+    CredentialCache(
+            KubeconfigUser user, KubeconfigCluster cluster, Supplier<Optional<KubeconfigUser>> reread, Clock clock) {
+        this.user = user;
+        this.cluster = cluster;
+        this.reread = reread;
+        this.clock = clock;
+    }
+
+    synchronized UserCredentials get() {
+        Cached known = cached.get();
+        if (known != null && clock.instant().isBefore(known.until())) {
+            return known.credentials();
+        }
+        if (known != null) {
+            user = reread.get().orElse(user);
+        }
+        Cached loaded = load(known);
+        cached.set(loaded);
+        return loaded.credentials();
+    }
+
+    private Cached load(@Nullable Cached known) {
+        Instant until = clock.instant().plus(FILE_LIFETIME);
+        UserCredentials fromFiles;
+        try {
+            fromFiles = user.credentials();
+        } catch (KubeconfigException e) {
+            if (known == null) {
+                throw e;
+            }
+            return new Cached(known.credentials(), until); // a file may be missing while it is being rotated
+        }
+        if (!fromFiles.isEmpty() || user.entry().getExec() == null) {
+            return new Cached(fromFiles, until);
+        }
+        CredentialPlugin.Answer answer = CredentialPlugin.run(user.entry().getExec(), cluster, user.source());
+        Instant expires = answer.expires();
+        // A plugin with its own cache may return a token that is about to expire.
+        Instant early = expires.minus(RENEW_BEFORE);
+        return new Cached(answer.credentials(), clock.instant().isBefore(early) ? early : expires);
+    }
+
+    /** Expires these credentials, unless they have already been replaced. Does not block. */
+    void expire(UserCredentials rejected) {
+        cached.updateAndGet(known ->
+                known != null && known.credentials().equals(rejected) ? new Cached(rejected, Instant.MIN) : known);
+    }
+
+    KubeconfigUser user() {
+        return user;
+    }
+}

@@ -1,0 +1,166 @@
+package io.davit.operator.runtime.kubeconfig;
+
+import io.davit.model.error.ApiException;
+import io.davit.model.json.Json;
+import io.fabric8.kubernetes.api.model.ExecConfig;
+import io.fabric8.kubernetes.api.model.ExecEnvVar;
+import io.fabric8.kubernetes.api.model.NamedExtension;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.time.format.DateTimeParseException;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.TimeUnit;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * Runs a kubeconfig's {@code exec} credential plugin. Its output is secret and never appears in messages.
+ *
+ * @see <a
+ *     href="https://kubernetes.io/docs/reference/access-authn-authz/authentication/#client-go-credential-plugins">Credential
+ *     plugins</a>
+ */
+final class CredentialPlugin {
+
+    /** Long enough for a login in a browser. */
+    private static final int MINUTES = 3;
+
+    private static final int MAX_BYTES = 1 << 20;
+
+    /** The cluster's extension that is passed to the plugin. */
+    private static final String EXTENSION = "client.authentication.k8s.io/exec";
+
+    private CredentialPlugin() {}
+
+    /**
+     * The credentials returned by the plugin.
+     *
+     * @param expires the expiry time, or {@link Instant#MAX} if none was given
+     */
+    record Answer(UserCredentials credentials, Instant expires) {}
+
+    static Answer run(ExecConfig exec, KubeconfigCluster cluster, SourceFile kubeconfig) {
+        String command = Objects.requireNonNullElse(exec.getCommand(), "");
+        String plugin = "the credential plugin \"" + command + "\" in " + kubeconfig;
+        if ("Always".equals(exec.getInteractiveMode())) {
+            throw new KubeconfigException(
+                    plugin + " needs a terminal", "use a kubeconfig with a certificate or a token", null);
+        }
+        Process process;
+        try {
+            process = describe(
+                            command.contains("/") ? kubeconfig.resolve(command).toString() : command, exec, cluster)
+                    .start();
+        } catch (IOException | IllegalArgumentException e) {
+            throw new KubeconfigException(
+                    plugin + " cannot be started",
+                    ("is it installed? " + Objects.requireNonNullElse(exec.getInstallHint(), "")).strip(),
+                    e);
+        }
+        try {
+            return read(
+                    CompletableFuture.supplyAsync(() -> output(process, plugin), Thread::startVirtualThread)
+                            .orTimeout(MINUTES, TimeUnit.MINUTES)
+                            .join(),
+                    plugin);
+        } catch (CompletionException e) {
+            throw e.getCause() instanceof KubeconfigException failure
+                    ? failure
+                    : new KubeconfigException(plugin + " timed out after " + MINUTES + " minutes", "", e);
+        } finally {
+            process.destroyForcibly();
+        }
+    }
+
+    private static ProcessBuilder describe(String program, ExecConfig exec, KubeconfigCluster cluster) {
+        List<String> words = new ArrayList<>(List.of(program));
+        Objects.requireNonNullElse(exec.getArgs(), List.<String>of())
+                .forEach(argument -> words.add(Objects.requireNonNullElse(argument, "")));
+        ObjectNode request = Json.object()
+                .put("apiVersion", Objects.requireNonNullElse(exec.getApiVersion(), ""))
+                .put("kind", "ExecCredential");
+        ObjectNode spec = request.putObject("spec").put("interactive", false);
+        if (Boolean.TRUE.equals(exec.getProvideClusterInfo())) {
+            spec.set("cluster", describe(cluster));
+        }
+        ProcessBuilder builder = new ProcessBuilder(words).redirectError(ProcessBuilder.Redirect.INHERIT);
+        for (ExecEnvVar each : Objects.requireNonNullElse(exec.getEnv(), List.<ExecEnvVar>of())) {
+            builder.environment()
+                    .put(
+                            Objects.requireNonNullElse(each.getName(), ""),
+                            Objects.requireNonNullElse(each.getValue(), ""));
+        }
+        builder.environment().put("KUBERNETES_EXEC_INFO", Json.text(request));
+        return builder;
+    }
+
+    private static ObjectNode describe(KubeconfigCluster cluster) {
+        ObjectNode info = Json.object().put("server", cluster.server().toString());
+        if (!cluster.serverName().isEmpty()) {
+            info.put("tls-server-name", cluster.serverName());
+        }
+        if (cluster.insecure()) {
+            info.put("insecure-skip-tls-verify", true);
+        }
+        byte[] authorities = cluster.authorities().getBytes(StandardCharsets.UTF_8);
+        if (authorities.length > 0) {
+            info.put("certificate-authority-data", Base64.getEncoder().encodeToString(authorities));
+        }
+        if (cluster.proxy() != null) {
+            info.put("proxy-url", cluster.entry().getProxyUrl());
+        }
+        Objects.requireNonNullElse(cluster.entry().getExtensions(), List.<NamedExtension>of()).stream()
+                .filter(each -> EXTENSION.equals(each.getName()))
+                .forEach(each ->
+                        info.set("config", Json.parse(KubeconfigParser.SERIALIZATION.asJson(each.getExtension()))));
+        return info;
+    }
+
+    private static byte[] output(Process process, String plugin) {
+        try (InputStream out = process.getInputStream()) {
+            process.getOutputStream().close();
+            byte[] answer = out.readNBytes(MAX_BYTES);
+            if (answer.length < MAX_BYTES && process.onExit().join().exitValue() != 0) {
+                throw new KubeconfigException(plugin + " failed with exit code " + process.exitValue());
+            }
+            return answer;
+        } catch (IOException e) {
+            throw new KubeconfigException("cannot read the output of " + plugin, "", e);
+        }
+    }
+
+    private static Answer read(byte[] answer, String plugin) {
+        JsonNode status;
+        try {
+            status = Json.parse(answer).path("status");
+        } catch (ApiException _) {
+            throw new KubeconfigException(plugin + " did not return JSON");
+        }
+        if (!status.hasNonNull("token")
+                && !(status.hasNonNull("clientCertificateData") && status.hasNonNull("clientKeyData"))) {
+            throw new KubeconfigException(plugin + " returned neither a token nor a client certificate and key");
+        }
+        UserCredentials user = new UserCredentials(
+                status.path("token").asString("").strip(),
+                "",
+                "",
+                status.path("clientCertificateData").asString(""),
+                status.path("clientKeyData").asString(""));
+        if (user.hasInvalidToken()) {
+            throw new KubeconfigException(plugin + " returned a token with a control character");
+        }
+        String expires = status.path("expirationTimestamp").asString("");
+        try {
+            return new Answer(user, expires.isEmpty() ? Instant.MAX : Instant.parse(expires));
+        } catch (DateTimeParseException e) {
+            throw new KubeconfigException(plugin + " returned an invalid expirationTimestamp", "", e);
+        }
+    }
+}

@@ -1,0 +1,109 @@
+package io.davit.operator.runtime.kubeconfig;
+
+import io.fabric8.kubernetes.api.model.Context;
+import io.fabric8.kubernetes.api.model.NamedContext;
+import io.fabric8.kubernetes.client.Config;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/** A kubeconfig's context: a cluster, a namespace, and a user whose credentials are kept up to date. Thread-safe. */
+public final class KubeconfigContext {
+
+    private final List<NamedContext> all;
+    private final NamedContext entry;
+    private final Path file;
+    private final KubeconfigCluster cluster;
+    private final Impersonation impersonation;
+    private final CredentialCache credentials;
+
+    KubeconfigContext(
+            List<NamedContext> all,
+            NamedContext entry,
+            Path file,
+            KubeconfigCluster cluster,
+            Impersonation impersonation,
+            CredentialCache credentials) {
+        this.all = all;
+        this.entry = entry;
+        this.file = file;
+        this.cluster = cluster;
+        this.impersonation = impersonation;
+        this.credentials = credentials;
+        if (impersonation.user().isEmpty() && !impersonation.isEmpty()) {
+            throw user().source().problem("has as-uid, as-groups or as-user-extra without as", "name a user in as");
+        }
+        if (impersonation.headers().values().stream()
+                .flatMap(values -> values == null ? Stream.of((String) null) : values.stream())
+                .anyMatch(value -> value == null || value.chars().anyMatch(c -> c < ' ' || c > '~'))) {
+            // The HTTP clients would replace other characters, and so name another identity.
+            throw new KubeconfigException("the identity to impersonate must consist of printable ASCII characters");
+        }
+    }
+
+    public String name() {
+        return entry.getName();
+    }
+
+    /** Returns the context's namespace, or an empty string. */
+    public String namespace() {
+        Context context = entry.getContext();
+        return context == null || context.getNamespace() == null ? "" : context.getNamespace();
+    }
+
+    public KubeconfigCluster cluster() {
+        return cluster;
+    }
+
+    public KubeconfigUser user() {
+        return credentials.user();
+    }
+
+    public Impersonation impersonation() {
+        return impersonation;
+    }
+
+    /**
+     * Returns the current credentials. Files are read again after a minute, and a plugin is run again when its
+     * credentials expire, so this may block.
+     *
+     * @throws KubeconfigException if the credentials cannot be obtained
+     */
+    public UserCredentials credentials() {
+        return credentials.get();
+    }
+
+    /** Reports a 401 response, so that the next call of {@link #credentials} obtains new ones. Does not block. */
+    public void rejected(UserCredentials rejected) {
+        credentials.expire(rejected);
+    }
+
+    /** Returns the headers that authenticate a request and name the identity to impersonate. */
+    public Map<String, List<String>> headers(UserCredentials current) {
+        Map<String, List<String>> headers = impersonation.headers();
+        if (!current.authorization().isEmpty()) {
+            headers.put("Authorization", List.of(current.authorization()));
+        }
+        return headers;
+    }
+
+    /**
+     * Returns a configuration for fabric8's client.
+     *
+     * @param overrides changes the configuration, except for the kubeconfig's proxy and impersonation
+     * @throws KubeconfigException if the credentials cannot be obtained
+     */
+    public Config config(Consumer<Config> overrides) {
+        return new RefreshingConfig(this, overrides);
+    }
+
+    List<NamedContext> all() {
+        return all;
+    }
+
+    Path file() {
+        return file;
+    }
+}
