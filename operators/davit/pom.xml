@@ -300,6 +300,16 @@
       </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-surefire-plugin</artifactId>
+        <configuration>
+          <!-- A command without a kubeconfig must not reach the developer's cluster. -->
+          <environmentVariables>
+            <KUBECONFIG>.davit/kubeconfig</KUBECONFIG>
+          </environmentVariables>
+        </configuration>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>
         <configuration>
           <!-- The jar that ./davit runs. Its manifest lists the other jars, which keeps the class path stable for the AOT cache. -->

@@ -2,20 +2,24 @@ package io.davit.console;
 
 import io.davit.apiserver.security.Frontend.Visit;
 import io.davit.apiserver.status.Statuses;
-import io.davit.console.LocalConsole.Cluster;
+import io.davit.console.Upstream.Access;
 import io.davit.model.error.ApiException;
 import io.davit.model.error.Reason;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.handler.codec.http.HttpMethod;
+import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http.websocketx.BinaryWebSocketFrame;
 import io.netty.handler.ssl.ClientAuth;
 import io.netty.handler.ssl.IdentityCipherSuiteFilter;
 import io.netty.handler.ssl.JdkSslContext;
+import java.net.URI;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLParameters;
+import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
 import reactor.core.publisher.Sinks;
 import reactor.netty.http.client.HttpClient;
@@ -25,6 +29,7 @@ import reactor.netty.http.server.WebsocketServerSpec;
 import reactor.netty.http.websocket.WebsocketInbound;
 import reactor.netty.http.websocket.WebsocketOutbound;
 import reactor.netty.resources.ConnectionProvider;
+import reactor.netty.transport.ProxyProvider;
 
 /**
  * Proxies the console's requests to a cluster and streams the responses back. Only the headers that the console needs
@@ -36,18 +41,33 @@ final class ClusterProxy implements AutoCloseable {
     private static final List<String> BACK = List.of("Content-Type", "Warning", "Retry-After");
     private static final int LARGEST_FRAME = 1 << 20;
 
-    private final Cluster cluster;
-    private final HttpClient base;
+    private final Upstream cluster;
+    private final HttpClient plain;
     private final ConnectionProvider connections = ConnectionProvider.builder("davit-console")
             .maxConnections(200)
             .maxIdleTime(Duration.ofSeconds(30))
             .build();
 
-    ClusterProxy(Cluster cluster) {
+    private @Nullable SSLContext tls;
+    private HttpClient client;
+
+    ClusterProxy(Upstream cluster) {
         this.cluster = cluster;
-        HttpClient plain = HttpClient.create(connections);
-        SSLContext tls = cluster.tls();
-        this.base = tls == null ? plain : secured(plain, tls);
+        URI proxy = cluster.proxy();
+        HttpClient direct = HttpClient.create(connections);
+        this.plain = proxy == null ? direct : direct.proxy(spec -> through(proxy, spec));
+        this.client = plain;
+    }
+
+    private static void through(URI proxy, ProxyProvider.TypeSpec spec) {
+        ProxyProvider.Builder builder = spec.type(
+                        proxy.getScheme().equals("socks5") ? ProxyProvider.Proxy.SOCKS5 : ProxyProvider.Proxy.HTTP)
+                .host(proxy.getHost())
+                .port(proxy.getPort());
+        if (proxy.getUserInfo() != null) {
+            String[] user = proxy.getUserInfo().split(":", 2);
+            builder.username(user[0]).password(_ -> user.length > 1 ? user[1] : "");
+        }
     }
 
     private static HttpClient secured(HttpClient plain, SSLContext tls) {
@@ -66,31 +86,50 @@ final class ClusterProxy implements AutoCloseable {
             return Responses.refuse(visit, Statuses.noSuchPath());
         }
         String url = cluster.server() + visit.target();
-        boolean isSocket = visit.request().requestHeaders().contains(HttpHeaderNames.UPGRADE, "websocket", true);
-        return ConsoleRoutes.blocking(this::authorized)
-                .flatMap(client -> isSocket ? socket(client, visit, url) : request(client, visit, url))
+        return attempt(visit, url, visit.request().method().equals(HttpMethod.GET))
                 .onErrorResume(failure -> unreachable(visit, failure));
     }
 
-    private HttpClient authorized() {
-        String token = cluster.token().get();
-        return base.headers(headers -> {
+    private Mono<Void> attempt(Visit visit, String url, boolean repeatable) {
+        boolean isSocket = visit.request().requestHeaders().contains(HttpHeaderNames.UPGRADE, "websocket", true);
+        return ConsoleRoutes.blocking(cluster::access)
+                .flatMap(access ->
+                        isSocket ? socket(authorized(access), visit, url) : request(access, visit, url, repeatable));
+    }
+
+    private HttpClient authorized(Access access) {
+        return connected(access.tls()).headers(headers -> {
             headers.set(HttpHeaderNames.USER_AGENT, "davit-console");
-            if (!token.isEmpty()) {
-                headers.set(HttpHeaderNames.AUTHORIZATION, "Bearer " + token);
-            }
+            access.headers().forEach(headers::set);
         });
     }
 
-    private static Mono<Void> request(HttpClient client, Visit visit, String url) {
+    /** Reuses the client, and so its connections, until the client certificate changes. */
+    private synchronized HttpClient connected(@Nullable SSLContext now) {
+        if (!Objects.equals(now, tls)) {
+            tls = now;
+            client = now == null ? plain : secured(plain, now);
+        }
+        return client;
+    }
+
+    /** @param repeatable whether to send the request again with refreshed credentials after a 401 response */
+    private Mono<Void> request(Access access, Visit visit, String url, boolean repeatable) {
         HttpServerRequest request = visit.request();
-        HttpClient.RequestSender sender = client.headers(headers -> copy(THERE, request.requestHeaders(), headers))
+        HttpClient.RequestSender sender = authorized(access)
+                .headers(headers -> copy(THERE, request.requestHeaders(), headers))
                 .request(request.method())
                 .uri(url);
         return (request.method().equals(HttpMethod.GET)
                         ? sender
                         : sender.send(request.receive().retain()))
                 .response((answer, body) -> {
+                    if (answer.status().equals(HttpResponseStatus.UNAUTHORIZED)) {
+                        access.rejected().run();
+                        if (repeatable) {
+                            return body.then().then(attempt(visit, url, false));
+                        }
+                    }
                     copy(BACK, answer.responseHeaders(), visit.response().responseHeaders());
                     return visit.response()
                             .status(answer.status())

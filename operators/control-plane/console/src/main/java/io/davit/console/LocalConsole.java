@@ -10,6 +10,8 @@ import java.net.URI;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
@@ -40,12 +42,20 @@ public final class LocalConsole implements AutoCloseable {
     private final Consumer<String> nextCode;
 
     /**
-     * The cluster to show.
+     * A cluster that is reached directly, with a client certificate or a token.
      *
      * @param tls null for plain HTTP
      * @param token called for each request and may block; returns an empty string if there is no token
      */
-    public record Cluster(URI server, @Nullable SSLContext tls, Supplier<String> token) {}
+    public record Cluster(URI server, @Nullable SSLContext tls, Supplier<String> token) implements Upstream {
+
+        @Override
+        public Access access() {
+            String now = token.get();
+            return new Access(
+                    tls, now.isEmpty() ? Map.of() : Map.of("Authorization", List.of("Bearer " + now)), () -> {});
+        }
+    }
 
     /**
      * Starts the server.
@@ -53,7 +63,7 @@ public final class LocalConsole implements AutoCloseable {
      * @param port 0 picks a free port
      * @param nextCode receives a new sign-in code whenever one has been used
      */
-    public LocalConsole(Cluster cluster, int port, QueryHandler queryHandler, Consumer<String> nextCode) {
+    public LocalConsole(Upstream cluster, int port, QueryHandler queryHandler, Consumer<String> nextCode) {
         this.nextCode = nextCode;
         this.routes = new ConsoleRoutes(new OnLoopback(queryHandler), false, CODE_LIFETIME, Clock.systemUTC());
         this.clusterProxy = new ClusterProxy(cluster);

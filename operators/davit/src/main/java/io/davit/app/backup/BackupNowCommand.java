@@ -52,7 +52,7 @@ final class BackupNowCommand implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException {
         Logging.verbosity(0);
-        ClientConfig clientConfig = kubeconfig.access();
+        ClientConfig clientConfig = kubeconfig.accessToWrite(spec.commandLine().getErr());
         String where = namespace.or(clientConfig);
         try (RawApiClient api = new RawApiClient(clientConfig)) {
             if (!api.get(GROUP + where + "/backups/" + name).ok()) {

@@ -3,6 +3,7 @@ package io.davit.app.backup;
 import io.davit.app.cli.KubeconfigOption;
 import io.davit.app.cli.Logging;
 import io.davit.app.cli.OperatorClient;
+import io.davit.app.client.ClientConfig;
 import io.davit.backup.content.MissingResources;
 import io.davit.backup.inspection.RunExporter;
 import io.davit.backup.restore.ClusterRestorer;
@@ -125,7 +126,10 @@ final class BackupRestoreCommand implements Callable<Integer> {
                 null,
                 null,
                 dryRun));
-        try (OperatorClient cluster = new OperatorClient(kubeconfig.access())) {
+        ClientConfig target = dryRun
+                ? kubeconfig.access()
+                : kubeconfig.accessToWrite(spec.commandLine().getErr());
+        try (OperatorClient cluster = new OperatorClient(target)) {
             Restore.Status status =
                     new ClusterRestorer(cluster.client(), cluster.clusterClient()).restore(restore, reader, step -> {});
             for (Restore.Change change : Objects.requireNonNullElse(status.changes(), List.<Restore.Change>of())) {

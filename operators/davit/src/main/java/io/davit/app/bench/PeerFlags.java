@@ -53,6 +53,7 @@ final class PeerFlags {
         }
         if (!peer.contains("://")) {
             ClientConfig clientConfig = ClientConfig.readAsKubectl(Path.of(peer));
+            requireDirect(clientConfig);
             String authority =
                     clientConfig.insecure() || clientConfig.authorities().isEmpty()
                             ? null
@@ -67,6 +68,18 @@ final class PeerFlags {
                     spec.commandLine(), "--peer needs --token, or --client-certificate and --client-key");
         }
         return new BenchOptions.Peer(url(peer), new ClientCredentials(token, credential(), null), processes);
+    }
+
+    /** The load generator has its own HTTP client. */
+    private void requireDirect(ClientConfig config) {
+        boolean basic = config.token().isEmpty() && config.headers().containsKey("Authorization");
+        if (config.impersonates()
+                || config.proxy() != null
+                || !config.serverName().isEmpty()
+                || basic) {
+            throw new CommandException("the kubeconfig " + peer
+                    + " has as, proxy-url, tls-server-name or a password, which the benchmark does not support");
+        }
     }
 
     private URI url(String text) {

@@ -1,25 +1,44 @@
 package io.davit.app.cli;
 
 import io.davit.app.client.ClientConfig;
+import io.davit.app.client.Kubeconfigs;
 import java.io.File;
+import java.io.PrintWriter;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Clock;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** The {@code --kubeconfig} option, shared by all commands that call a server. */
+/** The options that select a cluster and a user, shared by all commands that call a server. */
 public final class KubeconfigOption {
-
-    private static final Path OF_UP = Path.of(".davit", "kubeconfig");
 
     @Option(
             names = "--kubeconfig",
             paramLabel = "FILE",
-            description = "The kubeconfig file (default: $KUBECONFIG, else .davit/kubeconfig).")
+            description = "The kubeconfig file (default: $KUBECONFIG, else .davit/kubeconfig, else ~/.kube/config).")
     private @Nullable Path file;
 
-    public boolean isGiven() {
-        return file != null;
+    @Option(
+            names = "--context",
+            paramLabel = "NAME",
+            description = "The kubeconfig context (default: the current context).")
+    private @Nullable String context;
+
+    @Option(names = "--as", paramLabel = "USER", description = "The user to impersonate.")
+    private @Nullable String as;
+
+    /** Returns these options, completed by those that were given before the subcommand. */
+    public KubeconfigOption or(KubeconfigOption parent) {
+        KubeconfigOption both = new KubeconfigOption();
+        both.file = file == null ? parent.file : file;
+        both.context = context == null ? parent.context : context;
+        both.as = as == null ? parent.as : as;
+        return both;
     }
 
     public ClientConfig access() {
@@ -27,15 +46,37 @@ public final class KubeconfigOption {
     }
 
     public ClientConfig access(Map<String, String> environment) {
-        return ClientConfig.readAsKubectl(file(environment));
+        return Kubeconfigs.forUser(
+                files(environment, DefaultPaths.DATA), context, Objects.requireNonNullElse(as, ""), Clock.systemUTC());
     }
 
-    /** Returns the specified file, else the one that kubectl would use, else the one written by {@code davit up}. */
-    public Path file(Map<String, String> environment) {
+    /** For commands that write: also names the cluster, which the command line may not show. */
+    public ClientConfig accessToWrite(PrintWriter err) {
+        ClientConfig config = access();
+        err.println("Using the cluster " + config.server() + " (context "
+                + Objects.requireNonNull(config.origin()).context().name() + ")");
+        err.flush();
+        return config;
+    }
+
+    /**
+     * Returns the specified file, else those of {@code KUBECONFIG}, else the one written by {@code davit up}, else
+     * kubectl's. A data directory without a readable kubeconfig is an error, not a reason to use another cluster.
+     */
+    List<Path> files(Map<String, String> environment, Path data) {
         if (file != null) {
-            return file;
+            return List.of(file);
         }
-        String named = environment.getOrDefault("KUBECONFIG", "");
-        return named.isEmpty() ? OF_UP : Path.of(named.split(File.pathSeparator, 2)[0]);
+        List<Path> named = Stream.of(environment.getOrDefault("KUBECONFIG", "").split(File.pathSeparator))
+                .filter(each -> !each.isEmpty())
+                .map(Path::of)
+                .toList();
+        if (!named.isEmpty()) {
+            return named;
+        }
+        String home = environment.getOrDefault("HOME", environment.getOrDefault("USERPROFILE", ""));
+        Path ofKubectl = Path.of(home, ".kube", "config");
+        boolean fallsBack = !home.isEmpty() && Files.notExists(data) && Files.exists(ofKubectl);
+        return List.of(fallsBack ? ofKubectl : data.resolve("kubeconfig"));
     }
 }

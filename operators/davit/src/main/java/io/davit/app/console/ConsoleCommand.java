@@ -8,10 +8,8 @@ import io.davit.app.client.RawApiClient;
 import io.davit.console.Console;
 import io.davit.console.LocalConsole;
 import java.io.PrintWriter;
-import java.time.Clock;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
-import java.util.function.Supplier;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Mixin;
@@ -46,10 +44,10 @@ public final class ConsoleCommand implements Callable<Integer> {
             throw new ParameterException(spec.commandLine(), "--port must be between 0 and 65535, not " + port);
         }
         Logging.verbosity(0);
-        Supplier<ClientConfig> access = access(kubeconfig);
-        requireAnswer(access.get());
+        ClientConfig access = kubeconfig.access();
+        requireAnswer(access);
         try (LocalConsole console = start(access)) {
-            print("The console for " + access.get().server() + " is at " + console.url());
+            print("The console for " + access.server() + " is at " + console.url());
             print("Sign in with the code " + console.newCode());
             new CountDownLatch(1).await();
         }
@@ -63,8 +61,7 @@ public final class ConsoleCommand implements Callable<Integer> {
             mixinStandardHelpOptions = true)
     void code(@Mixin KubeconfigOption own) {
         Logging.verbosity(0);
-        try (RawApiClient api =
-                new RawApiClient(access(own.isGiven() ? own : kubeconfig).get())) {
+        try (RawApiClient api = new RawApiClient(own.or(kubeconfig).access())) {
             RawApiClient.Answer answer = api.post(Console.CODE_PATH);
             if (!answer.ok()) {
                 throw new CommandException(
@@ -76,10 +73,6 @@ public final class ConsoleCommand implements Callable<Integer> {
         }
     }
 
-    private static Supplier<ClientConfig> access(KubeconfigOption option) {
-        return ClientConfig.renewing(option.file(System.getenv()), Clock.systemUTC());
-    }
-
     private static void requireAnswer(ClientConfig clientConfig) {
         try (RawApiClient api = new RawApiClient(clientConfig)) {
             RawApiClient.Answer answer = api.get("/api");
@@ -89,17 +82,12 @@ public final class ConsoleCommand implements Callable<Integer> {
         }
     }
 
-    private LocalConsole start(Supplier<ClientConfig> renewing) {
-        ClientConfig clientConfig = renewing.get();
-        boolean secure = clientConfig.server().getScheme().equals("https");
+    private LocalConsole start(ClientConfig config) {
         try {
             return new LocalConsole(
-                    new LocalConsole.Cluster(
-                            clientConfig.server(),
-                            secure ? clientConfig.tls() : null,
-                            () -> renewing.get().token()),
+                    new KubeconfigUpstream(config),
                     port,
-                    (topic, query, _) -> new ConsoleExplanations(renewing.get(), null).answer(topic, query),
+                    (topic, query, _) -> new ConsoleExplanations(config, null).answer(topic, query),
                     code -> print("A browser has signed in. The next code is " + code));
         } catch (RuntimeException e) {
             if (CommandException.isPortInUse(e)) {

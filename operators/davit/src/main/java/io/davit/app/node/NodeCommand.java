@@ -59,7 +59,7 @@ public final class NodeCommand implements Runnable {
                     String ttl) {
         Logging.verbosity(0);
         Duration valid = DurationFlag.withDays(spec, "--ttl", ttl, Duration.ofSeconds(1));
-        ClientConfig clientConfig = kubeconfig.access();
+        ClientConfig clientConfig = kubeconfig.accessToWrite(spec.commandLine().getErr());
         if (clientConfig.authorities().isEmpty()) {
             throw new CommandException("the kubeconfig has no CA certificate, which nodes need to verify the server");
         }

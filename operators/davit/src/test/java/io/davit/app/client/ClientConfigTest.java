@@ -19,7 +19,7 @@ class ClientConfigTest {
     @Test
     void findsAllUsersOfAKubeconfig() throws IOException {
         Files.writeString(directory.resolve("token"), "from-a-file\n");
-        Map<String, WebhookUsers.User> users = ClientConfig.users(kubeconfig("tokenFile: token"));
+        Map<String, WebhookUsers.User> users = Kubeconfigs.webhookUsers(kubeconfig("tokenFile: token"));
 
         assertThat(users).containsOnlyKeys("check.shop.svc", "*.example.com", "*");
         assertThat(users.get("check.shop.svc")).isEqualTo(new WebhookUsers.User(null, "Basic YWRhOnB3"));
@@ -32,16 +32,16 @@ class ClientConfigTest {
         Path kubeconfig = kubeconfig("exec: {command: login}");
 
         assertThatExceptionOfType(ClientException.class)
-                .isThrownBy(() -> ClientConfig.users(kubeconfig))
+                .isThrownBy(() -> Kubeconfigs.webhookUsers(kubeconfig))
                 .withMessageContaining("uses an exec credential plugin");
     }
 
     @Test
-    void rejectsImpersonationInsteadOfIgnoringIt() throws IOException {
+    void rejectsImpersonationInTheFilesOfAServer() throws IOException {
         Path kubeconfig = kubeconfig("token: admin, as: carol");
 
         assertThatExceptionOfType(ClientException.class)
-                .isThrownBy(() -> ClientConfig.readAsKubectl(kubeconfig))
+                .isThrownBy(() -> ClientConfig.read(kubeconfig))
                 .withMessageContaining("uses impersonation (as)");
     }
 
@@ -52,7 +52,8 @@ class ClientConfigTest {
                 users:
                 - {name: check.shop.svc, user: {username: ada, password: pw}}
                 - {name: '*.example.com', user: {%s}}
-                contexts: [{name: c, context: {user: '*.example.com'}}]
+                clusters: [{name: c, cluster: {server: 'https://127.0.0.1:1'}}]
+                contexts: [{name: c, context: {cluster: c, user: '*.example.com'}}]
                 current-context: c
                 """.formatted(user));
     }

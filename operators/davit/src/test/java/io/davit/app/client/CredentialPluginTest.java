@@ -9,8 +9,8 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.ZoneOffset;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -40,14 +40,15 @@ class CredentialPluginTest {
     void isRunAgainOnlyWhenItsTokenExpires() throws IOException {
         AtomicReference<Instant> now = new AtomicReference<>(Instant.parse("2026-01-01T00:00:00Z"));
         InstantSource time = now::get;
-        Supplier<ClientConfig> access = ClientConfig.renewing(kubeconfig("""
-                echo '{"status": {"token": "'$$'", "expirationTimestamp": "2026-01-01T01:00:00Z"}}'"""), time.withZone(ZoneOffset.UTC));
+        Path kubeconfig = kubeconfig("""
+                echo '{"status": {"token": "'$$'", "expirationTimestamp": "2026-01-01T01:00:00Z"}}'""");
+        ClientConfig access = Kubeconfigs.forUser(List.of(kubeconfig), null, "", time.withZone(ZoneOffset.UTC));
 
-        String first = access.get().token();
-        assertThat(access.get().token()).isEqualTo(first);
+        String first = access.token();
+        assertThat(access.refreshed().token()).isEqualTo(first);
 
         now.set(Instant.parse("2026-01-01T01:00:00Z"));
-        assertThat(access.get().token()).isNotEqualTo(first);
+        assertThat(access.refreshed().token()).isNotEqualTo(first);
     }
 
     @Test

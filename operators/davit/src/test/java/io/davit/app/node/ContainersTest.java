@@ -371,7 +371,8 @@ class ContainersTest {
         second.plugInto(machine);
         second.hideNftables();
         up.awaitLine("Node one is ready");
-        List<String> line = List.of(machine.davit("node", "token").ok().split(" "));
+        List<String> line = List.of(
+                machine.davit("node", "token").ok().lines().toList().getLast().split(" "));
         second.startNode(line.subList(2, line.size()).toArray(String[]::new))
                 .awaitLine("Node two is ready at 192.168.77.2");
         machine.apply(

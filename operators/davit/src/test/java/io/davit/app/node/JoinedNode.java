@@ -15,8 +15,8 @@ final class JoinedNode {
         Daemon server = machine.startDavit("up", "--runtime=none", "--bind-address=0.0.0.0");
         machine.davit("image", "load", "images/docker.tar").ok();
         server.awaitLine("export KUBECONFIG");
-        List<String> arguments =
-                new ArrayList<>(List.of(machine.davit("node", "token").ok().split(" ")));
+        List<String> arguments = new ArrayList<>(List.of(
+                machine.davit("node", "token").ok().lines().toList().getLast().split(" ")));
         arguments.subList(0, 2).clear(); // sudo ./davit
         arguments.addAll(List.of(agentFlags));
         Daemon agent = machine.startNode(arguments.toArray(String[]::new));

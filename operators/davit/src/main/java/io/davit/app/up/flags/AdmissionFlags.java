@@ -9,7 +9,7 @@ import io.davit.apiserver.files.TextFiles;
 import io.davit.apiserver.webhook.WebhookTarget;
 import io.davit.apiserver.webhook.WebhookUsers;
 import io.davit.app.cli.CommandException;
-import io.davit.app.client.ClientConfig;
+import io.davit.app.client.Kubeconfigs;
 import io.davit.app.help.OptionGroup;
 import io.davit.app.help.OptionGroup.Heading;
 import java.nio.file.Path;
@@ -89,7 +89,7 @@ public final class AdmissionFlags {
 
         @Override
         public WebhookUsers users(Path kubeconfig) {
-            return new WebhookUsers(ClientConfig.users(beside(kubeconfig)));
+            return new WebhookUsers(Kubeconfigs.webhookUsers(beside(kubeconfig)));
         }
 
         private Path beside(Path other) {

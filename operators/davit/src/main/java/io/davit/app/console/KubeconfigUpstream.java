@@ -1,0 +1,48 @@
+package io.davit.app.console;
+
+import io.davit.app.client.ClientConfig;
+import io.davit.console.Upstream;
+import io.davit.operator.runtime.connection.ServerName;
+import java.net.URI;
+import java.util.Objects;
+import javax.net.ssl.SSLContext;
+import org.jspecify.annotations.Nullable;
+
+/** Gives the console the cluster of a kubeconfig, with credentials that are kept up to date. */
+final class KubeconfigUpstream implements Upstream {
+
+    private volatile ClientConfig config;
+    private @Nullable SSLContext tls;
+
+    KubeconfigUpstream(ClientConfig config) {
+        this.config = config;
+        this.tls = tls(config);
+    }
+
+    private static @Nullable SSLContext tls(ClientConfig config) {
+        if (!config.server().getScheme().equals("https")) {
+            return null;
+        }
+        return config.serverName().isEmpty() ? config.tls() : ServerName.expecting(config.serverName(), config.tls());
+    }
+
+    @Override
+    public URI server() {
+        return config.server();
+    }
+
+    @Override
+    public @Nullable URI proxy() {
+        return config.proxy();
+    }
+
+    @Override
+    public synchronized Access access() {
+        ClientConfig now = config.refreshed();
+        if (!Objects.equals(now.credential(), config.credential())) {
+            tls = tls(now);
+        }
+        config = now;
+        return new Access(tls, now.headers(), now::rejected);
+    }
+}
