@@ -56,7 +56,8 @@ class BackupCommandTest {
             client.resource(map("before")).create();
 
             assertThat(run("now", "nightly", "--kubeconfig", kubeconfig)).isZero();
-            assertThat(said.toString()).contains("Started nightly-", "objects were restored unchanged");
+            assertThat(said.toString())
+                    .contains("Using the cluster https://", "Started nightly-", "objects were restored unchanged");
             client.resource(map("after")).update();
             assertThat(run("now", "nightly", "--kubeconfig", kubeconfig)).isZero();
             assertThat(run("now", "weekly", "--kubeconfig", kubeconfig)).isEqualTo(1);
