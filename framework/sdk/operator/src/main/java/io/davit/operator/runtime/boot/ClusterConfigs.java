@@ -44,7 +44,7 @@ final class ClusterConfigs {
     }
 
     /** Without a context, fabric8 uses the pod's service account. Its system properties and variables always apply. */
-    static Config discovered(List<Path> files, @Nullable String context) {
+    private static Config discovered(List<Path> files, @Nullable String context) {
         if (files.isEmpty() && StringUtils.hasLength(context)) {
             throw new StartFailure(
                     "The kubeconfig has no context '%s'.".formatted(context),

@@ -1,0 +1,86 @@
+package io.davit.operator.runtime.boot;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.fabric8.kubernetes.client.Config;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** fabric8 prefers system properties to the environment, so they stand in for a pod here. */
+class ClusterConfigsTest {
+
+    private final List<String> properties = new ArrayList<>();
+
+    @TempDir
+    Path directory;
+
+    @BeforeEach
+    void enterAPod() throws IOException {
+        set("kubeconfig", directory.resolve("config"));
+        set("KUBERNETES_SERVICE_HOST", "127.0.0.1");
+        set("KUBERNETES_SERVICE_PORT", 1);
+        set("kubernetes.auth.serviceAccount.token", Files.writeString(directory.resolve("token"), "of-the-pod"));
+        set("kubenamespace", Files.writeString(directory.resolve("namespace"), "shop"));
+    }
+
+    @AfterEach
+    void leave() {
+        properties.forEach(System::clearProperty);
+    }
+
+    @Test
+    void withoutAKubeconfigThePodsServiceAccountIsUsed() throws IOException {
+        Config config = find(null);
+
+        assertThat(config.getMasterUrl()).isEqualTo("https://127.0.0.1:1/");
+        assertThat(config.getNamespace()).isEqualTo("shop");
+        assertThat(config.getAutoOAuthToken()).isEqualTo("of-the-pod");
+        Files.writeString(directory.resolve("token"), "rotated");
+        assertThat(config.refresh().getAutoOAuthToken()).isEqualTo("rotated");
+    }
+
+    @Test
+    void aContextIsNotReplacedByThePodsServiceAccount() {
+        assertThatThrownBy(() -> find("production"))
+                .isInstanceOf(StartFailure.class)
+                .hasMessageEndingWith("has no context 'production'.");
+    }
+
+    @Test
+    void aKubeconfigTakesPrecedenceAndFabric8sPropertiesApply() throws IOException {
+        Files.writeString(directory.resolve("own"), "of-the-file");
+        Files.writeString(directory.resolve("config"), """
+                current-context: c
+                contexts: [{name: c, context: {cluster: c, user: u}}]
+                clusters: [{name: c, cluster: {server: 'https://127.0.0.1:2'}}]
+                users: [{name: u, user: {tokenFile: own, as: carol}}]
+                """);
+        set("kubernetes.request.timeout", 1234);
+
+        Config config = find(null);
+
+        assertThat(config.getMasterUrl()).isEqualTo("https://127.0.0.1:2/");
+        assertThat(config.getAutoOAuthToken()).isEqualTo("of-the-file");
+        assertThat(config.getImpersonateUsername()).isEqualTo("carol");
+        assertThat(config.getRequestTimeout()).isEqualTo(1234);
+    }
+
+    private Config find(@Nullable String context) {
+        return ClusterConfigs.find(null, context, Map.of("KUBERNETES_SERVICE_HOST", "127.0.0.1"), directory);
+    }
+
+    private void set(String name, Object value) {
+        properties.add(name);
+        System.setProperty(name, value.toString());
+    }
+}
