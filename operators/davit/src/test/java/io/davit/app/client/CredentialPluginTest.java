@@ -33,7 +33,7 @@ class CredentialPluginTest {
         assertThat(ClientConfig.readAsKubectl(kubeconfig).token()).isEqualTo("shop-west");
         assertThat(directory.resolve("login.request"))
                 .content()
-                .contains("\"interactive\":false", "https://127.0.0.1:1");
+                .contains("\"interactive\":false", "https://127.0.0.1:1", "\"config\":{\"audience\":\"shop\"}");
     }
 
     @Test
@@ -87,7 +87,11 @@ class CredentialPluginTest {
         Path login = Files.writeString(directory.resolve("login"), "#!/bin/sh\n" + script + "\n");
         assertThat(login.toFile().setExecutable(true)).isTrue();
         return Files.writeString(directory.resolve("kubeconfig"), """
-                clusters: [{name: c, cluster: {server: "https://127.0.0.1:1"}}]
+                clusters:
+                - name: c
+                  cluster:
+                    server: https://127.0.0.1:1
+                    extensions: [{name: client.authentication.k8s.io/exec, extension: {audience: shop}}]
                 contexts: [{name: c, context: {cluster: c, user: u}}]
                 current-context: c
                 users:

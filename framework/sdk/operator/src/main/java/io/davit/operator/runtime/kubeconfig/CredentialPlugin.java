@@ -118,8 +118,7 @@ final class CredentialPlugin {
         }
         Objects.requireNonNullElse(cluster.entry().getExtensions(), List.<NamedExtension>of()).stream()
                 .filter(each -> EXTENSION.equals(each.getName()))
-                .forEach(each ->
-                        info.set("config", Json.parse(KubeconfigParser.SERIALIZATION.asJson(each.getExtension()))));
+                .forEach(each -> info.set("config", Json.mapper().valueToTree(each.getExtension())));
         return info;
     }
 

@@ -1,9 +1,8 @@
 package io.davit.operator.runtime.kubeconfig;
 
-import com.fasterxml.jackson.databind.JsonMappingException;
+import io.davit.model.json.Json;
 import io.davit.model.text.YamlTabs;
 import io.fabric8.kubernetes.api.model.Config;
-import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import java.io.IOException;
 import java.io.Reader;
 import java.nio.charset.CharacterCodingException;
@@ -21,14 +20,13 @@ import org.snakeyaml.engine.v2.api.YamlUnicodeReader;
 import org.snakeyaml.engine.v2.exceptions.MarkedYamlEngineException;
 import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
 import org.snakeyaml.engine.v2.schema.CoreSchema;
+import tools.jackson.core.JacksonException;
 
 /**
  * Parses one file into fabric8's model. Errors name a line or a field and have no cause, because the parsers' own
  * messages quote the file, which contains credentials.
  */
 final class KubeconfigParser {
-
-    static final KubernetesSerialization SERIALIZATION = new KubernetesSerialization();
 
     private KubeconfigParser() {}
 
@@ -41,9 +39,10 @@ final class KubeconfigParser {
             throw new KubeconfigException("the kubeconfig " + file + " is not a YAML mapping");
         }
         try {
-            return SERIALIZATION.convertValue(document, Config.class);
-        } catch (IllegalArgumentException e) {
-            String field = e.getCause() instanceof JsonMappingException mapping ? " in " + field(mapping) : "";
+            // fabric8's own mapper would make every command load a second version of Jackson.
+            return Json.mapper().convertValue(document, Config.class);
+        } catch (JacksonException e) {
+            String field = e.getPath().isEmpty() ? "" : " in " + field(e);
             throw new KubeconfigException("the kubeconfig " + file + " has a value of the wrong type" + field);
         }
     }
@@ -67,9 +66,10 @@ final class KubeconfigParser {
         }
     }
 
-    private static String field(JsonMappingException mapping) {
+    private static String field(JacksonException mapping) {
         return mapping.getPath().stream()
-                .map(step -> step.getFieldName() == null ? "[" + step.getIndex() + "]" : "." + step.getFieldName())
+                .map(step ->
+                        step.getPropertyName() == null ? "[" + step.getIndex() + "]" : "." + step.getPropertyName())
                 .collect(Collectors.joining())
                 .replaceFirst("^\\.", "");
     }

@@ -14,7 +14,11 @@ record SourceFile(Path path) {
 
     String read(String referenced) {
         Path file = resolve(referenced);
-        return KubeconfigParser.text("the file " + file + " (referenced by " + this + ")", file);
+        try {
+            return KubeconfigParser.text("the file " + file, file);
+        } catch (KubeconfigException e) {
+            throw new KubeconfigException(e.problem() + " (referenced by " + this + ")", e.remedy(), e.getCause());
+        }
     }
 
     /** Returns the PEM that is embedded in {@code field-data} or referenced by {@code field}, or an empty string. */

@@ -55,7 +55,7 @@ class KubeconfigFilesTest {
     void acceptsTabsBetweenTokensAndUnknownExtensions() throws IOException {
         Path file = write(SERVER + ", extensions: [{name: info, extension: {provider: minikube}}]", "token:\tabc\t");
 
-        assertThat(context(file).credentials().token()).isEqualTo("abc");
+        assertThat(context(file).config(_ -> {}).getAutoOAuthToken()).isEqualTo("abc");
     }
 
     @Test
@@ -106,7 +106,8 @@ class KubeconfigFilesTest {
     private Path write(String cluster, String user) throws IOException {
         return Files.writeString(directory.resolve("config"), """
                 current-context: c
-                contexts: [{name: c, context: {cluster: c, user: u}}]
+                preferences: {}
+                contexts: [{name: c, context: {cluster: c, user: u, extensions: [{name: e, extension: {a: 1}}]}}]
                 clusters: [{name: c, cluster: {%s}}]
                 users: [{name: u, user: {%s}}]
                 """.formatted(cluster, user));
