@@ -58,9 +58,9 @@ class AuditFlagsTest {
                 .hasMessage("--audit-webhook-config-file missing does not exist");
         assertThatThrownBy(() -> readWebhook(policy, "server: x")).hasMessageContaining("has no current-context");
         assertThatThrownBy(() -> readWebhook(policy, "{current-context: b, contexts: [{name: a}]}"))
-                .hasMessageContaining("has no entry \"b\" in contexts");
-        assertThatThrownBy(() -> readWebhook(policy, head + "{server: example.com}}]}"))
-                .hasMessageContaining("has an invalid server URL: example.com");
+                .hasMessageContaining("has no context 'b'");
+        assertThatThrownBy(() -> readWebhook(policy, head + "{server: 'ftp://example.com'}}]}"))
+                .hasMessageContaining("has an invalid server URL: ftp://example.com");
         assertThatThrownBy(() -> readWebhook(
                         policy, head + "{server: 'https://a.example', certificate-authority: missing.crt}}]}"))
                 .hasMessageContaining("missing.crt does not exist (referenced by the kubeconfig");
