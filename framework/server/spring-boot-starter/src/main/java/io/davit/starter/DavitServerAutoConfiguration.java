@@ -23,6 +23,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
@@ -109,16 +110,25 @@ public final class DavitServerAutoConfiguration {
             RbacAuthorizer rbac,
             Authorizer authorizer,
             ObjectProvider<AdmissionStep> steps,
-            ObjectProvider<DavitServerCustomizer> customizers) {
+            ObjectProvider<DavitServerCustomizer> customizers,
+            ListableBeanFactory beans) {
+        Clock time = clock.getIfUnique(Clock::systemUTC);
+        List<Authenticator> additional =
+                new ArrayList<>(authenticators.orderedStream().toList());
+        String manager = properties.authenticationManager().beanName();
+        if (manager != null && !manager.isEmpty()) {
+            additional.add(AuthenticationManagers.authenticator(
+                    beans, manager, properties.authenticationManager().prefix(), time));
+        }
         DavitServerOptions options = new DavitServerOptions(
                         store,
                         properties.address(),
                         properties.port(),
                         keyring,
                         tokens(properties.tokenAuthFile()),
-                        clock.getIfUnique(Clock::systemUTC))
+                        time)
                 .withEventTtl(properties.eventTtl())
-                .withAuthenticators(authenticators.orderedStream().toList())
+                .withAuthenticators(additional)
                 .withAdmissionSteps(steps.orderedStream().toList())
                 .withAuthorizer(stored -> {
                     rbac.decideBy(stored);

@@ -18,6 +18,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  *     lost when the application stops.
  * @param kubeconfig File to write the administrator's kubeconfig to. By default it is not written.
  * @param tokenAuthFile Static token file, with one token,user,uid,"group1,group2" entry per line.
+ * @param authenticationManager Authentication with one of the application's Spring Security beans.
  * @param keepHistory Minimum time for which previous revisions of objects are retained.
  * @param eventTtl Time for which Events are retained after their last write. 0 retains them forever.
  */
@@ -30,6 +31,7 @@ record DavitServerProperties(
         @Nullable Path data,
         @Nullable Path kubeconfig,
         @Nullable Path tokenAuthFile,
+        @DefaultValue AuthenticationManager authenticationManager,
         @DefaultValue("5m") Duration keepHistory,
         @DefaultValue("1h") Duration eventTtl) {
 
@@ -40,6 +42,17 @@ record DavitServerProperties(
                 !eventTtl.isNegative(),
                 "event-ttl must be a positive duration, or 0 to disable expiry, not " + eventTtl);
     }
+
+    /**
+     * Authentication with one of the application's Spring Security beans.
+     *
+     * @param beanName Name of the ReactiveAuthenticationManager bean that authenticates bearer tokens and HTTP Basic
+     *     credentials. By default none is used.
+     * @param prefix Prefix for the usernames and groups that the bean returns, which keeps them apart from those of
+     *     Kubernetes, such as system:masters.
+     */
+    record AuthenticationManager(
+            @Nullable String beanName, @DefaultValue("app:") String prefix) {}
 
     private static void require(boolean right, String rule) {
         if (!right) {

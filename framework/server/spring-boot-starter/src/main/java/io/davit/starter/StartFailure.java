@@ -21,7 +21,7 @@ final class StartFailure extends RuntimeException {
 
     private final String action;
 
-    private StartFailure(String description, String action, Throwable cause) {
+    StartFailure(String description, String action, @Nullable Throwable cause) {
         super(description, cause);
         this.action = action;
     }

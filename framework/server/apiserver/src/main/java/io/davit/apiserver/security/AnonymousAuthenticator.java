@@ -23,7 +23,6 @@ public final class AnonymousAuthenticator implements Authenticator {
 
     @Override
     public @Nullable Identity identify(Credentials shown) {
-        boolean nothing = shown.token().isEmpty() && shown.certificate() == null;
-        return nothing && paths.test(shown.path()) ? ANONYMOUS : null;
+        return shown.isAnonymous() && paths.test(shown.path()) ? ANONYMOUS : null;
     }
 }

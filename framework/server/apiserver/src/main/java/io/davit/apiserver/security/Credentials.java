@@ -19,6 +19,7 @@ public final class Credentials {
     private final String token;
     private final List<String> audiences;
     private final Consumer<String> rejections;
+    private boolean anonymousForbidden;
 
     private Credentials(
             @Nullable ClientConnection connection,
@@ -85,6 +86,16 @@ public final class Credentials {
     /** Records why an authenticator rejected the token, for the status of a {@code TokenReview}. */
     void reject(String reason) {
         rejections.accept(reason);
+    }
+
+    /** Records that the request has other credentials than a token or a certificate, so it is not anonymous. */
+    void forbidAnonymous() {
+        anonymousForbidden = true;
+    }
+
+    /** Returns whether the request has no credentials that the server understands. */
+    boolean isAnonymous() {
+        return token.isEmpty() && certificate() == null && !anonymousForbidden;
     }
 
     /** As in kube-apiserver, exactly one space follows the scheme, and the token ends at the next space. */

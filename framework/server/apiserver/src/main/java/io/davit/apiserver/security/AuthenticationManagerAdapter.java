@@ -1,0 +1,134 @@
+package io.davit.apiserver.security;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.davit.registry.request.Caller;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.Base64;
+import java.util.Objects;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import org.springframework.http.HttpHeaders;
+import org.springframework.security.authentication.AuthenticationServiceException;
+import org.springframework.security.authentication.AuthenticationTrustResolver;
+import org.springframework.security.authentication.AuthenticationTrustResolverImpl;
+import org.springframework.security.authentication.ReactiveAuthenticationManager;
+import org.springframework.security.authentication.UsernamePasswordAuthenticationToken;
+import org.springframework.security.core.Authentication;
+import org.springframework.security.core.AuthenticationException;
+import org.springframework.security.core.GrantedAuthority;
+import org.springframework.security.core.authority.FactorGrantedAuthority;
+
+/**
+ * Authenticates bearer tokens and HTTP Basic credentials with Spring Security. The name of the resulting {@link
+ * Authentication} becomes the username, and its authorities become the groups.
+ */
+public final class AuthenticationManagerAdapter implements Authenticator {
+
+    private static final String BASIC = "basic ";
+    private static final Duration TIMEOUT = Duration.ofSeconds(10);
+
+    /** Successes are cached as long as those of JWTs, because password hashes are slow on purpose. */
+    private static final Duration CACHE_TTL = Duration.ofSeconds(10);
+
+    private static final int CACHE_SIZE = 10_000;
+    private static final AuthenticationTrustResolver TRUST = new AuthenticationTrustResolverImpl();
+
+    private final ReactiveAuthenticationManager manager;
+    private final @Nullable Function<String, Authentication> bearerTokens;
+    private final String prefix;
+    private final ResponseCache<String, Identity> byDigest;
+
+    /**
+     * @param bearerTokens converts a bearer token to an authentication request; null leaves tokens to other
+     *     authenticators
+     * @param prefix prepended to usernames and groups
+     */
+    public AuthenticationManagerAdapter(
+            ReactiveAuthenticationManager manager,
+            @Nullable Function<String, Authentication> bearerTokens,
+            String prefix,
+            Clock clock) {
+        this.manager = manager;
+        this.bearerTokens = bearerTokens;
+        this.prefix = prefix;
+        this.byDigest = new ResponseCache<>(CACHE_SIZE, clock);
+    }
+
+    /** Also true for cached credentials, which could expire before {@link #identify} is called. */
+    @Override
+    public boolean waits(Credentials shown) {
+        return shown.token().isEmpty() ? !basic(shown).isEmpty() : bearerTokens != null;
+    }
+
+    @Override
+    public @Nullable Identity identify(Credentials shown) {
+        if (!shown.token().isEmpty()) {
+            return bearerTokens == null ? null : cached("bearer " + shown.token(), bearerTokens.apply(shown.token()));
+        }
+        String encoded = basic(shown);
+        if (encoded.isEmpty()) {
+            return null;
+        }
+        shown.forbidAnonymous();
+        Authentication request = password(encoded);
+        return request == null ? null : cached(BASIC + encoded, request);
+    }
+
+    private @Nullable Identity cached(String credentials, Authentication request) {
+        String digest = StaticTokenAuthenticator.digest(credentials);
+        Identity identity = byDigest.get(digest);
+        if (identity == null) {
+            identity = authenticate(request);
+            if (identity != null) {
+                byDigest.put(digest, identity, CACHE_TTL);
+            }
+        }
+        return identity;
+    }
+
+    private @Nullable Identity authenticate(Authentication request) {
+        try {
+            Authentication result = manager.authenticate(request).block(TIMEOUT);
+            return result != null && TRUST.isAuthenticated(result) ? identity(result) : null;
+        } catch (AuthenticationServiceException unavailable) {
+            // not the client's mistake, so the caller logs it
+            throw unavailable;
+        } catch (AuthenticationException rejected) {
+            return null;
+        }
+    }
+
+    private @Nullable Identity identity(Authentication user) {
+        String name = user.getName();
+        if (name == null || name.isEmpty()) {
+            return null;
+        }
+        // A factor, such as FACTOR_PASSWORD, states how the user was authenticated, not who the user is.
+        String[] groups = user.getAuthorities().stream()
+                .filter(authority -> !(authority instanceof FactorGrantedAuthority))
+                .map(GrantedAuthority::getAuthority)
+                .filter(Objects::nonNull)
+                .map(authority -> prefix + authority)
+                .toArray(String[]::new);
+        return Identity.of(Caller.of(prefix + name, groups));
+    }
+
+    /** Returns the encoded Basic credentials; empty if there are none. */
+    private static String basic(Credentials shown) {
+        String header = shown.headers().getFirst(HttpHeaders.AUTHORIZATION);
+        return header != null && header.regionMatches(true, 0, BASIC, 0, BASIC.length())
+                ? header.substring(BASIC.length()).strip()
+                : "";
+    }
+
+    private static @Nullable Authentication password(String encoded) {
+        try {
+            String[] parts = new String(Base64.getDecoder().decode(encoded), UTF_8).split(":", 2);
+            return parts.length == 2 ? UsernamePasswordAuthenticationToken.unauthenticated(parts[0], parts[1]) : null;
+        } catch (IllegalArgumentException notBase64) {
+            return null;
+        }
+    }
+}
