@@ -86,6 +86,17 @@
       <groupId>io.davit</groupId>
       <artifactId>davit-console</artifactId>
     </dependency>
+    <!-- Only loaded when the console's OpenID Connect login is enabled. -->
+    <dependency>
+      <groupId>org.springframework.security</groupId>
+      <artifactId>spring-security-oauth2-client</artifactId>
+      <scope>runtime</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework.security</groupId>
+      <artifactId>spring-security-oauth2-jose</artifactId>
+      <scope>runtime</scope>
+    </dependency>
     <dependency>
       <groupId>io.davit</groupId>
       <artifactId>davit-balancer</artifactId>
@@ -153,6 +164,22 @@
           <artifactId>*</artifactId>
         </exclusion>
       </exclusions>
+    </dependency>
+    <!-- A third-party issuer for the console's login. Without Spring Boot's modules, which would auto-configure other tests. -->
+    <dependency>
+      <groupId>org.springframework.security</groupId>
+      <artifactId>spring-security-oauth2-authorization-server</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework.security</groupId>
+      <artifactId>spring-security-config</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.tomcat.embed</groupId>
+      <artifactId>tomcat-embed-core</artifactId>
+      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>io.davit</groupId>

@@ -17,6 +17,17 @@
       <groupId>io.davit</groupId>
       <artifactId>davit-apiserver</artifactId>
     </dependency>
+    <!-- For OpenID Connect login. Optional, to keep them out of operators, which get this module with davit-development. -->
+    <dependency>
+      <groupId>org.springframework.security</groupId>
+      <artifactId>spring-security-oauth2-client</artifactId>
+      <optional>true</optional>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework.security</groupId>
+      <artifactId>spring-security-oauth2-jose</artifactId>
+      <optional>true</optional>
+    </dependency>
     <!-- The frontend libraries. libraries.lock lists the file served from each, with its checksum. -->
     <dependency>
       <groupId>org.webjars.npm</groupId>

@@ -67,6 +67,8 @@ class HouseTest {
             .that()
             .resideOutsideOfPackages(
                     outsideOf(Room.APISERVER, Room.STARTER, Room.TEST, Room.DEVELOPMENT, Room.APPLICATION))
+            .and()
+            .resideOutsideOfPackage("io.davit.console.oidc..")
             .should()
             .dependOnClassesThat()
             .resideInAnyPackage("org.springframework..")

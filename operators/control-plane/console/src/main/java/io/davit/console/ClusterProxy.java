@@ -80,21 +80,24 @@ final class ClusterProxy implements AutoCloseable {
         }));
     }
 
-    Mono<Void> forward(Visit visit) {
+    /** @param token the signed-in user's own token; empty to use the credentials of the {@link Upstream} */
+    Mono<Void> forward(Visit visit, String token) {
         // any other target could extend the cluster's host name
         if (!visit.target().startsWith("/")) {
             return Responses.refuse(visit, Statuses.noSuchPath());
         }
         String url = cluster.server() + visit.target();
-        return attempt(visit, url, visit.request().method().equals(HttpMethod.GET))
+        return attempt(visit, url, token, visit.request().method().equals(HttpMethod.GET))
                 .onErrorResume(failure -> unreachable(visit, failure));
     }
 
-    private Mono<Void> attempt(Visit visit, String url, boolean repeatable) {
+    private Mono<Void> attempt(Visit visit, String url, String token, boolean repeatable) {
         boolean isSocket = visit.request().requestHeaders().contains(HttpHeaderNames.UPGRADE, "websocket", true);
-        return ConsoleRoutes.blocking(cluster::access)
-                .flatMap(access ->
-                        isSocket ? socket(authorized(access), visit, url) : request(access, visit, url, repeatable));
+        return ConsoleRoutes.blocking(() ->
+                        token.isEmpty() ? cluster.access() : cluster.access().withToken(token))
+                .flatMap(access -> isSocket
+                        ? socket(authorized(access), visit, url)
+                        : request(access, visit, url, token, repeatable));
     }
 
     private HttpClient authorized(Access access) {
@@ -114,7 +117,7 @@ final class ClusterProxy implements AutoCloseable {
     }
 
     /** @param repeatable whether to send the request again with refreshed credentials after a 401 response */
-    private Mono<Void> request(Access access, Visit visit, String url, boolean repeatable) {
+    private Mono<Void> request(Access access, Visit visit, String url, String token, boolean repeatable) {
         HttpServerRequest request = visit.request();
         HttpClient.RequestSender sender = authorized(access)
                 .headers(headers -> copy(THERE, request.requestHeaders(), headers))
@@ -127,7 +130,7 @@ final class ClusterProxy implements AutoCloseable {
                     if (answer.status().equals(HttpResponseStatus.UNAUTHORIZED)) {
                         access.rejected().run();
                         if (repeatable) {
-                            return body.then().then(attempt(visit, url, false));
+                            return body.then().then(attempt(visit, url, token, false));
                         }
                     }
                     copy(BACK, answer.responseHeaders(), visit.response().responseHeaders());

@@ -36,13 +36,19 @@ public final class Console implements Frontend, Authenticator {
 
     private final ConsoleRoutes routes;
 
-    private Console(QueryHandler queryHandler, Clock clock) {
-        this.routes = new ConsoleRoutes(new OnServer(queryHandler), true, CODE_LIFETIME, clock);
+    private Console(QueryHandler queryHandler, @Nullable IdentityProvider provider, Clock clock) {
+        this.routes = new ConsoleRoutes(new OnServer(queryHandler), provider, true, CODE_LIFETIME, clock);
     }
 
     /** Returns the server options with the console added. */
     public static DavitServerOptions addTo(DavitServerOptions options, QueryHandler queryHandler) {
-        Console console = new Console(queryHandler, options.clock());
+        return addTo(options, queryHandler, null);
+    }
+
+    /** Returns the server options with the console added, whose users can also sign in through the given provider. */
+    public static DavitServerOptions addTo(
+            DavitServerOptions options, QueryHandler queryHandler, @Nullable IdentityProvider provider) {
+        Console console = new Console(queryHandler, provider, options.clock());
         // first, so that a session secret is never sent to a token webhook
         List<Authenticator> all = new ArrayList<>(List.of(console));
         all.addAll(options.authenticators());
@@ -61,12 +67,18 @@ public final class Console implements Frontend, Authenticator {
                 : Responses.refuse(visit, Statuses.unauthorized());
     }
 
-    /** Authenticates sessions that were created without a token, for example with a client certificate. */
+    @Override
+    public boolean waits(Credentials shown) {
+        return routes.sessions().find(shown.token()).map(Session::login).isPresent();
+    }
+
+    /** Authenticates sessions that were created without a token: with a client certificate or an identity provider. */
     @Override
     public @Nullable Identity identify(Credentials shown) {
         return routes.sessions()
                 .find(shown.token())
-                .filter(visitor -> visitor.token().isEmpty())
+                .filter(session -> session.visitor().token().isEmpty())
+                .flatMap(_ -> routes.sessions().user(shown.token()))
                 .map(visitor -> Identity.of(visitor.caller()))
                 .orElse(null);
     }
@@ -79,7 +91,7 @@ public final class Console implements Frontend, Authenticator {
         }
 
         @Override
-        public Mono<Visitor> visitor(Visit visit) {
+        public Mono<Visitor> visitor(Visit visit, String secret) {
             return visit.visitor();
         }
 

@@ -18,7 +18,6 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Schedulers;
-import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Routes the requests under {@code /console/}, both on the API server's port and on a standalone port. */
@@ -38,6 +37,7 @@ final class ConsoleRoutes {
     private final Sessions sessions;
     private final ExpiringSecretStore codes;
     private final Host host;
+    private final Optional<LoginRoutes> logins;
 
     /** The behavior that differs between the embedded and the standalone console. */
     interface Host extends QueryHandler {
@@ -46,13 +46,14 @@ final class ConsoleRoutes {
         ObjectNode describe();
 
         /** Returns the user of the request's valid session. */
-        Mono<Visitor> visitor(Visit visit);
+        Mono<Visitor> visitor(Visit visit, String secret);
 
         default void codeUsed() {}
     }
 
-    ConsoleRoutes(Host host, boolean secure, Duration codeLifetime, Clock clock) {
+    ConsoleRoutes(Host host, @Nullable IdentityProvider provider, boolean secure, Duration codeLifetime, Clock clock) {
         this.host = host;
+        this.logins = Optional.ofNullable(provider).map(each -> new LoginRoutes(each, secure));
         this.sessions = new Sessions(secure, clock);
         this.codes = new ExpiringSecretStore(codeLifetime, clock);
     }
@@ -64,7 +65,7 @@ final class ConsoleRoutes {
     /** Returns a one-time code that signs a browser in as this user. */
     String newCode(Visitor visitor) {
         String code = RandomSecrets.code();
-        codes.add(RandomSecrets.normalize(code), visitor);
+        codes.add(RandomSecrets.normalize(code), Session.of(visitor));
         return code;
     }
 
@@ -88,17 +89,11 @@ final class ConsoleRoutes {
      * @return false if the session does not exist
      */
     boolean authorize(Visit visit, String secret) {
-        Optional<Visitor> visitor = sessions.find(secret);
+        Optional<Visitor> visitor = sessions.find(secret).map(Session::visitor);
         visitor.ifPresent(known -> visit.request()
                 .requestHeaders()
                 .set(HttpHeaderNames.AUTHORIZATION, "Bearer " + (known.token().isEmpty() ? secret : known.token())));
         return visitor.isPresent();
-    }
-
-    boolean authorize(Visit visit) {
-        return sessions.extract(visit)
-                .filter(secret -> authorize(visit, secret))
-                .isPresent();
     }
 
     private Mono<Void> route(Visit visit) {
@@ -112,40 +107,59 @@ final class ConsoleRoutes {
             case "GET session" ->
                 visitor(visit)
                         .hasElement()
-                        .flatMap(known -> Responses.json(visit, host.describe().put("signedIn", known)));
+                        .flatMap(known -> Responses.json(visit, describe().put("signedIn", known)));
             case "POST session" -> signIn(visit);
             case "DELETE session" -> signOut(visit);
+            case "POST login" ->
+                logins.orElseThrow(Statuses::noSuchPath).start(visit).flatMap(next -> Responses.json(visit, next));
+            case "POST " + LoginRoutes.CALLBACK ->
+                logins.orElseThrow(Statuses::noSuchPath).complete(visit).flatMap(session -> begin(visit, session));
             case "POST code" -> issueCode(visit);
             default -> {
                 if (!method.equals("GET") && !method.equals("HEAD")) {
                     throw Statuses.noSuchMethod();
                 }
-                yield blocking(() -> assets.find(name.isEmpty() ? "index.html" : name)
-                                .orElseThrow(Statuses::noSuchPath))
+                boolean isPage = name.isEmpty() || name.equals(LoginRoutes.CALLBACK);
+                yield blocking(() -> assets.find(isPage ? "index.html" : name).orElseThrow(Statuses::noSuchPath))
                         .flatMap(asset -> Responses.asset(visit, asset));
             }
         };
     }
 
-    private Mono<Void> signIn(Visit visit) {
-        String code = visit.request().requestHeaders().get(CODE_HEADER);
-        return (code == null ? authenticated(visit) : Mono.just(redeem(code))).flatMap(visitor -> {
-            LOG.info("signed in to the console user={}", visitor.caller().name());
-            return Responses.json(visit, Json.object().put("key", sessions.begin(visit, visitor)));
-        });
+    private ObjectNode describe() {
+        ObjectNode description = host.describe();
+        logins.ifPresent(each -> description.put("provider", each.providerName()));
+        return description;
     }
 
-    private Visitor redeem(String code) {
-        Visitor visitor = codes.take(RandomSecrets.normalize(code))
+    private Mono<Void> signIn(Visit visit) {
+        String code = visit.request().requestHeaders().get(CODE_HEADER);
+        return (code == null ? authenticated(visit).map(Session::of) : Mono.just(redeem(code)))
+                .flatMap(session -> begin(visit, session));
+    }
+
+    private Mono<Void> begin(Visit visit, Session session) {
+        LOG.info("signed in to the console user={}", session.visitor().caller().name());
+        return Responses.json(visit, Json.object().put("key", sessions.begin(visit, session)));
+    }
+
+    private Session redeem(String code) {
+        Session session = codes.take(RandomSecrets.normalize(code))
                 .orElseThrow(
                         () -> new ApiException(Reason.UNAUTHORIZED, "the code is invalid, already used or expired"));
         host.codeUsed();
-        return visitor;
+        return session;
     }
 
     private Mono<Void> signOut(Visit visit) {
-        sessions.extract(visit).ifPresent(secret -> sessions.end(visit, secret));
-        return Responses.json(visit, Statuses.success(null));
+        Mono<Optional<String>> next = sessions.extract(visit)
+                .flatMap(secret -> sessions.end(visit, secret))
+                .map(Session::login)
+                .map(login -> logins.orElseThrow().end(visit, login))
+                .orElse(Mono.just(Optional.empty()));
+        return next.flatMap(location -> Responses.json(
+                visit,
+                location.isEmpty() ? Statuses.success(null) : Json.object().put("location", location.get())));
     }
 
     private Mono<Void> issueCode(Visit visit) {
@@ -164,26 +178,32 @@ final class ConsoleRoutes {
     }
 
     /** Returns the session's user; empty if there is no session or the token that created it is no longer valid. */
-    private Mono<Visitor> visitor(Visit visit) {
-        return authorize(visit) ? host.visitor(visit) : Mono.empty();
+    Mono<Visitor> visitor(Visit visit) {
+        return sessions.extract(visit)
+                .filter(secret -> authorize(visit, secret))
+                .map(secret -> host.visitor(visit, secret))
+                .orElseGet(Mono::empty);
     }
 
     private Mono<Void> ask(Visit visit, String topic, Query query) {
         return visitor(visit)
                 .switchIfEmpty(Mono.error(Statuses::unauthorized))
-                .flatMap(visitor -> blocking(() -> limited(topic, query, visitor)))
+                .flatMap(visitor -> limited(answering, () -> host.answer(topic, query, visitor)))
                 .flatMap(answer -> Responses.json(visit, answer));
     }
 
-    private JsonNode limited(String topic, Query query, Visitor visitor) {
-        if (!answering.tryAcquire()) {
-            throw new ApiException(Reason.TOO_MANY_REQUESTS, "Too many requests, please try again later.");
-        }
-        try {
-            return host.answer(topic, query, visitor);
-        } finally {
-            answering.release();
-        }
+    /** Runs blocking work if a permit is available, and otherwise rejects the request. */
+    static <T> Mono<T> limited(Semaphore permits, Callable<T> work) {
+        return blocking(() -> {
+            if (!permits.tryAcquire()) {
+                throw new ApiException(Reason.TOO_MANY_REQUESTS, "Too many requests, please try again later.");
+            }
+            try {
+                return work.call();
+            } finally {
+                permits.release();
+            }
+        });
     }
 
     static <T> Mono<T> blocking(Callable<T> work) {

@@ -21,18 +21,19 @@ final class ExpiringSecretStore {
     private final Duration lifetime;
     private final Clock clock;
 
-    private record Grant(Visitor visitor, Instant end) {}
+    private record Grant(Session session, Instant end) {}
 
     ExpiringSecretStore(Duration lifetime, Clock clock) {
         this.lifetime = lifetime;
         this.clock = clock;
     }
 
-    synchronized void add(String secret, Visitor visitor) {
+    synchronized void add(String secret, Session session) {
+        Visitor visitor = session.visitor();
         Instant now = clock.instant();
         byDigest.values().removeIf(grant -> grant.end().isBefore(now));
         List<String> own = byDigest.entrySet().stream()
-                .filter(each -> user(each.getValue().visitor()).equals(user(visitor)))
+                .filter(each -> user(each.getValue().session().visitor()).equals(user(visitor)))
                 .map(Map.Entry::getKey)
                 .toList();
         if (own.size() >= MOST_OF_A_USER) {
@@ -41,18 +42,18 @@ final class ExpiringSecretStore {
         Instant end = now.plus(lifetime);
         byDigest.put(
                 RandomSecrets.digest(secret),
-                new Grant(visitor, visitor.notAfter().isBefore(end) ? visitor.notAfter() : end));
+                new Grant(session, visitor.notAfter().isBefore(end) ? visitor.notAfter() : end));
     }
 
-    synchronized Optional<Visitor> find(String secret) {
+    synchronized Optional<Session> find(String secret) {
         return Optional.ofNullable(byDigest.get(RandomSecrets.digest(secret)))
                 .filter(grant -> !grant.end().isBefore(clock.instant()))
-                .map(Grant::visitor);
+                .map(Grant::session);
     }
 
     /** Looks up a secret and invalidates it. */
-    synchronized Optional<Visitor> take(String secret) {
-        Optional<Visitor> found = find(secret);
+    synchronized Optional<Session> take(String secret) {
+        Optional<Session> found = find(secret);
         byDigest.remove(RandomSecrets.digest(secret));
         return found;
     }

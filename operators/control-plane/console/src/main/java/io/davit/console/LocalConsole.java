@@ -26,7 +26,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Serves the console for any cluster on a loopback port. It proxies the requests of a signed-in browser with the
- * credentials of a kubeconfig.
+ * credentials of a kubeconfig, or with the token of a user who signed in through an identity provider.
  */
 public final class LocalConsole implements AutoCloseable {
 
@@ -64,8 +64,18 @@ public final class LocalConsole implements AutoCloseable {
      * @param nextCode receives a new sign-in code whenever one has been used
      */
     public LocalConsole(Upstream cluster, int port, QueryHandler queryHandler, Consumer<String> nextCode) {
+        this(cluster, port, queryHandler, nextCode, null);
+    }
+
+    private LocalConsole(
+            Upstream cluster,
+            int port,
+            QueryHandler queryHandler,
+            Consumer<String> nextCode,
+            @Nullable IdentityProvider provider) {
         this.nextCode = nextCode;
-        this.routes = new ConsoleRoutes(new OnLoopback(queryHandler), false, CODE_LIFETIME, Clock.systemUTC());
+        this.routes =
+                new ConsoleRoutes(new OnLoopback(queryHandler), provider, false, CODE_LIFETIME, Clock.systemUTC());
         this.clusterProxy = new ClusterProxy(cluster);
         this.server = HttpServer.create()
                 .host(LOOPBACK)
@@ -74,8 +84,24 @@ public final class LocalConsole implements AutoCloseable {
                 .bindNow();
     }
 
+    /**
+     * Starts a server whose users sign in through an identity provider, and reach the cluster with their own token.
+     *
+     * @param cluster must have no credentials, because a client certificate takes precedence over a token
+     * @param port 0 picks a free port
+     */
+    public static LocalConsole withLogin(
+            Upstream cluster, int port, QueryHandler queryHandler, IdentityProvider provider) {
+        return new LocalConsole(cluster, port, queryHandler, _ -> {}, provider);
+    }
+
     public URI url() {
         return URI.create("http://" + LOOPBACK + ":" + server.port() + ConsoleRoutes.ROOT);
+    }
+
+    /** Returns the URI to which an identity provider redirects the browser. */
+    public URI redirectUri() {
+        return url().resolve(LoginRoutes.CALLBACK);
     }
 
     /** Returns a new one-time sign-in code. */
@@ -92,7 +118,11 @@ public final class LocalConsole implements AutoCloseable {
         if (own != null) {
             return own;
         }
-        return routes.authorize(visit) ? clusterProxy.forward(visit) : Responses.refuse(visit, Statuses.unauthorized());
+        return routes.visitor(visit)
+                .singleOptional()
+                .flatMap(user -> user.isPresent()
+                        ? clusterProxy.forward(visit, user.get().token())
+                        : Responses.refuse(visit, Statuses.unauthorized()));
     }
 
     @Override
@@ -115,8 +145,8 @@ public final class LocalConsole implements AutoCloseable {
         }
 
         @Override
-        public Mono<Visitor> visitor(Visit visit) {
-            return Mono.just(OWNER);
+        public Mono<Visitor> visitor(Visit visit, String secret) {
+            return ConsoleRoutes.blocking(() -> routes.sessions().user(secret)).flatMap(Mono::justOrEmpty);
         }
 
         @Override

@@ -38,18 +38,19 @@ final class Sessions {
     }
 
     /** Creates a session, sets its cookie and returns its key. */
-    String begin(Visit visit, Visitor visitor) {
+    String begin(Visit visit, Session session) {
         String cookie = RandomSecrets.token();
         String key = RandomSecrets.token();
-        store.add(TOKEN + cookie + "." + key, visitor);
+        store.add(TOKEN + cookie + "." + key, session);
         setCookie(visit, cookie, "");
         return key;
     }
 
-    void end(Visit visit, String secret) {
-        if (store.take(secret).isPresent()) {
-            setCookie(visit, "", "; Max-Age=0");
-        }
+    /** Ends a session and deletes its cookie. Returns empty if there is no such session. */
+    Optional<Session> end(Visit visit, String secret) {
+        Optional<Session> ended = store.take(secret);
+        ended.ifPresent(_ -> setCookie(visit, "", "; Max-Age=0"));
+        return ended;
     }
 
     /**
@@ -76,8 +77,19 @@ final class Sessions {
         return Optional.of(TOKEN + cookie + "." + key);
     }
 
-    Optional<Visitor> find(String secret) {
+    Optional<Session> find(String secret) {
         return secret.startsWith(TOKEN) ? store.find(secret) : Optional.empty();
+    }
+
+    /** Returns the session's current user. May block to renew a login, and ends the session if that fails. */
+    Optional<Visitor> user(String secret) {
+        return find(secret).flatMap(session -> {
+            Optional<Visitor> user = session.user();
+            if (user.isEmpty()) {
+                store.take(secret);
+            }
+            return user;
+        });
     }
 
     private static String extractProtocol(HttpHeaders headers) {

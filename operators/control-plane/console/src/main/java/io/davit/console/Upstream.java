@@ -1,6 +1,7 @@
 package io.davit.console;
 
 import java.net.URI;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import javax.net.ssl.SSLContext;
@@ -17,6 +18,12 @@ public interface Upstream {
      * @param rejected called after a 401 response; must not block
      */
     record Access(@Nullable SSLContext tls, Map<String, List<String>> headers, Runnable rejected) {
+
+        Access withToken(String token) {
+            Map<String, List<String>> all = new HashMap<>(headers);
+            all.put("Authorization", List.of("Bearer " + token));
+            return new Access(tls, all, () -> {});
+        }
 
         @Override
         public String toString() {

@@ -19,8 +19,8 @@ class ExpiringSecretStoreTest {
 
     @Test
     void endWithTheirLifetimeOrWithTheCertificate() {
-        store.add("long", visitor("jane", Instant.MAX));
-        store.add("short", visitor("jane", now.plusSeconds(60)));
+        store.add("long", session("jane", Instant.MAX));
+        store.add("short", session("jane", now.plusSeconds(60)));
 
         now = now.plusSeconds(61);
         assertThat(store.find("long")).isPresent();
@@ -32,10 +32,10 @@ class ExpiringSecretStoreTest {
 
     @Test
     void aUserDisplacesOnlyHerOwn() {
-        store.add("joes", visitor("joe", Instant.MAX));
+        store.add("joes", session("joe", Instant.MAX));
 
         for (int each = 0; each <= ExpiringSecretStore.MOST_OF_A_USER; each++) {
-            store.add("janes-" + each, visitor("jane", Instant.MAX));
+            store.add("janes-" + each, session("jane", Instant.MAX));
         }
 
         assertThat(store.find("janes-0")).isEmpty();
@@ -43,7 +43,7 @@ class ExpiringSecretStoreTest {
         assertThat(store.find("joes")).isPresent();
     }
 
-    private static Visitor visitor(String name, Instant notAfter) {
-        return new Visitor(Caller.of(name), "", notAfter);
+    private static Session session(String name, Instant notAfter) {
+        return Session.of(new Visitor(Caller.of(name), "", notAfter));
     }
 }

@@ -50,6 +50,12 @@ public final class KubeconfigOption {
                 files(environment, DefaultPaths.DATA), context, Objects.requireNonNullElse(as, ""), Clock.systemUTC());
     }
 
+    /** For commands that obtain their own credentials. */
+    public ClientConfig accessWithoutCredentials() {
+        return Kubeconfigs.withoutCredentials(
+                files(System.getenv(), DefaultPaths.DATA), context, Objects.requireNonNullElse(as, ""));
+    }
+
     /** For commands that write: also names the cluster, which the command line may not show. */
     public ClientConfig accessToWrite(PrintWriter err) {
         ClientConfig config = access();

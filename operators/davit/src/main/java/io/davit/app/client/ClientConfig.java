@@ -121,6 +121,19 @@ public record ClientConfig(
                         new Origin(origin.context(), now));
     }
 
+    /** Returns the same server with a bearer token as the only credential. */
+    public ClientConfig withToken(String bearerToken) {
+        KubeconfigContext context = origin == null ? null : origin.context().withToken(bearerToken);
+        return new ClientConfig(
+                server,
+                authorities,
+                insecure,
+                null,
+                bearerToken,
+                namespace,
+                context == null ? null : new Origin(context, context.credentials()));
+    }
+
     /** Reports a 401 response, so that {@link #refreshed} obtains new credentials. Does not block. */
     public void rejected() {
         if (origin != null) {

@@ -39,6 +39,14 @@ public final class Kubeconfigs {
         });
     }
 
+    /** Like {@link #forUser}, but reads no credentials and runs no credential plugin. */
+    public static ClientConfig withoutCredentials(List<Path> files, @Nullable String context, String as) {
+        return reading(() -> {
+            KubeconfigFiles merged = read(files);
+            return config(merged, merged.context(context, as, Clock.systemUTC()).withToken(""));
+        });
+    }
+
     static ClientConfig forServer(Path file) {
         return reading(() -> {
             KubeconfigFiles one = read(List.of(file));

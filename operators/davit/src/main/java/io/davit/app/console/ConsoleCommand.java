@@ -6,10 +6,13 @@ import io.davit.app.cli.Logging;
 import io.davit.app.client.ClientConfig;
 import io.davit.app.client.RawApiClient;
 import io.davit.console.Console;
+import io.davit.console.IdentityProvider;
 import io.davit.console.LocalConsole;
+import io.davit.console.QueryHandler;
 import java.io.PrintWriter;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
+import java.util.function.Supplier;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Mixin;
@@ -35,6 +38,9 @@ public final class ConsoleCommand implements Callable<Integer> {
     @Option(names = "--port", paramLabel = "PORT", description = "The port; 0 picks a free one (default: 8001).")
     private int port = 8001;
 
+    @Mixin
+    private LoginOptions login = new LoginOptions();
+
     @Spec
     private CommandSpec spec;
 
@@ -44,11 +50,29 @@ public final class ConsoleCommand implements Callable<Integer> {
             throw new ParameterException(spec.commandLine(), "--port must be between 0 and 65535, not " + port);
         }
         Logging.verbosity(0);
+        if (login.areGiven()) {
+            return serveWithLogin();
+        }
         ClientConfig access = kubeconfig.access();
         requireAnswer(access);
-        try (LocalConsole console = start(access)) {
+        try (LocalConsole console = bind(() -> start(access))) {
             print("The console for " + access.server() + " is at " + console.url());
             print("Sign in with the code " + console.newCode());
+            new CountDownLatch(1).await();
+        }
+        return ExitCode.OK;
+    }
+
+    /** Takes no credentials from the kubeconfig. Each user reaches its cluster with their own ID token. */
+    private int serveWithLogin() throws InterruptedException {
+        ClientConfig cluster = kubeconfig.accessWithoutCredentials();
+        IdentityProvider provider = login.provider(cluster);
+        QueryHandler explanations = (topic, query, user) ->
+                new ConsoleExplanations(cluster.withToken(user.token()), null).answer(topic, query);
+        try (LocalConsole console =
+                bind(() -> LocalConsole.withLogin(new KubeconfigUpstream(cluster), port, explanations, provider))) {
+            print("The console for " + cluster.server() + " is at " + console.url());
+            print("Sign in with " + provider.name() + ", which must allow the redirect URI " + console.redirectUri());
             new CountDownLatch(1).await();
         }
         return ExitCode.OK;
@@ -83,12 +107,16 @@ public final class ConsoleCommand implements Callable<Integer> {
     }
 
     private LocalConsole start(ClientConfig config) {
+        return new LocalConsole(
+                new KubeconfigUpstream(config),
+                port,
+                (topic, query, _) -> new ConsoleExplanations(config, null).answer(topic, query),
+                code -> print("A browser has signed in. The next code is " + code));
+    }
+
+    private LocalConsole bind(Supplier<LocalConsole> start) {
         try {
-            return new LocalConsole(
-                    new KubeconfigUpstream(config),
-                    port,
-                    (topic, query, _) -> new ConsoleExplanations(config, null).answer(topic, query),
-                    code -> print("A browser has signed in. The next code is " + code));
+            return start.get();
         } catch (RuntimeException e) {
             if (CommandException.isPortInUse(e)) {
                 throw new CommandException("port " + port + " is in use: choose another with --port", e);

@@ -207,6 +207,7 @@ public final class UpCommand implements Callable<Integer> {
         UnaryOperator<DavitServerOptions> given = access.settings();
         UnaryOperator<DavitServerOptions> settings =
                 options -> given.apply(runtime.isReal() ? options.withBootstrapTokens() : options);
+        UnaryOperator<DavitServerOptions> pages = console.settings(access::issuers);
         AuditOptions audited = audit.read();
         List<Controller> real =
                 runtime.controllers(data != null ? data : DefaultPaths.DATA, access.reach(), port, !balancer.isOff());
@@ -229,11 +230,10 @@ public final class UpCommand implements Callable<Integer> {
                 backups.home(directory),
                 damaged,
                 access.reach(),
-                options ->
-                        console.addTo(plugins.apply(encrypted(settings.apply(limits.apply(options.withServiceAccounts()
-                                .withEventTtl(events)
-                                .withAudit(audited)
-                                .withTracing(traced)))))),
+                options -> pages.apply(plugins.apply(encrypted(settings.apply(limits.apply(options.withServiceAccounts()
+                        .withEventTtl(events)
+                        .withAudit(audited)
+                        .withTracing(traced)))))),
                 shared));
         return new Started(runningServer, directory, dns);
     }

@@ -112,6 +112,10 @@ final class AuthenticationConfiguration implements Authenticator {
         return anonymous;
     }
 
+    List<TrustedIssuer> issuers() {
+        return issuers.values().stream().map(TrustedIssuer::new).toList();
+    }
+
     @Override
     public boolean waits(Credentials shown) {
         return ask(shown, (users, token) -> true) != null;

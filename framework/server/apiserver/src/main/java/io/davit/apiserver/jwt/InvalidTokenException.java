@@ -1,7 +1,7 @@
 package io.davit.apiserver.jwt;
 
 /** Thrown when a token from a known issuer is rejected. The message gives the reason and never contains the token. */
-final class InvalidTokenException extends RuntimeException {
+public final class InvalidTokenException extends RuntimeException {
 
     private static final long serialVersionUID = 1L;
 

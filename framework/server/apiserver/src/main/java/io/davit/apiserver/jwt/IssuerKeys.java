@@ -75,26 +75,49 @@ record IssuerKeys(String issuer, URI document, List<X509Certificate> authorities
         // no connection is kept open
     }
 
+    /** Fetches the discovery document, taking at most 10 seconds. */
+    JsonNode discover() throws IOException {
+        try (HttpClient client = newClient()) {
+            return discover(client);
+        }
+    }
+
     /** Fetches the keys, taking at most 20 seconds. */
     private JWKSet fetch() throws IOException {
-        try (HttpClient client = HttpClient.newBuilder()
-                .sslContext(ClientTls.trusting(authorities, null))
-                .connectTimeout(PATIENCE)
-                .followRedirects(Redirect.NORMAL)
-                .build()) {
+        try (HttpClient client = newClient()) {
+            String keys = discover(client).path("jwks_uri").asString("");
+            if (!keys.startsWith("https://")) {
+                throw new IOException(document + " has no jwks_uri that begins with https://");
+            }
+            return JWKSet.parse(new String(get(client, URI.create(keys)), StandardCharsets.UTF_8));
+        } catch (ParseException | IllegalArgumentException e) {
+            throw unparsable(e);
+        }
+    }
+
+    private JsonNode discover(HttpClient client) throws IOException {
+        try {
             JsonNode described = Json.parse(get(client, document));
             String named = described.path("issuer").asString("");
             if (!named.equals(issuer)) {
                 throw new IOException(document + " names a different issuer: " + Json.quote(named));
             }
-            String keys = described.path("jwks_uri").asString("");
-            if (!keys.startsWith("https://")) {
-                throw new IOException(document + " has no jwks_uri that begins with https://");
-            }
-            return JWKSet.parse(new String(get(client, URI.create(keys)), StandardCharsets.UTF_8));
-        } catch (ParseException | ApiException | IllegalArgumentException e) {
-            throw new IOException("cannot parse the issuer's response: " + e.getMessage(), e);
+            return described;
+        } catch (ApiException e) {
+            throw unparsable(e);
         }
+    }
+
+    private HttpClient newClient() {
+        return HttpClient.newBuilder()
+                .sslContext(ClientTls.trusting(authorities, null))
+                .connectTimeout(PATIENCE)
+                .followRedirects(Redirect.NORMAL)
+                .build();
+    }
+
+    private static IOException unparsable(Exception cause) {
+        return new IOException("cannot parse the issuer's response: " + cause.getMessage(), cause);
     }
 
     private static byte[] get(HttpClient client, URI from) throws IOException {

@@ -8,6 +8,7 @@ import io.davit.apiserver.security.Credentials;
 import io.davit.apiserver.security.Identity;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.List;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -50,6 +51,11 @@ public final class ReloadingJwtAuthenticator implements Authenticator, AutoClose
     public boolean allowsAnonymous(String path) {
         Predicate<String> allowed = file.now().configuration.anonymous();
         return allowed == null || allowed.test(path);
+    }
+
+    /** Returns the issuers that the file currently configures. */
+    public List<TrustedIssuer> issuers() {
+        return file.now().configuration.issuers();
     }
 
     @Override

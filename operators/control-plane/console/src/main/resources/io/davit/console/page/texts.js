@@ -40,6 +40,10 @@ export const t = {
     wrongToken: 'The server rejected this token.',
     noCertificate: 'The browser did not present a client certificate that the server accepts.',
     ended: 'Your session has ended.',
+    withProvider: name => `Sign in with ${name}`,
+    otherThanProvider: 'Use a one-time code, a token or a certificate',
+    failed: reason => `Sign-in failed: ${reason}.`,
+    notStarted: 'the login was not started in this tab; try again',
   },
 
   account: { title: 'Account', user: 'User', groups: 'Groups', signOut: 'Sign out' },

@@ -7,6 +7,7 @@ import io.davit.apiserver.configuration.ConfigurationException;
 import io.davit.apiserver.files.TextFiles;
 import io.davit.apiserver.files.TokenFile;
 import io.davit.apiserver.jwt.ReloadingJwtAuthenticator;
+import io.davit.apiserver.jwt.TrustedIssuer;
 import io.davit.apiserver.security.Authenticator;
 import io.davit.apiserver.security.StaticToken;
 import io.davit.app.cli.CommandException;
@@ -94,6 +95,8 @@ public final class AccessOptions {
     @Mixin
     private AuthorizationFlags authorization = new AuthorizationFlags();
 
+    private @Nullable ReloadingJwtAuthenticator jwt;
+
     public String bindAddress() {
         return bind;
     }
@@ -108,6 +111,7 @@ public final class AccessOptions {
         TrustedProxies proxies = proxy.proxies();
         List<Authenticator> others = new ArrayList<>();
         ReloadingJwtAuthenticator users = configuredUsers();
+        jwt = users;
         if (users != null) {
             others.add(users);
         }
@@ -126,6 +130,11 @@ public final class AccessOptions {
             }
             return users == null ? with : with.withAnonymousPaths(users::allowsAnonymous);
         };
+    }
+
+    /** Returns the issuers whose tokens the server currently accepts. Call {@link #settings} first. */
+    public List<TrustedIssuer> issuers() {
+        return jwt == null ? List.of() : jwt.issuers();
     }
 
     private @Nullable ReloadingJwtAuthenticator configuredUsers() {

@@ -2,37 +2,59 @@ package io.davit.app.up.flags;
 
 import io.davit.apiserver.DavitServer;
 import io.davit.apiserver.DavitServerOptions;
+import io.davit.apiserver.jwt.TrustedIssuer;
 import io.davit.apiserver.request.Query;
 import io.davit.apiserver.security.Frontend.Visitor;
+import io.davit.app.cli.CommandException;
 import io.davit.app.client.ClientConfig;
 import io.davit.app.console.ConsoleExplanations;
 import io.davit.app.help.OptionGroup;
 import io.davit.app.help.OptionGroup.Heading;
 import io.davit.app.history.Timeline;
 import io.davit.console.Console;
+import io.davit.console.oidc.OidcProvider;
+import io.davit.console.oidc.OidcSettings;
 import io.davit.model.error.ApiException;
 import io.davit.model.error.Reason;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import tools.jackson.databind.JsonNode;
 
-/** The {@code davit up} option for the web console. */
+/** The {@code davit up} options for the web console. */
 @OptionGroup(Heading.SERVING)
 public final class ConsoleFlag {
 
     @Option(names = "--no-console", description = "Disables the web console.")
     private boolean off;
 
+    @Mixin
+    private ConsoleLoginFlags login = new ConsoleLoginFlags();
+
     private volatile @Nullable Served served;
 
     private record Served(DavitServer server, @Nullable Path schedulers) {}
 
-    public DavitServerOptions addTo(DavitServerOptions options) {
-        return off ? options : Console.addTo(options, this::answer);
+    /**
+     * Returns the server settings. Files are read here, so that errors are reported before anything is opened.
+     *
+     * @param issuers supplies the issuers whose tokens the server accepts
+     */
+    public UnaryOperator<DavitServerOptions> settings(Supplier<List<TrustedIssuer>> issuers) {
+        if (!login.areGiven()) {
+            return options -> off ? options : Console.addTo(options, this::answer);
+        }
+        if (off) {
+            throw new CommandException("--no-console and the --console-oidc options are mutually exclusive");
+        }
+        OidcSettings client = login.read(issuers.get());
+        return options -> Console.addTo(options, this::answer, new OidcProvider(client, issuers, options.clock()));
     }
 
     /**

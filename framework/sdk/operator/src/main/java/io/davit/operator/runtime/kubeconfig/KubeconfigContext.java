@@ -1,11 +1,14 @@
 package io.davit.operator.runtime.kubeconfig;
 
+import io.fabric8.kubernetes.api.model.AuthInfo;
 import io.fabric8.kubernetes.api.model.Context;
 import io.fabric8.kubernetes.api.model.NamedContext;
 import io.fabric8.kubernetes.client.Config;
 import java.nio.file.Path;
+import java.time.Clock;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
@@ -97,6 +100,20 @@ public final class KubeconfigContext {
      */
     public Config config(Consumer<Config> overrides) {
         return new RefreshingConfig(this, overrides);
+    }
+
+    /** Returns this context with a bearer token instead of its user's credentials; without any if the token is empty. */
+    public KubeconfigContext withToken(String token) {
+        AuthInfo info = new AuthInfo();
+        info.setToken(token);
+        KubeconfigUser bearer = new KubeconfigUser(info, user().source());
+        return new KubeconfigContext(
+                all,
+                entry,
+                file,
+                cluster,
+                impersonation,
+                new CredentialCache(bearer, cluster, Optional::empty, Clock.systemUTC()));
     }
 
     List<NamedContext> all() {

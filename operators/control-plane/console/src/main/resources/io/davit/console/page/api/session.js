@@ -1,11 +1,13 @@
 // The session secret has two halves: an HttpOnly cookie, and a key that only this origin can read. See Sessions.java.
 import { shared } from '../ui.js';
+import { t } from '../texts.js';
 
 const STORED = 'key';
+const PENDING = 'login';
 const OTHER_TABS_ANSWER_WITHIN = 100;
 const tabs = new BroadcastChannel('davit-console');
 
-/** `{signedIn, local}`, or `{error}`; undefined until the server responds. */
+/** `{signedIn, local, provider}`, with an `error` after a failure; undefined until the server responds. */
 export const session = shared(undefined);
 
 export const key = () => sessionStorage.getItem(STORED) ?? '';
@@ -20,8 +22,8 @@ tabs.onmessage = ({ data }) => {
   }
 };
 
-async function call(method, headers) {
-  const response = await fetch('session', { method, headers });
+async function call(method, headers, path = 'session') {
+  const response = await fetch(path, { method, headers });
   const body = await response.json();
   if (!response.ok) throw Object.assign(new Error(body.message), { code: response.status });
   return body;
@@ -29,8 +31,8 @@ async function call(method, headers) {
 
 const describe = () => call('GET', { 'Davit-Console-Key': key() });
 
-async function begin(headers) {
-  const begun = await call('POST', headers);
+async function begin(headers, path) {
+  const begun = await call('POST', headers, path);
   sessionStorage.setItem(STORED, begun.key);
   tabs.postMessage({ key: begun.key });
   session.set(await describe());
@@ -42,19 +44,46 @@ export const signInWithToken = token => begin({ Authorization: `Bearer ${encodeU
 /** Signs in with the browser's client certificate, or through an authenticating proxy. */
 export const signInAsIs = () => begin({});
 
+const loginFailure = error => new Error(t.signIn.failed(error.message));
+
+/** Leaves for the identity provider, which redirects back to `callback`. See LoginRoutes.java. */
+export async function signInWithProvider() {
+  const started = await call('POST', {}, 'login').catch(error => {
+    throw loginFailure(error);
+  });
+  sessionStorage.setItem(PENDING, JSON.stringify({ pending: started.pending, view: location.hash }));
+  location.assign(started.location);
+}
+
+/** Removes the provider's response from the URL, and returns to the view at which the login started. */
+async function completeLogin() {
+  const response = location.search.slice(1);
+  const { pending, view = '' } = JSON.parse(sessionStorage.getItem(PENDING) ?? '{}');
+  sessionStorage.removeItem(PENDING);
+  history.replaceState(null, '', `./${view}`);
+  dispatchEvent(new HashChangeEvent('hashchange'));
+  if (!pending) throw new Error(t.signIn.notStarted);
+  await begin({ 'Davit-Console-Login': pending, 'Davit-Console-Callback': response }, 'callback');
+}
+
 export async function signOut() {
-  await call('DELETE', { 'Davit-Console-Key': key() });
+  const ended = await call('DELETE', { 'Davit-Console-Key': key() });
   sessionStorage.setItem(STORED, '');
   tabs.postMessage({ key: '' });
-  location.reload();
+  if (ended.location) location.assign(ended.location);
+  else location.reload();
 }
 
 export function sessionEnded() {
-  if (session.get()?.signedIn) session.set({ ...session.get(), signedIn: false, ended: true });
+  if (session.get()?.signedIn) session.set({ ...session.get(), signedIn: false, ended: true, error: undefined });
 }
 
 export async function resume() {
   try {
+    if (location.pathname.endsWith('/callback')) {
+      await completeLogin().catch(async error => session.set({ ...await describe(), error: loginFailure(error) }));
+      return;
+    }
     const fresh = sessionStorage.getItem(STORED) === null;
     if (!key()) {
       tabs.postMessage({ wanted: true });

@@ -1,0 +1,129 @@
+package io.davit.console.oidc;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.davit.apiserver.jwt.TrustedIssuer;
+import io.davit.model.error.ApiException;
+import io.davit.model.error.Reason;
+import java.net.URI;
+import java.net.URLEncoder;
+import java.net.http.HttpClient;
+import java.time.Duration;
+import java.util.function.Function;
+import org.springframework.core.NestedExceptionUtils;
+import org.springframework.http.client.JdkClientHttpRequestFactory;
+import org.springframework.http.converter.FormHttpMessageConverter;
+import org.springframework.security.oauth2.client.endpoint.AbstractOAuth2AuthorizationGrantRequest;
+import org.springframework.security.oauth2.client.endpoint.AbstractRestClientOAuth2AccessTokenResponseClient;
+import org.springframework.security.oauth2.client.endpoint.OAuth2AuthorizationCodeGrantRequest;
+import org.springframework.security.oauth2.client.endpoint.OAuth2RefreshTokenGrantRequest;
+import org.springframework.security.oauth2.client.endpoint.RestClientAuthorizationCodeTokenResponseClient;
+import org.springframework.security.oauth2.client.endpoint.RestClientRefreshTokenTokenResponseClient;
+import org.springframework.security.oauth2.client.http.OAuth2ErrorResponseErrorHandler;
+import org.springframework.security.oauth2.client.registration.ClientRegistration;
+import org.springframework.security.oauth2.core.ClientAuthenticationMethod;
+import org.springframework.security.oauth2.core.OAuth2AuthorizationException;
+import org.springframework.security.oauth2.core.OAuth2Error;
+import org.springframework.security.oauth2.core.OAuth2RefreshToken;
+import org.springframework.security.oauth2.core.endpoint.OAuth2AccessTokenResponse;
+import org.springframework.security.oauth2.core.http.converter.OAuth2AccessTokenResponseHttpMessageConverter;
+import org.springframework.util.LinkedMultiValueMap;
+import org.springframework.util.MultiValueMap;
+import org.springframework.web.client.HttpClientErrorException;
+import org.springframework.web.client.RestClient;
+import org.springframework.web.client.RestClientException;
+
+/** Calls a provider's token and revocation endpoints, trusting the issuer's CA. Failures are thrown as {@link ApiException}. */
+final class TokenClient {
+
+    private static final Duration TIMEOUT = Duration.ofSeconds(10);
+
+    private final TrustedIssuer issuer;
+
+    TokenClient(TrustedIssuer issuer) {
+        this.issuer = issuer;
+    }
+
+    OAuth2AccessTokenResponse redeem(OAuth2AuthorizationCodeGrantRequest request) {
+        return tokens(new RestClientAuthorizationCodeTokenResponseClient(), request);
+    }
+
+    OAuth2AccessTokenResponse refresh(OAuth2RefreshTokenGrantRequest request) {
+        return tokens(new RestClientRefreshTokenTokenResponseClient(), request);
+    }
+
+    /** Revokes a token (RFC 7009), for which Spring Security has no client. */
+    void revoke(String endpoint, ClientRegistration client, OAuth2RefreshToken token) {
+        ClientAuthenticationMethod method = client.getClientAuthenticationMethod();
+        MultiValueMap<String, String> form = new LinkedMultiValueMap<>();
+        form.add("token", token.getTokenValue());
+        form.add("token_type_hint", "refresh_token");
+        call(rest -> rest.post()
+                .uri(URI.create(endpoint))
+                .headers(headers -> {
+                    if (method.equals(ClientAuthenticationMethod.CLIENT_SECRET_BASIC)) {
+                        headers.setBasicAuth(
+                                URLEncoder.encode(client.getClientId(), UTF_8),
+                                URLEncoder.encode(client.getClientSecret(), UTF_8));
+                    } else {
+                        form.add("client_id", client.getClientId());
+                    }
+                    if (method.equals(ClientAuthenticationMethod.CLIENT_SECRET_POST)) {
+                        form.add("client_secret", client.getClientSecret());
+                    }
+                })
+                .body(form)
+                .retrieve()
+                .toBodilessEntity());
+    }
+
+    static String describe(OAuth2Error error) {
+        String description = error.getDescription();
+        return error.getErrorCode() + (description == null || description.isEmpty() ? "" : " (" + description + ")");
+    }
+
+    private <T extends AbstractOAuth2AuthorizationGrantRequest> OAuth2AccessTokenResponse tokens(
+            AbstractRestClientOAuth2AccessTokenResponseClient<T> client, T request) {
+        return call(rest -> {
+            client.setRestClient(rest);
+            return client.getTokenResponse(request);
+        });
+    }
+
+    /** Uses a new connection, because calls are minutes apart and the CA can change between them. */
+    private <T> T call(Function<RestClient, T> request) {
+        try (HttpClient http = HttpClient.newBuilder()
+                .sslContext(issuer.tls())
+                .connectTimeout(TIMEOUT)
+                .build()) {
+            JdkClientHttpRequestFactory requests = new JdkClientHttpRequestFactory(http);
+            requests.setReadTimeout(TIMEOUT);
+            return request.apply(RestClient.builder()
+                    .requestFactory(requests)
+                    .configureMessageConverters(converters -> converters
+                            .disableDefaults()
+                            .addCustomConverter(new FormHttpMessageConverter())
+                            .addCustomConverter(new OAuth2AccessTokenResponseHttpMessageConverter()))
+                    .defaultStatusHandler(new OAuth2ErrorResponseErrorHandler())
+                    .build());
+        } catch (OAuth2AuthorizationException | RestClientException e) {
+            throw explain(e);
+        }
+    }
+
+    private ApiException explain(RuntimeException failure) {
+        Throwable cause = NestedExceptionUtils.getMostSpecificCause(failure);
+        if (cause instanceof HttpClientErrorException.Unauthorized) {
+            return new ApiException(Reason.UNAUTHORIZED, issuer.url() + " rejected the console's client ID or secret");
+        }
+        if (cause instanceof OAuth2AuthorizationException rejected) {
+            return new ApiException(
+                    Reason.UNAUTHORIZED,
+                    issuer.url() + " rejected the token request: " + describe(rejected.getError()));
+        }
+        return new ApiException(
+                Reason.SERVICE_UNAVAILABLE,
+                "the token request to " + issuer.url() + " failed: "
+                        + (cause.getMessage() == null ? cause.getClass().getSimpleName() : cause.getMessage()));
+    }
+}

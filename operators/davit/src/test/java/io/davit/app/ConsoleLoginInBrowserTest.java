@@ -1,0 +1,245 @@
+package io.davit.app;
+
+import static io.davit.app.Browser.ENTER;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.davit.await.Await;
+import io.davit.pki.Pem;
+import io.fabric8.kubernetes.api.model.authentication.TokenReview;
+import io.fabric8.kubernetes.api.model.authentication.TokenReviewBuilder;
+import io.fabric8.kubernetes.client.Config;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientBuilder;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * OpenID Connect login in Chromium against Spring Authorization Server, to the console of {@code davit up} and to {@code
+ * davit console} in front of kube-apiserver.
+ */
+@Tag("e2e")
+@SuppressWarnings("NullAway.Init")
+class ConsoleLoginInBrowserTest {
+
+    private static final String BUTTON = "Sign in with 127.0.0.1";
+    private static final String CONTROL_PLANE = "../e2e/src/test/sh/control-plane";
+
+    private static AuthorizationServer issuer;
+    private static Path authority;
+    private static UpProcess up;
+    private static Browser browser;
+
+    @BeforeAll
+    static void start(@TempDir Path directory) throws Exception {
+        issuer = new AuthorizationServer(directory);
+        authority = Files.writeString(directory.resolve("ca.crt"), Pem.certificates(List.of(issuer.authority())));
+        Path secret = Files.writeString(directory.resolve("secret"), AuthorizationServer.SECRET + "\n");
+        Path data = directory.resolve("data");
+        up = UpProcess.start(
+                data,
+                "--in-memory",
+                "--oidc-issuer-url=" + issuer.url(),
+                "--oidc-client-id=davit",
+                "--oidc-ca-file=" + authority,
+                "--oidc-username-prefix=acme:",
+                "--oidc-groups-claim=groups",
+                "--oidc-groups-prefix=acme:",
+                "--console-oidc-client-id=davit",
+                "--console-oidc-client-secret-file=" + secret,
+                "--console-oidc-logout");
+        browser = new Browser();
+        issuer.register("davit", AuthorizationServer.SECRET, up.console());
+        letDevelopersReadConfigMaps(data.resolve("kubeconfig"));
+    }
+
+    @AfterAll
+    static void stop() throws Exception {
+        try (AuthorizationServer _ = issuer;
+                Browser _ = browser) {
+            up.kill();
+        }
+    }
+
+    @BeforeEach
+    void forgetAllSessions() {
+        browser.open("about:blank");
+        browser.devTools("Network.clearBrowserCookies", Map.of());
+        issuer.customize(_ -> {});
+    }
+
+    @AfterEach
+    void thePageHadNoErrors() {
+        assertThat(browser.errors()).isEmpty();
+    }
+
+    @Test
+    void signsInReturnsToTheViewAndSignsOutAtTheIssuer() {
+        String view = up.console() + "#/list/configmaps?ns=default";
+        browser.open(view);
+        browser.see("button", BUTTON);
+        browser.inspect("sign-in-oidc");
+
+        signIn();
+
+        browser.see(".table tr", "theme");
+        assertThat(browser.run("return location.href").asString()).isEqualTo(view);
+        browser.click("button.user", "acme:jane");
+        browser.see("dialog", "acme:dev");
+        browser.screenshot("signed-in-oidc");
+
+        navigate(() -> browser.click("dialog button", "Sign out"));
+        Await.atMost(Duration.ofMinutes(1)).until(issuer::isLastRefreshTokenRevoked);
+        navigate(() -> browser.click("button", BUTTON));
+        browser.see("h2", "Please sign in");
+    }
+
+    @Test
+    void reachesKubernetesAsTheSignedInUserAndNotAsTheKubeconfigs(@TempDir Path home) throws Exception {
+        Path kubeconfig = home.resolve("kubeconfig");
+        try (AutoCloseable _ = () -> controlPlane("down", home.toString())) {
+            controlPlane(
+                    "up",
+                    home.toString(),
+                    "--oidc-issuer-url=" + issuer.url(),
+                    "--oidc-client-id=kubernetes",
+                    "--oidc-ca-file=" + authority,
+                    "--oidc-username-prefix=acme:",
+                    "--oidc-groups-claim=groups",
+                    "--oidc-groups-prefix=acme:");
+            letDevelopersReadConfigMaps(kubeconfig);
+            awaitOidcAuthenticator(kubeconfig);
+            try (RunningConsole console = new RunningConsole(
+                    "--kubeconfig=" + kubeconfig,
+                    "--oidc-issuer-url=" + issuer.url(),
+                    "--oidc-client-id=kubernetes",
+                    "--oidc-client-secret-file=" + Files.writeString(home.resolve("secret"), "another-secret"),
+                    "--oidc-ca-file=" + authority)) {
+                issuer.register("kubernetes", "another-secret", console.url());
+                browser.open(console.url() + "#/list/configmaps?ns=default");
+                browser.see("button", BUTTON);
+                browser.inspect("sign-in-oidc-kubernetes");
+
+                signIn();
+
+                browser.see(".table tr", "theme");
+                browser.open(console.url() + "#/list/secrets?ns=default");
+                browser.see(".problem", "acme:jane");
+                browser.click("button.user", "acme:jane");
+                browser.see("dialog", "acme:dev");
+                browser.screenshot("signed-in-oidc-kubernetes");
+
+                navigate(() -> browser.click("dialog button", "Sign out"));
+                browser.see("button", BUTTON);
+                browser.open("about:blank");
+            }
+        }
+    }
+
+    @Test
+    void showsWhyALoginFailedAndOffersTheOtherMethods() {
+        issuer.customize(claims -> claims.claim("groups", 7));
+        browser.open(up.console());
+
+        signIn();
+
+        browser.see(".problem", "Sign-in failed: the ID token was rejected: the claim groups is neither");
+        assertThat(browser.run("return location.href").asString()).isEqualTo(up.console());
+        browser.click("summary", "Use a one-time code");
+        browser.see("input[name=code]", "");
+        browser.inspect("sign-in-oidc-failed");
+    }
+
+    @Test
+    void ignoresAResponseThatTheTabDidNotRequest() {
+        browser.open(up.console());
+        browser.run("sessionStorage.clear()");
+
+        browser.open(up.console() + "callback?error=access_denied&error_description=Call+this+number&state=x");
+
+        browser.see(".problem", "the login was not started in this tab");
+        assertThat(browser.text("body")).doesNotContain("Call this number");
+    }
+
+    private static void signIn() {
+        navigate(() -> browser.click("button", BUTTON));
+        browser.click("#username", "");
+        browser.press("jane");
+        browser.click("#password", "");
+        navigate(() -> browser.press(AuthorizationServer.PASSWORD + ENTER));
+    }
+
+    /** Waits for the page that an action leads to. A script that waits in the current page fails when it is unloaded. */
+    private static void navigate(Runnable action) {
+        browser.run("window.previous = true");
+        action.run();
+        Await.atMost(Duration.ofMinutes(1))
+                .ignoreException(IllegalStateException.class)
+                .until(() -> browser.run("return !window.previous && document.readyState === 'complete'")
+                        .asBoolean());
+    }
+
+    private static void letDevelopersReadConfigMaps(Path kubeconfig) {
+        try (KubernetesClient cluster = client(kubeconfig)) {
+            cluster.resourceList("""
+                    ---
+                    {apiVersion: v1, kind: ConfigMap, metadata: {name: theme, namespace: default}}
+                    ---
+                    {apiVersion: rbac.authorization.k8s.io/v1, kind: Role, metadata: {name: dev, namespace: default},
+                     rules: [{apiGroups: [""], resources: [configmaps], verbs: [get, list, watch]}]}
+                    ---
+                    {apiVersion: rbac.authorization.k8s.io/v1, kind: RoleBinding, metadata: {name: dev, namespace: default},
+                     roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: dev},
+                     subjects: [{kind: Group, name: "acme:dev"}]}
+                    """).create();
+        }
+    }
+
+    /** kube-apiserver discovers its issuer in the background, and rejects all of its tokens until then. */
+    private static void awaitOidcAuthenticator(Path kubeconfig) {
+        String claims = Base64.getUrlEncoder()
+                .withoutPadding()
+                .encodeToString(("{\"iss\":\"" + issuer.url() + "\"}").getBytes(UTF_8));
+        TokenReview unsigned = new TokenReviewBuilder()
+                .withNewSpec()
+                .withToken("e30." + claims + ".e30")
+                .endSpec()
+                .build();
+        try (KubernetesClient cluster = client(kubeconfig)) {
+            Await.atMost(Duration.ofMinutes(1))
+                    .untilAsserted(() -> assertThat(cluster.tokenReviews()
+                                    .create(unsigned)
+                                    .getStatus()
+                                    .getError())
+                            .contains("oidc: verify token"));
+        }
+    }
+
+    private static KubernetesClient client(Path kubeconfig) {
+        return new KubernetesClientBuilder()
+                .withConfig(Config.fromKubeconfig(kubeconfig.toFile()))
+                .build();
+    }
+
+    private static void controlPlane(String... arguments) throws IOException, InterruptedException {
+        Process process = new ProcessBuilder(Stream.concat(Stream.of(CONTROL_PLANE), Stream.of(arguments))
+                        .toList())
+                .redirectErrorStream(true)
+                .start();
+        String output = new String(process.getInputStream().readAllBytes(), UTF_8);
+        assertThat(process.waitFor()).as(output).isZero();
+    }
+}
