@@ -1,10 +1,13 @@
 package io.davit.test;
 
+import io.davit.operator.runtime.kubeconfig.KubeconfigFiles;
 import io.fabric8.kubernetes.api.model.ListOptions;
 import io.fabric8.kubernetes.api.model.ListOptionsBuilder;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.nio.file.Path;
+import java.time.Clock;
+import java.util.List;
 
 /** The existing cluster of a kubeconfig's current context. Only what the tests created is removed afterwards. */
 final class ExistingCluster extends SharedCluster {
@@ -20,7 +23,9 @@ final class ExistingCluster extends SharedCluster {
      */
     ExistingCluster(Path kubeconfig, TestSettings settings) {
         super(settings);
-        this.config = Config.fromKubeconfig(kubeconfig.toFile());
+        this.config = KubeconfigFiles.read(List.of(kubeconfig))
+                .context(null, "", Clock.systemUTC())
+                .config(_ -> {});
         try {
             this.runsPods = !client().nodes().list(ONE).getItems().isEmpty();
         } catch (KubernetesClientException e) {
