@@ -27,7 +27,7 @@
       <exclusions>
         <exclusion>
           <groupId>io.netty</groupId>
-          <artifactId>netty-codec-http3</artifactId>
+          <artifactId>netty-codec-native-quic</artifactId>
         </exclusion>
       </exclusions>
     </dependency>

@@ -50,8 +50,8 @@ dependencies {
 
     // Health probes and Prometheus metrics, which the chart turns on.
     implementation("org.springframework.boot:spring-boot-starter-webflux") {
-        // HTTP/3 brings 12 MB of native libraries.
-        exclude("io.netty", "netty-codec-http3")
+        // Only HTTP/3 needs these 12 MB of native libraries.
+        exclude("io.netty", "netty-codec-native-quic")
     }
     implementation("org.springframework.boot:spring-boot-starter-actuator")
     implementation("io.micrometer:micrometer-registry-prometheus")

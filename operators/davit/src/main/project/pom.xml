@@ -75,10 +75,10 @@
       <groupId>org.springframework.boot</groupId>
       <artifactId>spring-boot-starter-webflux</artifactId>
       <exclusions>
-        <!-- HTTP/3 brings 12 MB of native libraries. -->
+        <!-- Only HTTP/3 needs these 12 MB of native libraries. -->
         <exclusion>
           <groupId>io.netty</groupId>
-          <artifactId>netty-codec-http3</artifactId>
+          <artifactId>netty-codec-native-quic</artifactId>
         </exclusion>
       </exclusions>
     </dependency>
