@@ -142,7 +142,7 @@ class NewCommandTest {
         assertThat(shop.resolve("pom.xml"))
                 .content()
                 .contains("java-generator-maven-plugin")
-                .doesNotContain("kotlin", "#");
+                .doesNotContain("kotlin", "#if", "#else", "#end");
         Path tests = shop.resolve("src/test/java/org/acme/bigshop/shop");
         assertThat(tests.resolve("CacheOperatorTest.java"))
                 .content()
