@@ -34,8 +34,8 @@ final class Normaliser {
     private static final Pattern JWT = Pattern.compile("\\beyJ[\\w-]+\\.[\\w-]+\\.[\\w-]+");
     private static final Pattern AGE = Pattern.compile("(\\d+[smhdy])+");
     private static final Pattern ADDRESS = Pattern.compile("\\b10\\.0\\.\\d+\\.\\d+\\b");
-    /** Also matches a whole UUID, so that a group of its digits is not taken for a version. */
-    private static final Pattern NUMBER = Pattern.compile(UUID.pattern() + "|\\b\\d{2,}\\b");
+    /** Also matches a whole UUID and a Service's port, so that their digits are not taken for a version. */
+    private static final Pattern NUMBER = Pattern.compile(UUID.pattern() + "|\\.svc:\\d+|\\b\\d{2,}\\b");
 
     private static final Pattern DIGITS = Pattern.compile("\\d+");
     private static final Pattern GENERATE_NAME = Pattern.compile("\"generateName\":\"([^\"$]+)\"");
@@ -160,7 +160,8 @@ final class Normaliser {
         return string(replace(
                 NUMBER,
                 text,
-                m -> m.group().length() < 19
+                m -> DIGITS.matcher(m.group()).matches()
+                                && m.group().length() < 19
                                 && versions.contains(Long.parseLong(m.group()))
                                 && !caseText.contains(m.group())
                         ? rank(Long.parseLong(m.group()))

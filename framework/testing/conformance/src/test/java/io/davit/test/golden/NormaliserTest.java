@@ -45,6 +45,7 @@ class NormaliserTest {
                 .contains("\"resourceVersion\":\"<rv:1>\"")
                 .contains("\"resourceVersion\":\"<rv>\"");
         assertThat(shape("{\"message\":\"at 40, not 39\"}")).isEqualTo("{\"message\":\"at <rv:2>, not 39\"}");
+        assertThat(shape("{\"message\":\"a.svc:40\"}")).contains("a.svc:40");
     }
 
     @Test
