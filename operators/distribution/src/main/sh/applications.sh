@@ -37,12 +37,28 @@ make_davit() {
   install -D "$sources/sh/davit" "$layers/davit/application/usr/bin/davit"
 }
 
+# A local cluster for the operators' training runs, so that they contact no other. It stops when this script exits.
+start_cluster() {
+  [ -z "${cluster:-}" ] || return 0
+  "$java" -XX:TieredStopAtLevel=1 -jar "$checkout/operators/davit/target/davit/davit.jar" up --in-memory --port 0 --nodes 0 --backup-dir none \
+    --controllers namespace-controller --kubeconfig "$layers/kubeconfig" >"$layers/cluster.log" 2>&1 &
+  cluster=$!
+  trap 'kill "$cluster"' EXIT
+  until grep -q '^export KUBECONFIG' "$layers/cluster.log"; do
+    kill -0 "$cluster" || { cat "$layers/cluster.log" >&2; return 1; }
+    sleep 0.2
+  done
+}
+
 make_operator() {
   local name=$1 built=$checkout/$2/target whole=$layers/whole
   "$java" -XX:TieredStopAtLevel=1 -Djarmode=tools -jar "$built/$name-$VERSION-application.jar" extract --destination "$whole" --application-filename davit.jar
   "$java" -cp "$checkout/operators/davit/target/davit/davit.jar" io.davit.app.jvm.CacheableJars "$whole/lib"
   cp "$sources/operator.options" "$whole/jvm.options"
-  [ "$AOT" = false ] || train "$whole" "@$whole/jvm.options" -Dspring.context.exit=onRefresh -jar "$whole/davit.jar"
+  if [ "$AOT" != false ]; then
+    start_cluster
+    KUBECONFIG=$layers/kubeconfig train "$whole" "@$whole/jvm.options" -Dspring.context.exit=onRefresh -jar "$whole/davit.jar"
+  fi
   split "$whole" "$name"
   cp "$built/bom.json" "$dist/$name-$VERSION.cdx.json"
 }

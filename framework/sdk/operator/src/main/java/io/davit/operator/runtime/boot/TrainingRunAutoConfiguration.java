@@ -6,6 +6,7 @@ import io.fabric8.kubernetes.client.Config;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -15,7 +16,12 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Condition;
+import org.springframework.context.annotation.ConditionContext;
+import org.springframework.context.annotation.Conditional;
 import org.springframework.core.io.ClassPathResource;
+import org.springframework.core.type.AnnotatedTypeMetadata;
+import org.springframework.util.StringUtils;
 
 /**
  * Auto-configuration for the training run of an AOT cache, in which Spring exits before any operator starts. It needs no
@@ -32,6 +38,7 @@ public final class TrainingRunAutoConfiguration {
     /** Selects no cluster: nothing listens on port 0. */
     @Bean
     @ConditionalOnMissingBean
+    @Conditional(OnNoKubeconfig.class)
     Config trainingRunKubernetesConfig() {
         Config config = Config.empty();
         config.setMasterUrl("https://127.0.0.1:0/");
@@ -68,6 +75,17 @@ public final class TrainingRunAutoConfiguration {
             return true;
         } catch (ClassNotFoundException | LinkageError e) {
             return false; // the application has other libraries or versions
+        }
+    }
+
+    /** A training run uses a cluster only if it is named explicitly. */
+    static final class OnNoKubeconfig implements Condition {
+
+        @Override
+        public boolean matches(ConditionContext context, AnnotatedTypeMetadata metadata) {
+            return Stream.of("KUBECONFIG", "davit.operator.kubeconfig")
+                    .map(context.getEnvironment()::getProperty)
+                    .noneMatch(StringUtils::hasLength);
         }
     }
 }
