@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fabric8.kubernetes.api.model.DeleteOptions;
 import io.fabric8.kubernetes.api.model.DeletionPropagation;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.ManagedFieldsEntry;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.PartialObjectMetadata;
 import io.fabric8.kubernetes.api.model.Preconditions;
@@ -294,9 +295,10 @@ public final class ApiClient {
     /** Replaces the object's managed fields with a digest of the fields that the manager applied. */
     public <T extends HasMetadata> T observed(T object, String manager) {
         ObservedMeta meta = ObservedMeta.of(object);
-        if (meta.getManagedFields() != null && !meta.getManagedFields().isEmpty()) {
-            meta.applied(applied.digest(object, manager));
-            meta.setManagedFields(null);
+        List<ManagedFieldsEntry> managedFields = meta.getManagedFields();
+        if (managedFields != null && !managedFields.isEmpty()) {
+            meta.setManagedFields(null); // first, because the digest serializes the object
+            meta.applied(applied.digest(object, managedFields, manager));
         }
         return object;
     }

@@ -34,21 +34,18 @@ final class AppliedFields {
     }
 
     /** Returns the digest of the fields that the manager applied, or 0 if there are none. */
-    long digest(HasMetadata object, String manager) {
-        Map<String, Object> fields = fields(object.getMetadata().getManagedFields(), manager);
+    long digest(HasMetadata object, List<ManagedFieldsEntry> managedFields, String manager) {
+        Map<String, Object> fields = fields(managedFields, manager);
         return fields == null ? 0 : Digest.of(part(json.valueToTree(object), fields));
     }
 
-    private static @Nullable Map<String, Object> fields(@Nullable List<ManagedFieldsEntry> entries, String manager) {
-        if (entries != null) {
-            for (ManagedFieldsEntry entry : entries) {
-                if (manager.equals(entry.getManager())
-                        && "Apply".equals(entry.getOperation())
-                        && (entry.getSubresource() == null
-                                || entry.getSubresource().isEmpty())
-                        && entry.getFieldsV1() != null) {
-                    return entry.getFieldsV1().getAdditionalProperties();
-                }
+    private static @Nullable Map<String, Object> fields(List<ManagedFieldsEntry> entries, String manager) {
+        for (ManagedFieldsEntry entry : entries) {
+            if (manager.equals(entry.getManager())
+                    && "Apply".equals(entry.getOperation())
+                    && (entry.getSubresource() == null || entry.getSubresource().isEmpty())
+                    && entry.getFieldsV1() != null) {
+                return entry.getFieldsV1().getAdditionalProperties();
             }
         }
         return null;

@@ -2,6 +2,8 @@ package io.davit.operator.runtime.status;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.introspect.AnnotatedMember;
+import com.fasterxml.jackson.databind.introspect.BeanPropertyDefinition;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.davit.operator.runtime.api.Kind;
 import io.davit.operator.runtime.api.KubernetesJson;
@@ -39,12 +41,16 @@ public final class Readiness {
 
     private static final ObjectMapper JSON = new KubernetesJson().mapper();
 
-    private static final ClassValue<Boolean> HAS_STATUS = new ClassValue<>() {
+    private static final ClassValue<Optional<AnnotatedMember>> STATUS_ACCESSORS = new ClassValue<>() {
         @Override
-        protected Boolean computeValue(Class<?> type) {
-            return GenericKubernetesResource.class.isAssignableFrom(type)
-                    || JSON.getSerializationConfig().introspect(JSON.constructType(type)).findProperties().stream()
-                            .anyMatch(property -> property.getName().equals("status"));
+        protected Optional<AnnotatedMember> computeValue(Class<?> type) {
+            Optional<AnnotatedMember> accessor =
+                    JSON.getSerializationConfig().introspect(JSON.constructType(type)).findProperties().stream()
+                            .filter(property -> property.getName().equals("status"))
+                            .findFirst()
+                            .map(BeanPropertyDefinition::getAccessor);
+            accessor.ifPresent(member -> member.fixAccess(true));
+            return accessor;
         }
     };
 
@@ -228,10 +234,14 @@ public final class Readiness {
 
     /** The status of any kind, whether or not its class has fields for conditions. */
     private static JsonNode status(HasMetadata object) {
+        Object value = object instanceof GenericKubernetesResource generic
+                ? generic.getAdditionalProperties().get("status")
+                : STATUS_ACCESSORS
+                        .get(object.getClass())
+                        .map(accessor -> accessor.getValue(object))
+                        .orElse(null);
         ObjectNode status =
-                HAS_STATUS.get(object.getClass()) && JSON.valueToTree(object).get("status") instanceof ObjectNode own
-                        ? own
-                        : JSON.createObjectNode();
+                value != null && JSON.valueToTree(value) instanceof ObjectNode own ? own : JSON.createObjectNode();
         if (object.getMetadata() instanceof ObservedMeta observed) {
             if (!observed.conditions().isEmpty()) {
                 status.set("conditions", JSON.valueToTree(observed.conditions()));
