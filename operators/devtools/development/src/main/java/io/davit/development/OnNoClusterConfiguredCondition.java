@@ -11,6 +11,7 @@ import org.springframework.boot.autoconfigure.condition.SpringBootCondition;
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.context.annotation.ConditionContext;
+import org.springframework.context.aot.AbstractAotProcessor;
 import org.springframework.core.env.Environment;
 import org.springframework.core.type.AnnotatedTypeMetadata;
 import org.springframework.util.StringUtils;
@@ -35,6 +36,9 @@ final class OnNoClusterConfiguredCondition extends SpringBootCondition {
     public ConditionOutcome getMatchOutcome(ConditionContext context, AnnotatedTypeMetadata metadata) {
         if (isPackaged(context.getClassLoader())) {
             return ConditionOutcome.noMatch("the application runs from its packaged jar");
+        }
+        if (Boolean.getBoolean(AbstractAotProcessor.AOT_PROCESSING)) {
+            return ConditionOutcome.noMatch("Spring's AOT processing generates code for the packaged jar");
         }
         Environment environment = context.getEnvironment();
         return NAMES.stream()

@@ -230,6 +230,11 @@ class DevelopmentAutoConfigurationTest {
                         new LaunchedClassLoader(false, new URL[0], getClass().getClassLoader())));
     }
 
+    @Test
+    void contributesNoBeansToSpringsAotProcessing() {
+        assertNoServer(only().withSystemProperties("spring.aot.processing=true"));
+    }
+
     /** As DevTools runs it. */
     private ApplicationContextRunner reloaded() {
         return application.withClassLoader(new RestartClassLoader(getClass().getClassLoader(), new URL[0]));
