@@ -11,6 +11,7 @@ import io.davit.operator.runtime.cluster.OperatorBeans;
 import io.davit.operator.runtime.connection.Connections;
 import io.davit.operator.runtime.controller.Controller;
 import io.davit.operator.runtime.controller.ControllerSource;
+import io.davit.operator.runtime.heap.HeapShrinker;
 import io.davit.operator.runtime.metrics.ApiMetrics;
 import io.davit.operator.runtime.metrics.Telemetry;
 import io.davit.operator.runtime.schedule.OperatorClock;
@@ -105,6 +106,11 @@ public final class OperatorAutoConfiguration {
     ExitOnOutOfMemory exitOnOutOfMemory(OperatorProperties properties, Operators operators) {
         return new ExitOnOutOfMemory(Objects.requireNonNullElse(
                 properties.exitOnOutOfMemory(), !operators.isEmpty() && ExitOnOutOfMemory.ownsProcess()));
+    }
+
+    @Bean
+    HeapShrinker heapShrinker(OperatorProperties properties) {
+        return new HeapShrinker(properties.shrinkHeap());
     }
 
     @Bean

@@ -23,6 +23,8 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param shutdownTimeout Time to wait for running reconciliations on shutdown.
  * @param exitOnOutOfMemory Whether the process exits after an OutOfMemoryError. Enabled by default if the application
  *     has operators and is started by its main method, not by a test or a servlet container.
+ * @param shrinkHeap Whether to request a full GC when the heap of the serial collector has grown, so that the JVM returns
+ *     unused memory to the operating system. Enabled in the container images.
  * @param retry Backoff for failed reconciliations.
  * @param leaderElection Leader election among replicas.
  * @param sharding Distribution of resources among replicas.
@@ -39,6 +41,7 @@ public record OperatorProperties(
         @DefaultValue("30s") Duration requestTimeout,
         @DefaultValue("20s") Duration shutdownTimeout,
         @Nullable Boolean exitOnOutOfMemory,
+        @DefaultValue("false") boolean shrinkHeap,
         @DefaultValue Retry retry,
         @DefaultValue LeaderElection leaderElection,
         @DefaultValue Sharding sharding) {
