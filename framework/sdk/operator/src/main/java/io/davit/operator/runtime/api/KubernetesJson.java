@@ -87,6 +87,12 @@ public final class KubernetesJson {
         return mapper;
     }
 
+    /** Introspects a class ahead of its first use, which takes a tenth of a second for one as large as Deployment. */
+    public void prefetch(Class<?> type) {
+        var _ = mapper.readerFor(type);
+        var _ = mapper.writerFor(type);
+    }
+
     /** Sets unknown status fields aside while a custom resource is read. */
     private static final class StatusFields extends DeserializationProblemHandler {
 

@@ -51,6 +51,7 @@ record ClusterFactory(
     }
 
     private OperatorCluster connect(String name, Config config, Telemetry reports) {
+        Thread.ofPlatform().daemon().name("json-prefetch").start(this::prefetchKinds);
         KubernetesClient client = clients.connect(config);
         try {
             List<String> missing = MissingKinds.of(beans.operators().keySet(), client);
@@ -66,6 +67,13 @@ record ClusterFactory(
             client.close();
             throw e;
         }
+    }
+
+    private void prefetchKinds() {
+        beans.operators().keySet().stream()
+                .flatMap(MissingKinds::needed)
+                .distinct()
+                .forEach(json::prefetch);
     }
 
     private Settings settings(KubernetesClient client) {

@@ -38,7 +38,8 @@ public final class MissingKinds {
                 .toList();
     }
 
-    private static Stream<Class<? extends HasMetadata>> needed(OperatorPlan plan) {
+    /** Returns the kinds without which an operator cannot start. */
+    public static Stream<Class<? extends HasMetadata>> needed(OperatorPlan plan) {
         return Stream.concat(
                 Stream.of(plan.resource()),
                 plan.steps().stream().flatMap(step -> step.kinds().stream()).filter(kind -> !plan.mayBeMissing(kind)));
