@@ -58,16 +58,23 @@ import org.springframework.core.env.Environment;
 @EnableConfigurationProperties(OperatorProperties.class)
 public final class OperatorAutoConfiguration {
 
+    @Bean
+    TrainingRun trainingRun(ApplicationContext context) {
+        return new TrainingRun(context);
+    }
+
     /** Lazy, so that an application without operators starts without a cluster. */
     @Bean
     @Lazy
     @ConditionalOnMissingBean
-    Config kubernetesConfig(OperatorProperties properties) {
-        return ClusterConfigs.find(
-                properties.kubeconfig(),
-                properties.context(),
-                System.getenv(),
-                Path.of(System.getProperty("user.home")));
+    Config kubernetesConfig(OperatorProperties properties, TrainingRun trainingRun) {
+        return trainingRun
+                .config()
+                .orElseGet(() -> ClusterConfigs.find(
+                        properties.kubeconfig(),
+                        properties.context(),
+                        System.getenv(),
+                        Path.of(System.getProperty("user.home"))));
     }
 
     @Bean

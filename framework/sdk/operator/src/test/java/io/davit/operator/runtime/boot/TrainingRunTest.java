@@ -9,14 +9,13 @@ class TrainingRunTest {
 
     @Test
     void theClassListIsMostlyCurrent() {
-        List<String> ours = TrainingRunAutoConfiguration.runtimeClasses().stream()
+        List<String> ours = TrainingRun.runtimeClasses().stream()
                 .filter(name -> name.startsWith("io.davit."))
                 .toList();
 
         assertThat(ours).contains("io.davit.operator.runtime.informer.Reflector");
         assertThat(ours)
-                .filteredOn(name ->
-                        !TrainingRunAutoConfiguration.load(name, getClass().getClassLoader()))
+                .filteredOn(name -> !TrainingRun.load(name, getClass().getClassLoader()))
                 .as("missing classes; see \"Training runs\" in CONTRIBUTING.md")
                 .hasSizeLessThan(ours.size() / 10);
     }

@@ -1,0 +1,86 @@
+package io.davit.operator.runtime.boot;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.fabric8.kubernetes.client.Config;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.beans.factory.SmartInitializingSingleton;
+import org.springframework.context.ApplicationContext;
+import org.springframework.core.io.ClassPathResource;
+import org.springframework.util.StringUtils;
+
+/**
+ * Supports the training run of an AOT cache, in which Spring exits before any operator starts. It needs no cluster, and
+ * loads the classes that running operators need, so that the cache includes them.
+ *
+ * <p>This bean has no condition, because Spring's AOT processing would evaluate it at build time.
+ *
+ * @see <a href="https://docs.spring.io/spring-framework/reference/integration/aot-cache.html">JVM AOT Cache</a>
+ */
+final class TrainingRun implements SmartInitializingSingleton {
+
+    private static final Logger LOG = LoggerFactory.getLogger(TrainingRun.class);
+
+    private final ApplicationContext context;
+
+    TrainingRun(ApplicationContext context) {
+        this.context = context;
+    }
+
+    private boolean isActive() {
+        return "onRefresh".equalsIgnoreCase(context.getEnvironment().getProperty("spring.context.exit"));
+    }
+
+    /** In a training run, returns a configuration that selects no cluster, unless a kubeconfig is named explicitly. */
+    Optional<Config> config() {
+        if (!isActive()
+                || Stream.of("KUBECONFIG", "davit.operator.kubeconfig")
+                        .map(context.getEnvironment()::getProperty)
+                        .anyMatch(StringUtils::hasLength)) {
+            return Optional.empty();
+        }
+        Config config = Config.empty();
+        config.setMasterUrl("https://127.0.0.1:0/"); // nothing listens on port 0
+        return Optional.of(config);
+    }
+
+    @Override
+    public void afterSingletonsInstantiated() {
+        if (isActive()) {
+            List<String> names = runtimeClasses();
+            long loaded = names.stream()
+                    .filter(name -> load(name, context.getClassLoader()))
+                    .count();
+            LOG.info("Loaded {} of {} operator runtime classes for the AOT cache", loaded, names.size());
+        }
+    }
+
+    /** Returns the classes that an operator loads after the context refresh. */
+    static List<String> runtimeClasses() {
+        try {
+            return new ClassPathResource("runtime-classes.txt", TrainingRun.class)
+                    .getContentAsString(UTF_8)
+                    .lines()
+                    .filter(line -> !line.startsWith("#"))
+                    .toList();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    static boolean load(String name, @Nullable ClassLoader loader) {
+        try {
+            Class.forName(name, false, loader);
+            return true;
+        } catch (ClassNotFoundException | LinkageError e) {
+            return false; // the application has other libraries or versions
+        }
+    }
+}
