@@ -1,5 +1,6 @@
-"""A Kubernetes control plane without controllers, whose audit log records the operator's requests."""
+"""An API server with the operator's CRD and service account, whose audit log records the operator's requests."""
 
+import base64
 import contextlib
 import http.client
 import json
@@ -8,15 +9,15 @@ import ssl
 import threading
 import time
 import urllib.parse
-from collections.abc import Callable
+from collections.abc import Callable, Iterator
 from pathlib import Path
-from typing import Any
+from typing import Any, Self
 
-from .commands import TEST_SOURCES, run
+from .commands import run
+from .servers import Server
 
 Json = Any
 
-CONTROL_PLANE = TEST_SOURCES / "sh" / "control-plane"
 CORE = "/api/v1/namespaces/default"
 PAGES = "/apis/example.com/v1/namespaces/default/webpages"
 
@@ -36,15 +37,21 @@ class Cluster:
         self.directory = directory
         self.operator_kubeconfig = directory / "operator.kubeconfig"
         self._local = threading.local()
-        self._address = self._token = ""
+        self._address = self._token = self._ca = ""
 
-    def start(self, crd: bytes) -> None:
+    @contextlib.contextmanager
+    def running(self, server: Server, crd: bytes) -> Iterator[Self]:
         shutil.rmtree(self.directory, ignore_errors=True)
         self.directory.mkdir(parents=True)
         (self.directory / "audit.json").write_text(json.dumps(AUDIT_POLICY))
-        kubeconfig = Path(run(CONTROL_PLANE, "up", self.directory, "--bare", "--audit-policy-file=audit.json", "--audit-log-path=audit.log"))
-        config = json.loads(run("kubectl", "--kubeconfig", kubeconfig, "config", "view", "--raw", "-o", "json"))
+        with server(self.directory) as kubeconfig:
+            self._prepare(kubeconfig, crd)
+            yield self
+
+    def _prepare(self, kubeconfig: Path, crd: bytes) -> None:
+        config = json.loads(run("kubectl", "--kubeconfig", kubeconfig, "config", "view", "--flatten", "-o", "json"))
         self._address = urllib.parse.urlsplit(config["clusters"][0]["cluster"]["server"]).netloc
+        self._ca = base64.b64decode(config["clusters"][0]["cluster"]["certificate-authority-data"]).decode()
         self._token = config["users"][0]["user"]["token"]
 
         self.call("POST", "/apis/apiextensions.k8s.io/v1/customresourcedefinitions", crd, "application/yaml")
@@ -58,10 +65,6 @@ class Cluster:
         self.call("POST", "/apis/rbac.authorization.k8s.io/v1/clusterrolebindings", binding)
         token = self.call("POST", CORE + "/serviceaccounts/operator/token", {"spec": {"expirationSeconds": 86400}})["status"]["token"]
         self.operator_kubeconfig.write_text(kubeconfig.read_text().replace(self._token, token))
-
-    def stop(self) -> None:
-        run(CONTROL_PLANE, "down", self.directory)
-        shutil.rmtree(self.directory / "etcd", ignore_errors=True)
 
     def call(self, method: str, path: str, body: Json = None, content_type: str = "application/json") -> Json:
         return json.load(self._send(method, path, body, content_type))
@@ -103,7 +106,7 @@ class Cluster:
     def _connection(self) -> http.client.HTTPSConnection:
         """Returns this thread's connection, or a new one if the server may have closed it."""
         if time.monotonic() > getattr(self._local, "expiry", 0):
-            tls = ssl.create_default_context(cafile=self.directory / "ca.crt")
+            tls = ssl.create_default_context(cadata=self._ca)
             self._local.connection = http.client.HTTPSConnection(self._address, context=tls)
         self._local.expiry = time.monotonic() + 60
         connection: http.client.HTTPSConnection = self._local.connection
