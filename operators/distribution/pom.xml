@@ -22,6 +22,17 @@
     <davit.aot>true</davit.aot>
   </properties>
 
+  <dependencyManagement>
+    <dependencies>
+      <!-- The version that Jib is built with. The BOM's needs a newer HTTP client than Jib's. -->
+      <dependency>
+        <groupId>com.google.auth</groupId>
+        <artifactId>google-auth-library-oauth2-http</artifactId>
+        <version>1.10.0</version>
+      </dependency>
+    </dependencies>
+  </dependencyManagement>
+
   <dependencies>
     <dependency>
       <groupId>com.google.cloud.tools</groupId>

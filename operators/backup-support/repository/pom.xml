@@ -10,7 +10,7 @@
 
   <artifactId>davit-repository</artifactId>
   <name>Davit backup repository</name>
-  <description>The encrypted, deduplicated backup repository, in a directory or in S3.</description>
+  <description>The encrypted, deduplicated backup repository, in a directory or in object storage.</description>
 
   <dependencies>
     <dependency>
@@ -52,6 +52,30 @@
       <scope>runtime</scope>
     </dependency>
     <dependency>
+      <groupId>com.azure</groupId>
+      <artifactId>azure-storage-blob</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>com.azure</groupId>
+      <artifactId>azure-identity</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>com.azure</groupId>
+      <artifactId>azure-core-http-jdk-httpclient</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>com.google.apis</groupId>
+      <artifactId>google-api-services-storage</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>com.google.api-client</groupId>
+      <artifactId>google-api-client</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>com.google.auth</groupId>
+      <artifactId>google-auth-library-oauth2-http</artifactId>
+    </dependency>
+    <dependency>
       <groupId>io.davit</groupId>
       <artifactId>davit-model</artifactId>
       <version>${project.version}</version>
@@ -62,7 +86,7 @@
 
   <build>
     <plugins>
-      <!-- starts an S3 server for the backup operators' tests -->
+      <!-- starts storage servers for the backup operators' tests -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>

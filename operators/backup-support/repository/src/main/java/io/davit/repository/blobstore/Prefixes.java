@@ -7,4 +7,9 @@ public final class Prefixes {
     public static final String PACKS = "packs/";
 
     private Prefixes() {}
+
+    /** Returns a location's prefix as a folder, without leading and repeated slashes, which servers handle inconsistently. */
+    static String folder(String prefix) {
+        return (prefix + "/").replaceAll("/+", "/").replaceFirst("^/", "");
+    }
 }

@@ -1,15 +1,9 @@
 package io.davit.repository.blobstore;
 
 import io.davit.pki.Authorities;
-import io.davit.pki.Pem;
 import io.davit.repository.error.RepositoryException;
 import io.davit.repository.error.RepositoryException.Reason;
 import java.io.ByteArrayInputStream;
-import java.nio.charset.StandardCharsets;
-import java.security.GeneralSecurityException;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
-import java.time.Duration;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
@@ -41,19 +35,15 @@ import software.amazon.awssdk.services.s3.model.S3Exception;
  */
 public final class S3BlobStore implements BlobStore {
 
-    private static final int REQUESTS = 16;
-    private static final int ATTEMPTS = 6;
-    private static final Duration LONGEST_SILENCE = Duration.ofMinutes(1);
-
     private static final int MOVED_PERMANENTLY = 301;
     private static final int NOT_FOUND = 404;
     private static final int CONFLICT = 409;
     private static final int PRECONDITION_FAILED = 412;
     private static final int RANGE_NOT_SATISFIABLE = 416;
     private static final int NOT_IMPLEMENTED = 501;
-    private static final int INSUFFICIENT_STORAGE = 507;
 
     private final S3Bucket bucket;
+    private final S3Upload upload;
     private final int attempts;
     private final S3Client client;
     private volatile @Nullable String folder;
@@ -67,14 +57,23 @@ public final class S3BlobStore implements BlobStore {
     }
 
     public S3BlobStore(S3Bucket bucket) {
-        this(bucket, ATTEMPTS);
+        this(bucket, S3Upload.DEFAULT);
+    }
+
+    public S3BlobStore(S3Bucket bucket, S3Upload upload) {
+        this(bucket, upload, Requests.ATTEMPTS);
     }
 
     /**
      * @param attempts the maximum number of attempts per request, with backoff between them
      */
     S3BlobStore(S3Bucket bucket, int attempts) {
+        this(bucket, S3Upload.DEFAULT, attempts);
+    }
+
+    private S3BlobStore(S3Bucket bucket, S3Upload upload, int attempts) {
         this.bucket = bucket;
+        this.upload = upload;
         this.attempts = attempts;
         this.client = client(bucket, attempts);
     }
@@ -147,7 +146,7 @@ public final class S3BlobStore implements BlobStore {
 
     @Override
     public int requests() {
-        return REQUESTS;
+        return Requests.CONCURRENT;
     }
 
     @Override
@@ -203,7 +202,12 @@ public final class S3BlobStore implements BlobStore {
             client.putObject(
                     put -> {
                         // Buckets with Object Lock require a checksum.
-                        put.bucket(bucket.name()).key(key(name)).contentMD5(md5(content));
+                        put.bucket(bucket.name())
+                                .key(key(name))
+                                .contentMD5(Base64.getEncoder().encodeToString(Requests.md5(content)));
+                        put.storageClass(upload.storageClass())
+                                .serverSideEncryption(upload.serverSideEncryption())
+                                .ssekmsKeyId(upload.kmsKeyId());
                         if (conditions != Conditions.IGNORED) {
                             put.ifNoneMatch("*");
                         }
@@ -249,45 +253,31 @@ public final class S3BlobStore implements BlobStore {
     }
 
     private RepositoryException failure(String verb, String name, SdkException cause) {
-        String failed = "cannot " + verb + " " + this + "/" + name + ": ";
+        ObjectStoreErrors errors = new ObjectStoreErrors(toString(), verb, name);
         if (!(cause instanceof S3Exception answer)) {
-            return String.valueOf(cause.getMessage()).contains("credentials")
-                    ? new RepositoryException(
+            String message = String.valueOf(cause.getMessage());
+            return message.contains("credentials")
+                    ? errors.failure(
                             Reason.Denied,
-                            failed
-                                    + "no credentials found; set spec.s3.secretRef in the BackupLocation, or configure them as for the AWS CLI ("
-                                    + cause.getMessage() + ")",
-                            cause)
-                    : new RepositoryException(
-                            Reason.Unavailable,
-                            failed + cause.getMessage() + "; check the endpoint, the CA bundle and the network",
-                            cause);
+                            "no credentials found",
+                            "set spec.s3.secretRef in the BackupLocation, or configure them as for the AWS CLI ("
+                                    + message + ")")
+                    : errors.unreachable(message);
         }
         String code = answer.awsErrorDetails() == null
-                ? ""
-                : String.valueOf(answer.awsErrorDetails().errorCode());
-        String said = "the server responded with " + answer.statusCode() + " " + code;
+                ? null
+                : answer.awsErrorDetails().errorCode();
         return switch (answer.statusCode()) {
             case NOT_FOUND ->
-                code.equals("NoSuchBucket")
-                        ? new RepositoryException(
-                                Reason.Missing, "bucket " + bucket.name() + " does not exist; create it first", cause)
-                        : new RepositoryException(Reason.Missing, this + "/" + name + " is missing", cause);
-            case 400, 401, 403 ->
-                code.contains("Quota")
-                        ? new RepositoryException(
-                                Reason.NoSpace, failed + said + "; raise the quota, or keep fewer runs", cause)
-                        : new RepositoryException(
-                                Reason.Denied, failed + said + "; check the credentials and their permissions", cause);
+                "NoSuchBucket".equals(code)
+                        ? ObjectStoreErrors.missingBucket("bucket " + bucket.name())
+                        : errors.missingFile();
             case MOVED_PERMANENTLY ->
-                new RepositoryException(
-                        Reason.Denied, failed + said + "; the bucket is not in the region " + bucket.region(), cause);
-            case INSUFFICIENT_STORAGE ->
-                new RepositoryException(
-                        Reason.NoSpace, failed + said + "; free up space on the server, or keep fewer runs", cause);
-            default ->
-                new RepositoryException(
-                        Reason.Unavailable, failed + said + " " + attempts + " times; try again later", cause);
+                errors.failure(
+                        Reason.Denied,
+                        "the server responded with 301 " + code,
+                        "the bucket is not in the region " + bucket.region());
+            default -> errors.response(answer.statusCode(), code);
         };
     }
 
@@ -326,30 +316,11 @@ public final class S3BlobStore implements BlobStore {
     }
 
     private static UrlConnectionHttpClient.Builder http(S3Bucket bucket) {
-        UrlConnectionHttpClient.Builder http = UrlConnectionHttpClient.builder().socketTimeout(LONGEST_SILENCE);
+        UrlConnectionHttpClient.Builder http = UrlConnectionHttpClient.builder().socketTimeout(Requests.READ_TIMEOUT);
         bucket.caBundle().ifPresent(certificates -> {
-            TrustManager[] trusted = trusted(certificates);
+            TrustManager[] trusted = {Authorities.trusting(CaBundles.certificates(certificates))};
             http.tlsTrustManagersProvider(() -> trusted);
         });
         return http;
-    }
-
-    private static TrustManager[] trusted(String certificates) {
-        try {
-            return new TrustManager[] {
-                Authorities.trusting(Pem.certificates(certificates.getBytes(StandardCharsets.US_ASCII)))
-            };
-        } catch (GeneralSecurityException e) {
-            throw new IllegalArgumentException("the CA bundle is not PEM: " + e.getMessage(), e);
-        }
-    }
-
-    private static String md5(byte[] content) {
-        try {
-            return Base64.getEncoder()
-                    .encodeToString(MessageDigest.getInstance("MD5").digest(content));
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException(e);
-        }
     }
 }

@@ -78,9 +78,8 @@ public record S3Bucket(
         return new S3Bucket(name, prefix, endpoint, region, credentials, Optional.of(certificates), profile, pathStyle);
     }
 
-    /** Returns the prefix as a folder, without leading and repeated slashes, which servers handle inconsistently. */
     String folder() {
-        return literalFolder().replaceAll("/+", "/").replaceFirst("^/", "");
+        return Prefixes.folder(prefix);
     }
 
     /** Returns the prefix as a folder, with its slashes unchanged. */

@@ -1,4 +1,4 @@
-/** Stores immutable blobs in a directory or an S3 bucket. */
+/** Stores immutable blobs in a directory, Amazon S3, Azure Blob Storage or Google Cloud Storage. */
 @NullMarked
 package io.davit.repository.blobstore;
 

@@ -2,6 +2,7 @@ package io.davit.repository.blobstore;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.sun.net.httpserver.Headers;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
@@ -17,6 +18,9 @@ final class OldS3Server implements AutoCloseable {
 
     /** The answers to the next requests, such as {@code 503 SlowDown}. */
     final Queue<String> failures = new ConcurrentLinkedQueue<>();
+
+    /** The headers of each upload. */
+    final Queue<Headers> uploads = new ConcurrentLinkedQueue<>();
 
     final InMemoryBlobStore files = new InMemoryBlobStore();
     private final HttpServer server;
@@ -43,6 +47,7 @@ final class OldS3Server implements AutoCloseable {
             String[] parts = failure.split(" ", 2);
             send(exchange, Integer.parseInt(parts[0]), error(parts[1]));
         } else if (exchange.getRequestMethod().equals("PUT")) {
+            uploads.add(exchange.getRequestHeaders());
             files.files.put(name, body);
             send(exchange, 200, new byte[0]);
         } else if (name.isEmpty()) {

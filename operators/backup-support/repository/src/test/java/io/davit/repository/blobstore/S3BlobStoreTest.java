@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.davit.repository.Repository;
 import io.davit.repository.crypto.KeyEncryptionKey;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.List;
@@ -16,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 @Tag("e2e")
-class S3BlobStoreTest extends BlobStoreContract {
+class S3BlobStoreTest extends ObjectStoreContract {
 
     private static final AtomicInteger PLACES = new AtomicInteger();
 
@@ -46,6 +47,23 @@ class S3BlobStoreTest extends BlobStoreContract {
                 assertThat(repository.problems()).isEmpty();
             }
         }
+    }
+
+    @Override
+    BlobStore withWrongCredentials() {
+        return new S3BlobStore(server.bucket().withCredentials("test", "wrong"));
+    }
+
+    @Override
+    BlobStore withoutBucket() {
+        return new S3BlobStore(S3Bucket.named("absent")
+                .withEndpoint(server.bucket().endpoint().orElseThrow())
+                .withCredentials(server.bucket().credentials().orElseThrow()));
+    }
+
+    @Override
+    BlobStore at(URI endpoint) {
+        return new S3BlobStore(server.bucket().withEndpoint(endpoint), 2);
     }
 
     @Override

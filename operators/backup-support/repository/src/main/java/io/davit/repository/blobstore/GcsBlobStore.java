@@ -1,0 +1,227 @@
+package io.davit.repository.blobstore;
+
+import static io.davit.repository.blobstore.ObjectStoreErrors.cause;
+
+import com.google.api.client.googleapis.json.GoogleJsonResponseException;
+import com.google.api.client.http.ByteArrayContent;
+import com.google.api.client.http.HttpResponseException;
+import com.google.api.client.http.HttpTransport;
+import com.google.api.services.storage.Storage;
+import com.google.api.services.storage.model.Objects;
+import com.google.api.services.storage.model.StorageObject;
+import com.google.auth.Retryable;
+import io.davit.model.json.Json;
+import io.davit.repository.blobstore.GcsClients.TokenException;
+import io.davit.repository.error.RepositoryException;
+import io.davit.repository.error.RepositoryException.Reason;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.UnknownHostException;
+import java.nio.file.FileSystemException;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Base64;
+import java.util.List;
+import java.util.Optional;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * A blob store in a bucket of Google Cloud Storage. Each file is an object that one conditional request creates.
+ *
+ * @see <a href="https://cloud.google.com/storage/docs/request-preconditions">Request preconditions</a>
+ */
+public final class GcsBlobStore implements BlobStore {
+
+    private final GcsBucket bucket;
+    private final String folder;
+    private final Storage.Objects objects;
+
+    private interface Request<T> {
+        T send() throws IOException;
+    }
+
+    /** @throws IllegalArgumentException if the settings are invalid */
+    public GcsBlobStore(GcsBucket bucket) {
+        this(bucket, GcsClients.transport(bucket), Requests.ATTEMPTS);
+    }
+
+    /** @param attempts the maximum number of attempts per request, with backoff between them */
+    GcsBlobStore(GcsBucket bucket, HttpTransport transport, int attempts) {
+        this.bucket = bucket;
+        this.folder = Prefixes.folder(bucket.prefix());
+        this.objects = GcsClients.of(bucket, transport, attempts).objects();
+    }
+
+    @Override
+    public boolean create(String name, byte[] content) {
+        // The same content means that an attempt whose response was lost created the object.
+        return attempt("write", name, () -> upload(name, content)) || Arrays.equals(read(name), content);
+    }
+
+    @Override
+    public byte[] read(String name) {
+        return attempt("read", name, () -> {
+            try (InputStream content = objects.get(bucket.name(), folder + name).executeMediaAsInputStream()) {
+                return content.readAllBytes();
+            }
+        });
+    }
+
+    @Override
+    public byte[] read(String name, long from, int length) {
+        return attempt("read", name, () -> {
+            Storage.Objects.Get get = objects.get(bucket.name(), folder + name);
+            get.getRequestHeaders().setRange("bytes=" + from + "-" + (from + length - 1));
+            // The media downloader would replace the range.
+            try (InputStream content = get.set("alt", "media").executeAsInputStream()) {
+                return content.readNBytes(length);
+            } catch (HttpResponseException e) {
+                if (e.getStatusCode() == 416) {
+                    return new byte[0];
+                }
+                throw e;
+            }
+        });
+    }
+
+    @Override
+    public List<BlobInfo> list(String prefix) {
+        return attempt("list", prefix, () -> {
+            Storage.Objects.List list =
+                    objects.list(bucket.name()).setPrefix(folder + prefix).setFields("items(name,size),nextPageToken");
+            List<BlobInfo> files = new ArrayList<>();
+            do {
+                Objects page = list.execute();
+                for (StorageObject object : page.getItems() == null ? List.<StorageObject>of() : page.getItems()) {
+                    // The Cloud console creates an empty object for each folder.
+                    if (!object.getName().endsWith("/")) {
+                        files.add(new BlobInfo(
+                                object.getName().substring(folder.length()),
+                                object.getSize().longValue()));
+                    }
+                }
+                list.setPageToken(page.getNextPageToken());
+            } while (list.getPageToken() != null);
+            return files;
+        });
+    }
+
+    @Override
+    public void delete(String name) {
+        attempt("delete", name, () -> {
+            try {
+                objects.delete(bucket.name(), folder + name).execute();
+                return true;
+            } catch (HttpResponseException e) {
+                if (e.getStatusCode() == 404 && !lacksBucket(e)) {
+                    return false;
+                }
+                throw e;
+            }
+        });
+    }
+
+    @Override
+    public int requests() {
+        return Requests.CONCURRENT;
+    }
+
+    @Override
+    public String toString() {
+        return bucket.toString();
+    }
+
+    /** @return false if the object exists */
+    private boolean upload(String name, byte[] content) throws IOException {
+        StorageObject metadata = new StorageObject()
+                .setName(folder + name)
+                .setMd5Hash(Base64.getEncoder().encodeToString(Requests.md5(content)));
+        Storage.Objects.Insert insert = objects.insert(
+                        bucket.name(), metadata, new ByteArrayContent("application/octet-stream", content))
+                .setIfGenerationMatch(0L);
+        insert.setDisableGZipContent(true);
+        insert.getMediaHttpUploader().setDirectUploadEnabled(true);
+        try {
+            insert.execute();
+            return true;
+        } catch (HttpResponseException e) {
+            if (e.getStatusCode() == 412 && !reason(e).equals("orgPolicyConstraintFailed")) {
+                return false;
+            }
+            throw e;
+        }
+    }
+
+    private <T> T attempt(String verb, String name, Request<T> request) {
+        ObjectStoreErrors errors = new ObjectStoreErrors(toString(), verb, name);
+        try {
+            return request.send();
+        } catch (TokenException e) {
+            throw tokenFailure(errors, e);
+        } catch (HttpResponseException e) {
+            if (e.getStatusCode() != 404) {
+                throw errors.response(e.getStatusCode(), reason(e));
+            }
+            throw verb.equals("read") && !lacksBucket(e)
+                    ? errors.missingFile()
+                    : ObjectStoreErrors.missingBucket("bucket " + bucket.name());
+        } catch (IOException | IllegalArgumentException e) {
+            // The library reports a response that is not JSON as an IllegalArgumentException.
+            throw errors.unreachable(ObjectStoreErrors.describe(e));
+        }
+    }
+
+    private RepositoryException tokenFailure(ObjectStoreErrors errors, TokenException thrown) {
+        boolean refused = cause(thrown, Retryable.class)
+                .filter(each -> !each.isRetryable())
+                .isPresent();
+        Optional<HttpResponseException> response = cause(thrown, HttpResponseException.class);
+        if (response.isPresent()) {
+            // Only OAuth's fields are shown, because the user may have chosen the server.
+            JsonNode body = body(response.get());
+            int status = response.get().getStatusCode();
+            String detail = "the token endpoint responded with %d %s %s"
+                    .formatted(status, text(body.path("error")), text(body.path("error_description")))
+                    .strip();
+            return status == 429 || status >= 500
+                    ? errors.failure(Reason.Unavailable, detail, "try again later")
+                    : errors.noToken(detail);
+        }
+        if (bucket.credentials() instanceof GcsCredentials.MetadataServer
+                && cause(thrown, UnknownHostException.class).isPresent()) {
+            return errors.failure(
+                    Reason.Denied,
+                    "no credentials found",
+                    "set spec.gcs.secretRef in the BackupLocation, or configure Application Default Credentials");
+        }
+        return refused || cause(thrown, FileSystemException.class).isPresent()
+                ? errors.noToken(String.valueOf(thrown.getMessage()))
+                : errors.unreachable("cannot get an access token: " + ObjectStoreErrors.describe(thrown));
+    }
+
+    /** A missing bucket and a missing object have the same error code. */
+    private static boolean lacksBucket(HttpResponseException response) {
+        return String.valueOf(response.getMessage()).contains("bucket does not exist");
+    }
+
+    private static String reason(HttpResponseException response) {
+        return response instanceof GoogleJsonResponseException json
+                        && json.getDetails() != null
+                        && json.getDetails().getErrors() != null
+                        && !json.getDetails().getErrors().isEmpty()
+                ? String.valueOf(json.getDetails().getErrors().getFirst().getReason())
+                : "";
+    }
+
+    private static JsonNode body(HttpResponseException response) {
+        try {
+            return Json.parse(String.valueOf(response.getContent()));
+        } catch (RuntimeException notJson) {
+            return Json.object();
+        }
+    }
+
+    private static String text(JsonNode value) {
+        return value.isString() ? value.asString() : "";
+    }
+}

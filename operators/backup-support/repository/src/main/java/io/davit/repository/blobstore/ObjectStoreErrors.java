@@ -1,0 +1,111 @@
+package io.davit.repository.blobstore;
+
+import io.davit.repository.error.RepositoryException;
+import io.davit.repository.error.RepositoryException.Reason;
+import java.net.ConnectException;
+import java.net.UnknownHostException;
+import java.nio.channels.UnresolvedAddressException;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Translates the failure of one request to an object store, so that all stores report the same reasons and remedies.
+ *
+ * @param store the name of the store
+ * @param verb the operation, such as {@code read}
+ * @param name the name of the file
+ */
+record ObjectStoreErrors(String store, String verb, String name) {
+
+    private static final int MAX_DETAIL = 400;
+    private static final int MAX_CAUSES = 20;
+
+    RepositoryException missingFile() {
+        return new RepositoryException(Reason.Missing, store + "/" + name + " is missing");
+    }
+
+    /** @param bucket its kind and name, such as {@code container backups} */
+    static RepositoryException missingBucket(String bucket) {
+        return new RepositoryException(Reason.Missing, bucket + " does not exist; create it first");
+    }
+
+    /**
+     * Translates an error response.
+     *
+     * @param code the provider's error code, such as {@code AccessDenied}
+     */
+    RepositoryException response(int status, @Nullable String code) {
+        String known = Objects.requireNonNullElse(code, "");
+        String response = ("the server responded with " + status + " " + known).strip();
+        String lower = known.toLowerCase(Locale.ROOT);
+        if (status == 507) {
+            return failure(Reason.NoSpace, response, "free up space on the server, or keep fewer runs");
+        }
+        if (status == 408 || status == 429 || status >= 500) {
+            return failure(Reason.Unavailable, response, "try again later");
+        }
+        if (lower.contains("quota")) {
+            return failure(Reason.NoSpace, response, "raise the quota, or keep fewer runs");
+        }
+        if (lower.equals("invalidobjectstate") || lower.equals("blobarchived")) {
+            return failure(Reason.Denied, response, "the file is archived: move it to an online storage class");
+        }
+        if (lower.equals("invalidstorageclass")) {
+            return failure(Reason.Denied, response, "use a storage class that the server supports");
+        }
+        if (lower.startsWith("kms")) {
+            return failure(Reason.Denied, response, "check the KMS key and its policy");
+        }
+        return status == 400 || status == 401 || status == 403
+                ? failure(Reason.Denied, response, "check the credentials and their permissions")
+                : failure(Reason.Unavailable, response, "check the endpoint, or try again later");
+    }
+
+    /** Translates a request that got no usable response. */
+    RepositoryException unreachable(String detail) {
+        return failure(Reason.Unavailable, detail, "check the endpoint, the CA bundle and the network");
+    }
+
+    /** Translates an identity provider's refusal to issue a token. */
+    RepositoryException noToken(String detail) {
+        return failure(Reason.Denied, "cannot get an access token: " + detail, "check the credentials");
+    }
+
+    /** @param detail may come from a server, so only the beginning of its first line is used */
+    RepositoryException failure(Reason reason, String detail, String remedy) {
+        String line = detail.lines().findFirst().orElse("").replaceAll("\\p{Cntrl}", " ");
+        return new RepositoryException(
+                reason,
+                "cannot %s %s/%s: %s; %s"
+                        .formatted(verb, store, name, line.substring(0, Math.min(line.length(), MAX_DETAIL)), remedy));
+    }
+
+    /** Describes a network error. The JDK's HTTP client gives some of them no message. */
+    static String describe(Throwable thrown) {
+        if (cause(thrown, UnknownHostException.class).isPresent()
+                || cause(thrown, UnresolvedAddressException.class).isPresent()) {
+            return "the host name cannot be resolved";
+        }
+        Optional<ConnectException> refused = cause(thrown, ConnectException.class);
+        if (refused.isPresent()) {
+            return Objects.requireNonNullElse(refused.get().getMessage(), "Connection refused");
+        }
+        return causes(thrown)
+                .map(Throwable::getMessage)
+                .filter(Objects::nonNull)
+                .reduce((_, inner) -> inner)
+                .orElseGet(() -> thrown.getClass().getSimpleName());
+    }
+
+    /** Returns the first exception of this type in a chain of causes. */
+    static <T> Optional<T> cause(Throwable thrown, Class<T> type) {
+        return causes(thrown).filter(type::isInstance).map(type::cast).findFirst();
+    }
+
+    private static Stream<Throwable> causes(Throwable thrown) {
+        return Stream.iterate(thrown, Objects::nonNull, Throwable::getCause).limit(MAX_CAUSES);
+    }
+}

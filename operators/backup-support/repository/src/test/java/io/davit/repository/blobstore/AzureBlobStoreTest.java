@@ -1,0 +1,124 @@
+package io.davit.repository.blobstore;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.davit.repository.blobstore.AzureCredentials.AccountKey;
+import io.davit.repository.blobstore.AzureCredentials.ClientSecret;
+import io.davit.repository.blobstore.AzureCredentials.Principal;
+import io.davit.repository.blobstore.AzureCredentials.SasToken;
+import io.davit.repository.blobstore.AzureCredentials.WorkloadIdentity;
+import io.davit.repository.error.RepositoryException.Reason;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.UUID;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+@Tag("e2e")
+class AzureBlobStoreTest extends ObjectStoreContract {
+
+    private static final AccountKey KEY = new AccountKey(Azurite.KEY);
+
+    @TempDir
+    private static Path directory;
+
+    private static Azurite server;
+
+    @BeforeAll
+    static void start() throws IOException {
+        server = new Azurite(directory);
+    }
+
+    @AfterAll
+    static void stop() {
+        server.close();
+    }
+
+    private static BlobStore with(AzureCredentials credentials) {
+        return new AzureBlobStore(server.container("clusters/" + UUID.randomUUID(), credentials));
+    }
+
+    private static BlobStore container(String name, URI endpoint, Optional<String> caBundle) {
+        return new AzureBlobStore(
+                new AzureContainer(Azurite.ACCOUNT, name, "", Optional.of(endpoint), KEY, caBundle), 2);
+    }
+
+    private static Principal principal() throws IOException {
+        return Principal.of("tenant", "client", server.workloadIdentity(""));
+    }
+
+    private static void assertUsable(BlobStore store) {
+        assertThat(store.create("runs/a", new byte[] {7})).isTrue();
+        assertThat(store.read("runs/a")).containsExactly(7);
+        store.delete("runs/a");
+        assertThat(store.list("")).isEmpty();
+    }
+
+    @Override
+    BlobStore place() {
+        return with(KEY);
+    }
+
+    @Override
+    BlobStore withWrongCredentials() {
+        return with(new AccountKey("d3Jvbmc="));
+    }
+
+    @Override
+    BlobStore withoutBucket() {
+        return container("absent", server.endpoint(), Optional.of(LocalHttps.CA_BUNDLE));
+    }
+
+    @Override
+    BlobStore at(URI endpoint) {
+        return container(Azurite.CONTAINER, endpoint, Optional.empty());
+    }
+
+    @Test
+    void verifiesTheServersCertificate() {
+        assertFails(Reason.Unavailable, () -> at(server.endpoint()).list(""))
+                .hasMessageContainingAll("certification path", "the CA bundle");
+    }
+
+    @Test
+    void acceptsASasToken() {
+        assertUsable(with(new SasToken("?" + server.sasToken("rwdl"))));
+
+        String readOnly = server.sasToken("rl");
+        assertFails(Reason.Denied, () -> with(new SasToken(readOnly)).create("runs/a", new byte[1]))
+                .hasMessageContaining("403 AuthorizationPermissionMismatch")
+                .hasMessageNotContaining("sig=")
+                .hasNoCause();
+    }
+
+    @Test
+    void acceptsAClientSecret() throws IOException {
+        assertUsable(with(new ClientSecret(principal(), Azurite.CLIENT_SECRET)));
+
+        BlobStore wrong = with(new ClientSecret(principal(), "expired-secret"));
+        assertFails(Reason.Denied, () -> wrong.list(""))
+                .hasMessageContaining("AADSTS7000215")
+                .hasMessageNotContaining("expired-secret");
+    }
+
+    @Test
+    void exchangesTheServiceAccountToken() throws IOException {
+        assertUsable(with(AzureCredentials.of(server.workloadIdentity(Azurite.SERVICE_ACCOUNT_TOKEN))
+                .orElseThrow()));
+
+        BlobStore wrong = with(
+                AzureCredentials.of(server.workloadIdentity("another-token")).orElseThrow());
+        assertFails(Reason.Denied, () -> wrong.create("runs/a", new byte[1]))
+                .hasMessageContaining("AADSTS7000215")
+                .hasMessageNotContaining("another-token");
+
+        BlobStore unmounted = with(new WorkloadIdentity(principal(), directory.resolve("absent")));
+        assertFails(Reason.Denied, () -> unmounted.list(""))
+                .hasMessageContaining("cannot read " + directory.resolve("absent"));
+    }
+}

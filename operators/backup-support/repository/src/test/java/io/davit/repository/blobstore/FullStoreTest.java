@@ -1,0 +1,92 @@
+package io.davit.repository.blobstore;
+
+import static io.davit.repository.blobstore.ObjectStoreContract.assertFails;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.davit.model.json.Json;
+import io.davit.repository.Repository;
+import io.davit.repository.crypto.KeyEncryptionKey;
+import io.davit.repository.error.RepositoryException.Reason;
+import io.davit.repository.run.RunId;
+import io.davit.repository.run.RunReader;
+import io.davit.repository.run.RunWriter;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.InstantSource;
+import java.util.Random;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A run that does not fit fails with {@code NoSpace}, and leaves the earlier runs and the repository usable. */
+class FullStoreTest {
+
+    private static final int CAPACITY = 2 << 20;
+
+    @TempDir
+    private Path directory;
+
+    @Test
+    @Tag("e2e")
+    void inADirectory() throws Exception {
+        try (var _ = mountSmallVolume()) {
+            overfill(new FileBlobStore(directory), "expand the volume");
+        }
+    }
+
+    @Test
+    @Tag("e2e")
+    void inS3() throws Exception {
+        try (var _ = mountSmallVolume();
+                S3Gateway server = S3Gateway.start(directory)) {
+            overfill(new S3BlobStore(server.bucket(), 2), "keep fewer runs");
+        }
+    }
+
+    @Test
+    void inGcs() throws IOException {
+        try (FakeGcsServer server = new FakeGcsServer()) {
+            server.quota = CAPACITY;
+            GcsCredentials key = new GcsCredentials.ServiceAccountKey(Json.text(server.serviceAccountKey()));
+            overfill(new GcsBlobStore(server.bucket("", key)), "raise the quota");
+        }
+    }
+
+    private static void overfill(BlobStore store, String remedy) {
+        try (Repository repository =
+                Repository.open(store, KeyEncryptionKey.of(KeyEncryptionKey.random()), InstantSource.system())) {
+            byte[] monday = backUp(repository, "monday", 100_000);
+
+            assertFails(Reason.NoSpace, () -> backUp(repository, "tuesday", 2 * CAPACITY))
+                    .hasMessageContaining(remedy);
+
+            assertThat(repository.problems()).isEmpty();
+            assertThat(repository.runs()).hasSize(1);
+            try (RunReader reader = repository.read(new RunId("shop/nightly", "monday"))) {
+                assertThat(reader.entries().map(reader::read)).containsExactly(monday);
+            }
+        }
+    }
+
+    private static byte[] backUp(Repository repository, String name, int size) {
+        byte[] content = new byte[size];
+        new Random(size).nextBytes(content);
+        try (RunWriter writer = repository.begin(new RunId("shop/nightly", name))) {
+            writer.add("data", content);
+            writer.commit(Json.object());
+        }
+        return content;
+    }
+
+    private AutoCloseable mountSmallVolume() throws IOException, InterruptedException {
+        run("mount", "-t", "tmpfs", "-o", "size=" + CAPACITY, "tmpfs", directory.toString());
+        return () -> run("umount", "--lazy", directory.toString());
+    }
+
+    private static void run(String... command) throws IOException, InterruptedException {
+        Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
+        String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        assertThat(process.waitFor()).as(output).isZero();
+    }
+}

@@ -1,0 +1,206 @@
+package io.davit.repository.blobstore;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+
+import com.google.api.client.http.LowLevelHttpRequest;
+import com.google.api.client.testing.http.MockHttpTransport;
+import com.google.api.client.testing.http.MockLowLevelHttpRequest;
+import com.google.api.client.testing.http.MockLowLevelHttpResponse;
+import io.davit.model.json.Json;
+import io.davit.repository.blobstore.GcsCredentials.CredentialFile;
+import io.davit.repository.blobstore.GcsCredentials.MetadataServer;
+import io.davit.repository.blobstore.GcsCredentials.ServiceAccountKey;
+import io.davit.repository.error.RepositoryException.Reason;
+import java.io.IOException;
+import java.net.URI;
+import java.net.UnknownHostException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
+
+class GcsBlobStoreTest extends ObjectStoreContract {
+
+    @TempDir
+    private Path directory;
+
+    private FakeGcsServer server;
+
+    @BeforeEach
+    void start() throws IOException {
+        server = new FakeGcsServer();
+    }
+
+    @AfterEach
+    void stop() {
+        server.close();
+    }
+
+    private BlobStore with(GcsCredentials credentials) {
+        return new GcsBlobStore(server.bucket("/clusters//west", credentials));
+    }
+
+    private BlobStore withKey(JsonNode key) {
+        return with(new ServiceAccountKey(Json.text(key)));
+    }
+
+    private BlobStore bucket(String name, URI endpoint) {
+        GcsBucket bucket = new GcsBucket(
+                name,
+                "",
+                Optional.of(endpoint),
+                new ServiceAccountKey(Json.text(server.serviceAccountKey())),
+                Optional.of(LocalHttps.CA_BUNDLE));
+        return new GcsBlobStore(bucket, GcsClients.transport(bucket), 2);
+    }
+
+    @Override
+    BlobStore place() {
+        return withKey(server.serviceAccountKey());
+    }
+
+    @Override
+    BlobStore withWrongCredentials() {
+        return withKey(server.serviceAccountKey(FakeGcsServer.newKey()));
+    }
+
+    @Override
+    BlobStore withoutBucket() {
+        return bucket("absent", server.endpoint());
+    }
+
+    @Override
+    BlobStore at(URI endpoint) {
+        return bucket(FakeGcsServer.BUCKET, endpoint);
+    }
+
+    @Test
+    void retriesWhileTheServerIsBusy() {
+        server.failures.addAll(List.of("429 rateLimitExceeded", "503 backendError"));
+        assertThat(place().create("runs/a", new byte[1])).isTrue();
+        assertThat(server.objects).containsOnlyKeys("clusters/west/runs/a");
+
+        server.failures.addAll(List.of("503 backendError", "503 backendError"));
+        assertFails(Reason.Unavailable, () -> at(server.endpoint()).list("")).hasMessageContaining("503 backendError");
+    }
+
+    @Test
+    void anUploadWhoseResponseWasLostSucceeds() {
+        server.loseResponse.set(true);
+        assertThat(place().create("runs/a", new byte[1])).isTrue();
+        assertThat(server.loseResponse).isFalse();
+    }
+
+    @Test
+    void doesNotListFolders() {
+        server.objects.put("clusters/west/", new byte[0]);
+        assertThat(place().list("")).isEmpty();
+    }
+
+    @Test
+    void exchangesTheServiceAccountToken() throws IOException {
+        Path file = server.workloadIdentity(directory, FakeGcsServer.SERVICE_ACCOUNT_TOKEN);
+        GcsCredentials credentials = GcsCredentials.of(Map.of("GOOGLE_APPLICATION_CREDENTIALS", file.toString()));
+        assertThat(credentials).isEqualTo(new CredentialFile(file));
+        assertThat(with(credentials).create("runs/a", new byte[1])).isTrue();
+
+        server.workloadIdentity(directory, "another-token");
+        assertFails(Reason.Denied, () -> with(credentials).list(""))
+                .hasMessageContaining("invalid_grant")
+                .hasMessageNotContaining("another-token");
+    }
+
+    @Test
+    void prefersTheLoginOfGcloudToTheMetadataServer() throws IOException {
+        Map<String, String> environment = Map.of("HOME", directory.toString());
+        assertThat(GcsCredentials.of(environment)).isEqualTo(new MetadataServer());
+
+        Path login = Files.createFile(Files.createDirectories(directory.resolve(".config/gcloud"))
+                .resolve("application_default_credentials.json"));
+        assertThat(GcsCredentials.of(environment)).isEqualTo(new CredentialFile(login));
+    }
+
+    /** The mock transport opens no connection. */
+    @Test
+    void usesTheTokenOfTheMetadataServer() {
+        List<MockLowLevelHttpRequest> requests = new ArrayList<>();
+        MockHttpTransport transport = new MockHttpTransport() {
+            @Override
+            public LowLevelHttpRequest buildRequest(String method, String url) {
+                requests.add(new MockLowLevelHttpRequest(url)
+                        .setResponse(new MockLowLevelHttpResponse()
+                                .setContent(
+                                        url.endsWith("/service-accounts/default/token")
+                                                ? "{\"access_token\": \"of-the-pod\", \"expires_in\": 3600}"
+                                                : "{}")));
+                return requests.getLast();
+            }
+        };
+        assertThat(new GcsBlobStore(server.bucket("", new MetadataServer()), transport, 1).list(""))
+                .isEmpty();
+        assertThat(requests.getLast().getFirstHeaderValue("Authorization")).isEqualTo("Bearer of-the-pod");
+    }
+
+    @Test
+    void reportsThatThereAreNoCredentialsOutsideGoogleCloud() {
+        MockHttpTransport transport = new MockHttpTransport() {
+            @Override
+            public LowLevelHttpRequest buildRequest(String method, String url) {
+                return new MockLowLevelHttpRequest(url) {
+                    @Override
+                    public MockLowLevelHttpResponse execute() throws IOException {
+                        throw new UnknownHostException();
+                    }
+                };
+            }
+        };
+        assertFails(
+                        Reason.Denied,
+                        () -> new GcsBlobStore(server.bucket("", new MetadataServer()), transport, 1).list(""))
+                .hasMessageContaining("no credentials found; set spec.gcs.secretRef");
+    }
+
+    @Test
+    void aKeyCannotNameAFileToRead() throws IOException {
+        String configuration =
+                Files.readString(server.workloadIdentity(directory, FakeGcsServer.SERVICE_ACCOUNT_TOKEN));
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> with(new ServiceAccountKey(configuration)))
+                .withMessage("the service account key must have the type service_account");
+    }
+
+    @Test
+    void aKeysTokenEndpointCannotRedirectToPlainHttp() throws IOException {
+        try (LocalHttps redirecting = new LocalHttps(exchange -> {
+            exchange.getResponseHeaders()
+                    .set("Location", "http://" + server.endpoint().getAuthority() + "/token");
+            LocalHttps.send(exchange, 303, new byte[0]);
+        })) {
+            BlobStore store = withKey(server.serviceAccountKey().put("token_uri", redirecting.url() + "/token"));
+            assertFails(Reason.Unavailable, () -> store.list("")).hasMessageContaining("a URL without TLS");
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "token_uri, http:hidden, must begin with https://",
+        "private_key, hidden, not a PKCS #8 RSA key",
+        "client_email, , has no client_email"
+    })
+    void rejectsAMalformedKeyWithoutQuotingIt(String field, String value, String message) {
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> withKey(server.serviceAccountKey().put(field, value)))
+                .withMessageContaining(message)
+                .withMessageNotContaining("hidden");
+    }
+}
