@@ -32,7 +32,9 @@ public class BackupApplication {
         return new SpringApplicationBuilder(BackupApplication.class)
                 .properties("spring.application.name=davit-backup", "spring.main.banner-mode=off", "server.port=8081")
                 // It logs a stack trace if an exec session ends during a write. RunningCommand reports real failures.
-                .properties("logging.level.io.fabric8.kubernetes.client.vertx.VertxWebSocket=off");
+                .properties("logging.level.io.fabric8.kubernetes.client.vertx.VertxWebSocket=off")
+                // The Azure SDK logs failed requests, whose URL may contain a SAS token. Conditions report them.
+                .properties("logging.level.com.azure=off", "logging.level.com.microsoft.aad=off");
     }
 
     @Bean

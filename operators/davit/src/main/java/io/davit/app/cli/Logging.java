@@ -52,6 +52,9 @@ public final class Logging extends ContextAwareBase implements Configurator {
             // The webhook's caller already reports the failure in one line.
             loggers.getLogger("reactor.netty.http.client.HttpClientConnect").setLevel(Level.OFF);
         }
+        // The Azure SDK logs failed requests, whose URL may contain a SAS token. The caller reports them.
+        loggers.getLogger("com.azure").setLevel(Level.OFF);
+        loggers.getLogger("com.microsoft.aad").setLevel(Level.OFF);
         loggers.getLogger("io.davit").setLevel(ownLevel(Integer.getInteger(VERBOSITY, 0)));
         return ExecutionStatus.DO_NOT_INVOKE_NEXT_IF_ANY;
     }
