@@ -11,6 +11,8 @@ import io.fabric8.kubernetes.client.CustomResource;
 import io.fabric8.kubernetes.model.annotation.Group;
 import io.fabric8.kubernetes.model.annotation.Version;
 import jakarta.validation.constraints.NotBlank;
+import jakarta.validation.constraints.Pattern;
+import jakarta.validation.constraints.Size;
 import org.jspecify.annotations.Nullable;
 
 @JsonClassDescription("A storage location for backups, and its encryption key.")
@@ -19,8 +21,9 @@ import org.jspecify.annotations.Nullable;
 public class BackupLocation extends CustomResource<BackupLocation.Spec, BackupLocation.Status> implements Namespaced {
 
     @ValidationRule(
-            value = "[has(self.directory), has(self.s3), has(self.git)].filter(x, x).size() == 1",
-            message = "specify exactly one of directory, s3 and git")
+            value =
+                    "[has(self.directory), has(self.s3), has(self.azure), has(self.gcs), has(self.git)].filter(x, x).size() == 1",
+            message = "specify exactly one of directory, s3, azure, gcs and git")
     @ValidationRule(
             value = "!has(self.git) || !has(self.readOnly) || !self.readOnly",
             message = "a Git location cannot be read-only, because nothing is restored from it")
@@ -45,7 +48,23 @@ public class BackupLocation extends CustomResource<BackupLocation.Spec, BackupLo
 
             @JsonPropertyDescription("If true, the location is used only for restores: nothing is written or deleted.")
             @Nullable
-            Boolean readOnly) {
+            Boolean readOnly,
+
+            @JsonPropertyDescription("Stores backups in a container of Azure Blob Storage.") @Nullable
+            Azure azure,
+
+            @JsonPropertyDescription("Stores backups in a bucket of Google Cloud Storage.") @Nullable
+            Gcs gcs) {
+
+        /** Creates the spec of a location in a directory, S3 or Git. */
+        public Spec(
+                @Nullable Directory directory,
+                @Nullable S3 s3,
+                @Nullable Git git,
+                @Nullable Encryption encryption,
+                @Nullable Boolean readOnly) {
+            this(directory, s3, git, encryption, readOnly, null, null);
+        }
 
         /** Creates the spec of a writable location. */
         public Spec(
@@ -58,6 +77,13 @@ public class BackupLocation extends CustomResource<BackupLocation.Spec, BackupLo
             @NotBlank @JsonPropertyDescription("The path relative to the operator's backup directory, such as team-a.")
             String path) {}
 
+    @ValidationRule(
+            value = "!has(self.storageClass) || !self.storageClass.matches('(?i)^glacier$|archive')",
+            message = "storageClass must allow immediate reads, as STANDARD_IA and GLACIER_IR do, because each run is"
+                    + " read back")
+    @ValidationRule(
+            value = "!has(self.kmsKeyId) || has(self.serverSideEncryption) && self.serverSideEncryption != 'AES256'",
+            message = "kmsKeyId requires serverSideEncryption: aws:kms")
     public record S3(
             @NotBlank @JsonPropertyDescription("The name of the bucket.")
             String bucket,
@@ -84,7 +110,37 @@ public class BackupLocation extends CustomResource<BackupLocation.Spec, BackupLo
             @JsonPropertyDescription("Whether to use path-style instead of virtual-hosted-style URLs. Defaults to true"
                     + " if endpoint is set, and to false otherwise.")
             @Nullable
-            Boolean forcePathStyle) {
+            Boolean forcePathStyle,
+
+            @Size(max = 63)
+            @Pattern(regexp = "^[-A-Za-z0-9_]+$")
+            @JsonPropertyDescription("The storage class of new objects, such as STANDARD_IA. Archive classes are not"
+                    + " allowed. Defaults to the server's default class.")
+            @Nullable
+            String storageClass,
+
+            @Pattern(regexp = "^(AES256|aws:kms|aws:kms:dsse)$")
+            @JsonPropertyDescription("The server-side encryption of new objects: AES256 (SSE-S3), aws:kms (SSE-KMS) or"
+                    + " aws:kms:dsse. Defaults to the bucket's setting.")
+            @Nullable
+            String serverSideEncryption,
+
+            @Pattern(regexp = "^[!-~]+$")
+            @JsonPropertyDescription("The ID, ARN or alias of the key for SSE-KMS. Defaults to the AWS managed key.")
+            @Nullable
+            String kmsKeyId) {
+
+        /** Creates settings with the bucket's default storage class and encryption. */
+        public S3(
+                String bucket,
+                @Nullable String prefix,
+                @Nullable String endpoint,
+                @Nullable String region,
+                @Nullable LocalObjectReference secretRef,
+                @Nullable String caBundle,
+                @Nullable Boolean forcePathStyle) {
+            this(bucket, prefix, endpoint, region, secretRef, caBundle, forcePathStyle, null, null, null);
+        }
 
         /** Creates settings with the default addressing style. */
         public S3(
@@ -97,6 +153,51 @@ public class BackupLocation extends CustomResource<BackupLocation.Spec, BackupLo
             this(bucket, prefix, endpoint, region, secretRef, caBundle, null);
         }
     }
+
+    public record Azure(
+            @NotBlank @Pattern(regexp = "^[a-z0-9]{3,24}$") @JsonPropertyDescription("The name of the storage account.")
+            String account,
+
+            @NotBlank
+            @Pattern(regexp = "^[a-z0-9][-a-z0-9]{1,61}[a-z0-9]$")
+            @JsonPropertyDescription("The name of the container.")
+            String container,
+
+            @JsonPropertyDescription("The prefix of all blob names in the container, such as clusters/west.") @Nullable
+            String prefix,
+
+            @JsonPropertyDescription(
+                    "The URL of the account's Blob service. Defaults to" + " https://ACCOUNT.blob.core.windows.net.")
+            @Nullable
+            String endpoint,
+
+            @JsonPropertyDescription("A Secret in this namespace with the key accountKey, the key sasToken, or the keys"
+                    + " tenantId, clientId and clientSecret. Defaults to the operator's workload identity.")
+            @Nullable
+            LocalObjectReference secretRef,
+
+            @JsonPropertyDescription("PEM-encoded CA certificates to trust in addition to the public ones.") @Nullable
+            String caBundle) {}
+
+    public record Gcs(
+            @NotBlank
+            @Pattern(regexp = "^[a-z0-9][-a-z0-9_.]{1,220}[a-z0-9]$")
+            @JsonPropertyDescription("The name of the bucket.")
+            String bucket,
+
+            @JsonPropertyDescription("The prefix of all object names in the bucket, such as clusters/west.") @Nullable
+            String prefix,
+
+            @JsonPropertyDescription("The URL of the service. Defaults to https://storage.googleapis.com.") @Nullable
+            String endpoint,
+
+            @JsonPropertyDescription("A Secret in this namespace whose key serviceAccountKey contains the JSON key of a"
+                    + " service account. Defaults to the operator's workload identity.")
+            @Nullable
+            LocalObjectReference secretRef,
+
+            @JsonPropertyDescription("PEM-encoded CA certificates to trust in addition to the public ones.") @Nullable
+            String caBundle) {}
 
     public record Git(
             @NotBlank

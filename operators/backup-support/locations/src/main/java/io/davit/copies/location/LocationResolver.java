@@ -11,18 +11,13 @@ import io.davit.operator.client.ClusterClient;
 import io.davit.repository.Repository;
 import io.davit.repository.blobstore.BlobStore;
 import io.davit.repository.blobstore.ReadOnlyBlobStore;
-import io.davit.repository.blobstore.S3BlobStore;
-import io.davit.repository.blobstore.S3Bucket;
 import io.davit.repository.crypto.KeyEncryptionKey;
 import io.davit.repository.error.RepositoryException;
 import io.fabric8.kubernetes.api.model.LocalObjectReference;
 import io.fabric8.kubernetes.api.model.Secret;
-import java.net.URI;
-import java.net.URISyntaxException;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.List;
-import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -136,55 +131,11 @@ public final class LocationResolver {
             return directories.apply(defaultLocation.of(
                     location.getMetadata().getNamespace(), spec.directory().path()));
         }
-        if (spec.s3() != null) {
-            return s3(location, spec.s3());
-        }
-        throw new BackupException(
-                "NoCopies",
-                "BackupLocation %s is a Git repository, which supports only exporting objects"
-                        .formatted(Resources.name(location)));
-    }
-
-    private BlobStore s3(BackupLocation location, BackupLocation.S3 settings) {
-        S3Bucket bucket = S3Bucket.named(settings.bucket());
-        if (settings.prefix() != null) {
-            bucket = bucket.withPrefix(settings.prefix());
-        }
-        if (settings.endpoint() != null) {
-            bucket = bucket.withEndpoint(endpoint(settings.endpoint()));
-        }
-        if (settings.region() != null) {
-            bucket = bucket.withRegion(settings.region());
-        }
-        if (settings.caBundle() != null) {
-            bucket = bucket.withCaBundle(settings.caBundle());
-        }
-        if (settings.secretRef() != null) {
-            Secret secret = secret(location, settings.secretRef());
-            bucket = bucket.withCredentials(new S3Bucket.Credentials(
-                    Resources.text(secret, "accessKeyId"),
-                    Resources.text(secret, "secretAccessKey"),
-                    Optional.of("sessionToken")
-                            .filter(secret.getData()::containsKey)
-                            .map(key -> Resources.text(secret, key).strip())));
-        }
-        if (settings.forcePathStyle() != null) {
-            bucket = bucket.withPathStyle(settings.forcePathStyle());
-        }
-        return new S3BlobStore(bucket);
-    }
-
-    private static URI endpoint(String text) {
-        try {
-            URI uri = new URI(text);
-            if (uri.getHost() != null
-                    && uri.getUserInfo() == null
-                    && ("https".equals(uri.getScheme()) || "http".equals(uri.getScheme()))) {
-                return uri;
-            }
-        } catch (URISyntaxException e) {
-            // reported below
-        }
-        throw new BackupException("InvalidUrl", "spec.s3.endpoint must be a URL such as https://s3.example.com");
+        return new ObjectStores(reference -> secret(location, reference), System.getenv())
+                .open(spec)
+                .orElseThrow(() -> new BackupException(
+                        "NoCopies",
+                        "BackupLocation %s is a Git repository, which supports only exporting objects"
+                                .formatted(Resources.name(location))));
     }
 }
