@@ -32,6 +32,42 @@ spec:
           spec:
             description: The desired state.
             properties:
+              azure:
+                description: Stores backups in a container of Azure Blob Storage.
+                properties:
+                  account:
+                    description: The name of the storage account.
+                    pattern: '^[a-z0-9]{3,24}$'
+                    type: string
+                    x-kubernetes-validations:
+                    - message: must not be blank
+                      rule: 'self.matches(''\\S'')'
+                  caBundle:
+                    description: PEM-encoded CA certificates to trust in addition to the public ones.
+                    type: string
+                  container:
+                    description: The name of the container.
+                    pattern: '^[a-z0-9][-a-z0-9]{1,61}[a-z0-9]$'
+                    type: string
+                    x-kubernetes-validations:
+                    - message: must not be blank
+                      rule: 'self.matches(''\\S'')'
+                  endpoint:
+                    description: 'The URL of the account''s Blob service. Defaults to https://ACCOUNT.blob.core.windows.net.'
+                    type: string
+                  prefix:
+                    description: The prefix of all blob names in the container, such as clusters/west.
+                    type: string
+                  secretRef:
+                    description: 'A Secret in this namespace with the key accountKey, the key sasToken, or the keys tenantId, clientId and clientSecret. Defaults to the operator''s workload identity.'
+                    properties:
+                      name:
+                        type: string
+                    type: object
+                required:
+                - account
+                - container
+                type: object
               directory:
                 description: 'Stores backups in a subdirectory of the operator''s backup directory, which is typically a mounted volume.'
                 properties:
@@ -69,6 +105,34 @@ spec:
                 x-kubernetes-validations:
                 - message: specify exactly one of secretRef and kms
                   rule: 'has(self.secretRef) != has(self.kms)'
+              gcs:
+                description: Stores backups in a bucket of Google Cloud Storage.
+                properties:
+                  bucket:
+                    description: The name of the bucket.
+                    pattern: '^[a-z0-9][-a-z0-9_.]{1,220}[a-z0-9]$'
+                    type: string
+                    x-kubernetes-validations:
+                    - message: must not be blank
+                      rule: 'self.matches(''\\S'')'
+                  caBundle:
+                    description: PEM-encoded CA certificates to trust in addition to the public ones.
+                    type: string
+                  endpoint:
+                    description: 'The URL of the service. Defaults to https://storage.googleapis.com.'
+                    type: string
+                  prefix:
+                    description: The prefix of all object names in the bucket, such as clusters/west.
+                    type: string
+                  secretRef:
+                    description: 'A Secret in this namespace whose key serviceAccountKey contains the JSON key of a service account. Defaults to the operator''s workload identity.'
+                    properties:
+                      name:
+                        type: string
+                    type: object
+                required:
+                - bucket
+                type: object
               git:
                 description: Exports objects to a Git repository as plain YAML files. Secrets are omitted.
                 properties:
@@ -115,6 +179,10 @@ spec:
                   forcePathStyle:
                     description: Whether to use path-style instead of virtual-hosted-style URLs. Defaults to true if endpoint is set, and to false otherwise.
                     type: boolean
+                  kmsKeyId:
+                    description: The ID, ARN or alias of the key for SSE-KMS. Defaults to the AWS managed key.
+                    pattern: '^[!-~]+$'
+                    type: string
                   prefix:
                     description: The prefix of all object keys in the bucket, such as clusters/west.
                     type: string
@@ -127,13 +195,27 @@ spec:
                       name:
                         type: string
                     type: object
+                  serverSideEncryption:
+                    description: 'The server-side encryption of new objects: AES256 (SSE-S3), aws:kms (SSE-KMS) or aws:kms:dsse. Defaults to the bucket''s setting.'
+                    pattern: '^(?:^(AES256|aws:kms|aws:kms:dsse)$)$'
+                    type: string
+                  storageClass:
+                    description: 'The storage class of new objects, such as STANDARD_IA. Archive classes are not allowed. Defaults to the server''s default class.'
+                    maxLength: 63
+                    pattern: '^[-A-Za-z0-9_]+$'
+                    type: string
                 required:
                 - bucket
                 type: object
+                x-kubernetes-validations:
+                - message: storageClass must allow immediate reads, as STANDARD_IA and GLACIER_IR do, because each run is read back
+                  rule: '!has(self.storageClass) || !self.storageClass.matches(''(?i)^glacier$|archive'')'
+                - message: 'kmsKeyId requires serverSideEncryption: aws:kms'
+                  rule: '!has(self.kmsKeyId) || has(self.serverSideEncryption) && self.serverSideEncryption != ''AES256'''
             type: object
             x-kubernetes-validations:
-            - message: specify exactly one of directory, s3 and git
-              rule: '[has(self.directory), has(self.s3), has(self.git)].filter(x, x).size() == 1'
+            - message: specify exactly one of directory, s3, azure, gcs and git
+              rule: '[has(self.directory), has(self.s3), has(self.azure), has(self.gcs), has(self.git)].filter(x, x).size() == 1'
             - message: a Git location cannot be read-only, because nothing is restored from it
               rule: '!has(self.git) || !has(self.readOnly) || !self.readOnly'
           status:

@@ -21,16 +21,28 @@ spec:
     reason: Forbidden
   - expression: >-
       (!has(object.spec.s3) || has(object.spec.s3.secretRef))
+      && (!has(object.spec.azure) || has(object.spec.azure.secretRef))
+      && (!has(object.spec.gcs) || has(object.spec.gcs.secretRef))
       && (!has(object.spec.encryption) || !has(object.spec.encryption.kms))
       || authorizer.group('*').resource('*').check('*').allowed()
     message: >-
       using the operator's own credentials or a KMS plugin requires all permissions in the cluster: specify a Secret in
-      spec.s3.secretRef and spec.encryption.secretRef
+      the secretRef of spec.s3, spec.azure or spec.gcs, and in spec.encryption.secretRef
     reason: Forbidden
   - expression: >-
       !has(object.spec.s3) || !has(object.spec.s3.endpoint) || object.spec.s3.endpoint.startsWith('https://')
       || authorizer.group('*').resource('*').check('*').allowed()
     message: spec.s3.endpoint must begin with https://; other endpoints require all permissions in the cluster
+    reason: Forbidden
+  - expression: >-
+      !has(object.spec.azure) || !has(object.spec.azure.endpoint) || object.spec.azure.endpoint.startsWith('https://')
+      || authorizer.group('*').resource('*').check('*').allowed()
+    message: spec.azure.endpoint must begin with https://; other endpoints require all permissions in the cluster
+    reason: Forbidden
+  - expression: >-
+      !has(object.spec.gcs) || !has(object.spec.gcs.endpoint) || object.spec.gcs.endpoint.startsWith('https://')
+      || authorizer.group('*').resource('*').check('*').allowed()
+    message: spec.gcs.endpoint must begin with https://; other endpoints require all permissions in the cluster
     reason: Forbidden
 ---
 apiVersion: admissionregistration.k8s.io/v1
