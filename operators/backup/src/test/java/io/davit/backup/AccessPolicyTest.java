@@ -143,6 +143,12 @@ class AccessPolicyTest {
             BackupLocation | {s3: {bucket: b, secretRef: {name: s}, endpoint: 'https://s3.example.com'}} | -
             BackupLocation | {s3: {bucket: b, secretRef: {name: s}, endpoint: 'http://s3.example.com'}} | must begin with https
             BackupLocation | {s3: {bucket: b}}                                                       | own credentials
+            BackupLocation | {azure: {account: abc, container: abc, secretRef: {name: s}}}           | -
+            BackupLocation | {azure: {account: abc, container: abc, secretRef: {name: s}, endpoint: 'http://a'}} | must begin with https
+            BackupLocation | {azure: {account: abc, container: abc}}                                 | own credentials
+            BackupLocation | {gcs: {bucket: abc, secretRef: {name: s}}}                              | -
+            BackupLocation | {gcs: {bucket: abc, secretRef: {name: s}, endpoint: 'http://a'}}        | must begin with https
+            BackupLocation | {gcs: {bucket: abc}}                                                    | own credentials
             BackupLocation | {directory: {path: x}, encryption: {kms: {endpoint: 'unix:///a'}}}      | own credentials
             """)
     void letsATeamReachItsOwnNamespaceOnly(String kind, String spec, @Nullable String refusal) {
