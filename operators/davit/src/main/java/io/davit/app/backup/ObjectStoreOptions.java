@@ -1,0 +1,149 @@
+package io.davit.app.backup;
+
+import io.davit.apiserver.files.TextFiles;
+import io.davit.app.cli.CommandException;
+import io.davit.repository.blobstore.AwsSettings;
+import io.davit.repository.blobstore.AzureBlobStore;
+import io.davit.repository.blobstore.AzureContainer;
+import io.davit.repository.blobstore.AzureCredentials;
+import io.davit.repository.blobstore.BlobStore;
+import io.davit.repository.blobstore.GcsBlobStore;
+import io.davit.repository.blobstore.GcsBucket;
+import io.davit.repository.blobstore.GcsCredentials;
+import io.davit.repository.blobstore.S3BlobStore;
+import io.davit.repository.blobstore.S3Bucket;
+import io.davit.repository.blobstore.S3Upload;
+import java.net.URI;
+import java.nio.file.Path;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/** The options that connect to S3, Azure Blob Storage or Google Cloud Storage. */
+final class ObjectStoreOptions {
+
+    @Option(
+            names = "--endpoint",
+            paramLabel = "URL",
+            description = "The URL of the storage service (default: that of Amazon, Azure or Google).")
+    private @Nullable URI endpoint;
+
+    @Option(
+            names = "--region",
+            paramLabel = "REGION",
+            description =
+                    "The bucket's region (default: AWS_REGION, AWS_DEFAULT_REGION, the profile's region, us-east-1).")
+    private @Nullable String region;
+
+    @Option(
+            names = "--profile",
+            paramLabel = "NAME",
+            description = "The AWS profile, which may use SSO (default: AWS_PROFILE).")
+    private @Nullable String profile;
+
+    @Option(
+            names = "--ca-bundle",
+            paramLabel = "FILE",
+            description =
+                    "The PEM-encoded CA certificates of the server (default for S3: AWS_CA_BUNDLE, the profile's ca_bundle).")
+    private @Nullable Path caBundle;
+
+    @Option(
+            names = "--force-path-style",
+            description = "Uses path-style instead of virtual-hosted addressing (default with --endpoint; disable with "
+                    + "--force-path-style=false).")
+    private @Nullable Boolean pathStyle;
+
+    @Option(
+            names = "--sse",
+            paramLabel = "TYPE",
+            description = "The server-side encryption of what is written to S3: AES256, aws:kms or aws:kms:dsse.")
+    private @Nullable String serverSideEncryption;
+
+    @Option(names = "--sse-kms-key-id", paramLabel = "KEY", description = "The KMS key for --sse aws:kms.")
+    private @Nullable String kmsKeyId;
+
+    /** Opens a location of the form {@code SCHEME://PATH}. */
+    BlobStore open(String location) {
+        // Messages quote the location, so it must not carry a SAS token.
+        if (!location.startsWith("s3://") && location.contains("?")) {
+            throw new CommandException("--location must not contain a query: set AZURE_STORAGE_SAS_TOKEN instead");
+        }
+        if (endpoint != null && (endpoint.getHost() == null || endpoint.getQuery() != null)) {
+            throw new CommandException("--endpoint must be a URL such as https://s3.example.com");
+        }
+        String[] url = location.split("://", 2);
+        try {
+            return switch (url[0]) {
+                case "s3" -> s3(segments(url[1], 1, "bucket: use s3://BUCKET/PREFIX"));
+                case "azure" -> azure(segments(url[1], 2, "container: use azure://ACCOUNT/CONTAINER/PREFIX"));
+                case "gs" -> gcs(segments(url[1], 1, "bucket: use gs://BUCKET/PREFIX"));
+                default ->
+                    throw new CommandException(
+                            "--location must be a directory, or begin with s3://, azure:// or gs://");
+            };
+        } catch (IllegalArgumentException e) {
+            throw new CommandException("cannot open " + location + ": " + e.getMessage(), e);
+        }
+    }
+
+    /** Splits a path into the required names and the prefix, which may be empty. */
+    private static String[] segments(String path, int required, String missing) {
+        String[] segments = path.split("/", required + 1);
+        if (segments.length < required || segments[required - 1].isEmpty()) {
+            throw new CommandException("--location has no " + missing);
+        }
+        return segments.length > required ? segments : (path + "/").split("/", required + 1);
+    }
+
+    private BlobStore s3(String[] path) {
+        AwsSettings settings = AwsSettings.of(profile);
+        return new S3BlobStore(
+                new S3Bucket(
+                        path[0],
+                        path[1],
+                        Optional.ofNullable(endpoint),
+                        region == null ? settings.region() : region,
+                        Optional.empty(),
+                        certificates().or(() -> settings.caBundle().map(ObjectStoreOptions::read)),
+                        Optional.ofNullable(profile),
+                        Optional.ofNullable(pathStyle)),
+                new S3Upload(null, serverSideEncryption, kmsKeyId));
+    }
+
+    private BlobStore azure(String[] path) {
+        rejectS3Options();
+        return new AzureBlobStore(new AzureContainer(
+                path[0],
+                path[1],
+                path[2],
+                Optional.ofNullable(endpoint),
+                AzureCredentials.of(System.getenv()).orElseGet(AzureCredentials.AzureCli::new),
+                certificates()));
+    }
+
+    private BlobStore gcs(String[] path) {
+        rejectS3Options();
+        return new GcsBlobStore(new GcsBucket(
+                path[0], path[1], Optional.ofNullable(endpoint), GcsCredentials.of(System.getenv()), certificates()));
+    }
+
+    private void rejectS3Options() {
+        if (region != null
+                || profile != null
+                || pathStyle != null
+                || serverSideEncryption != null
+                || kmsKeyId != null) {
+            throw new CommandException(
+                    "--region, --profile, --force-path-style, --sse and --sse-kms-key-id apply only to S3");
+        }
+    }
+
+    private Optional<String> certificates() {
+        return Optional.ofNullable(caBundle).map(ObjectStoreOptions::read);
+    }
+
+    private static String read(Path certificates) {
+        return TextFiles.read("the CA bundle", certificates);
+    }
+}
