@@ -178,11 +178,11 @@ public final class AzureBlobStore implements BlobStore {
         if (unreadable.isPresent()) {
             return errors.noToken("cannot read " + unreadable.get().getFile());
         }
-        if (thrown instanceof ClientAuthenticationException
-                && container.credentials() instanceof AzureCredentials.AzureCli) {
+        if (container.credentials() instanceof AzureCredentials.AzureCli
+                && cause(thrown, ClientAuthenticationException.class).isPresent()) {
             return errors.failure(
                     Reason.Denied,
-                    "no credentials found (" + thrown.getMessage() + ")",
+                    "no credentials found (" + ObjectStoreErrors.describe(thrown) + ")",
                     "run az login, or set AZURE_STORAGE_KEY or AZURE_STORAGE_SAS_TOKEN");
         }
         if (thrown instanceof HttpResponseException rejected && rejected.getResponse() != null) {
