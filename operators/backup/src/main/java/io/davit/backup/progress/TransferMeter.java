@@ -1,0 +1,98 @@
+package io.davit.backup.progress;
+
+import io.davit.crds.backup.Transfer;
+import java.io.FilterInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.time.temporal.ChronoUnit;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Counts transferred bytes and estimates the remaining time from the average rate since the first byte. Thread-safe.
+ *
+ * <p>The listener is called at most once every two seconds, because each report becomes a status update.
+ */
+public final class TransferMeter {
+
+    private static final Duration INTERVAL = Duration.ofSeconds(2);
+    private static final Duration LONGEST_ESTIMATE = Duration.ofDays(365);
+
+    private final InstantSource clock;
+    private final Consumer<Transfer> listener;
+    private long done;
+    private long total;
+    private @Nullable Instant started;
+    private Instant nextReport = Instant.MIN;
+
+    public TransferMeter(InstantSource clock, Consumer<Transfer> listener) {
+        this.clock = clock;
+        this.listener = listener;
+    }
+
+    /** Sets the expected number of bytes in total; zero if it is unknown. */
+    public synchronized void expect(long bytes) {
+        total = bytes;
+    }
+
+    /** Counts transferred bytes, and calls the listener if a report is due. */
+    public synchronized void add(long bytes) {
+        Instant now = clock.instant();
+        if (started == null) {
+            started = now;
+        }
+        done += bytes;
+        if (!now.isBefore(nextReport)) {
+            nextReport = now.plus(INTERVAL);
+            listener.accept(current());
+        }
+    }
+
+    /** Returns a stream that counts the bytes read from it. */
+    public InputStream counting(InputStream data) {
+        return new FilterInputStream(data) {
+            @Override
+            public int read() throws IOException {
+                int next = in.read();
+                if (next >= 0) {
+                    add(1);
+                }
+                return next;
+            }
+
+            @Override
+            public int read(byte[] into, int offset, int length) throws IOException {
+                int count = in.read(into, offset, length);
+                if (count > 0) {
+                    add(count);
+                }
+                return count;
+            }
+        };
+    }
+
+    /** Returns the progress so far. It has no estimate in the first two seconds, or once the total is exceeded. */
+    public synchronized Transfer current() {
+        if (total == 0 || done > total) {
+            return new Transfer(done, null, null, null);
+        }
+        Instant now = clock.instant();
+        Duration elapsed = started == null ? Duration.ZERO : Duration.between(started, now);
+        if (done == 0 || elapsed.compareTo(INTERVAL) < 0) {
+            return new Transfer(done, total, null, null);
+        }
+        double seconds = Math.ceil(elapsed.toMillis() / 1000.0 * (total - done) / done);
+        Duration left = Duration.ofSeconds((long) Math.min(seconds, (double) LONGEST_ESTIMATE.toSeconds()));
+        return new Transfer(done, total, now.plus(left).truncatedTo(ChronoUnit.SECONDS), format(left));
+    }
+
+    private static String format(Duration time) {
+        if (time.toHours() > 0) {
+            return "%dh%dm".formatted(time.toHours(), time.toMinutesPart());
+        }
+        return time.toMinutes() > 0 ? "%dm%ds".formatted(time.toMinutes(), time.toSecondsPart()) : time.toSeconds() + "s";
+    }
+}
