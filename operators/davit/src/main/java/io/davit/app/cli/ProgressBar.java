@@ -1,0 +1,102 @@
+package io.davit.app.cli;
+
+import io.davit.kinds.table.Ages;
+import java.io.Console;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Shows the progress of a transfer. On a terminal, it redraws one line of fewer than 80 characters. Otherwise it prints
+ * a line at most every ten seconds. Thread-safe.
+ */
+public final class ProgressBar implements AutoCloseable {
+
+    private static final int WIDTH = 25;
+    private static final Duration REDRAW_INTERVAL = Duration.ofMillis(100);
+    private static final Duration LINE_INTERVAL = Duration.ofSeconds(10);
+
+    private final PrintWriter err;
+    private final boolean terminal;
+    private final InstantSource clock;
+    private Instant due = Instant.MIN;
+    private int drawn;
+
+    /** @param err the command's standard error */
+    public ProgressBar(PrintWriter err) {
+        this(err, isTerminal(), InstantSource.system());
+    }
+
+    ProgressBar(PrintWriter err, boolean terminal, InstantSource clock) {
+        this.err = err;
+        this.terminal = terminal;
+        this.clock = clock;
+    }
+
+    /**
+     * Reports progress. Can be called at any rate.
+     *
+     * @param done the number of bytes transferred
+     * @param total the expected number of bytes, if known
+     * @param completion the estimated completion time, if known
+     */
+    public synchronized void update(long done, @Nullable Long total, @Nullable Instant completion) {
+        Instant now = clock.instant();
+        if (now.isBefore(due)) {
+            return;
+        }
+        due = now.plus(terminal ? REDRAW_INTERVAL : LINE_INTERVAL);
+        String line = amount(done, total);
+        if (completion != null && completion.isAfter(now)) {
+            line += ", " + Ages.human(Duration.between(now, completion)) + " left";
+        }
+        if (terminal) {
+            err.print("\r" + line + " ".repeat(Math.max(0, drawn - line.length())));
+            drawn = Math.max(drawn, line.length());
+        } else {
+            err.println(line);
+        }
+        err.flush();
+    }
+
+    private String amount(long done, @Nullable Long total) {
+        if (total == null || total <= 0 || done > total) {
+            return TextTable.size(done);
+        }
+        int percent = (int) (100.0 * done / total);
+        int filled = percent * WIDTH / 100;
+        String bar = terminal ? "[" + "=".repeat(filled) + " ".repeat(WIDTH - filled) + "] " : "";
+        return "%s%d%% %s of %s".formatted(bar, percent, TextTable.size(done), TextTable.size(total));
+    }
+
+    /** Erases the bar, so that other output can follow. The next update draws it again. */
+    public synchronized void clear() {
+        if (drawn > 0) {
+            err.print("\r" + " ".repeat(drawn) + "\r");
+            err.flush();
+            drawn = 0;
+            due = Instant.MIN;
+        }
+    }
+
+    @Override
+    public void close() {
+        clear();
+    }
+
+    /** Java reports a terminal only for standard input and output, so Linux is asked about standard error. */
+    private static boolean isTerminal() {
+        try {
+            String device = Files.readSymbolicLink(Path.of("/proc/self/fd/2")).toString();
+            return device.startsWith("/dev/pts/") || device.startsWith("/dev/tty");
+        } catch (IOException e) {
+            Console console = System.console();
+            return console != null && console.isTerminal();
+        }
+    }
+}
