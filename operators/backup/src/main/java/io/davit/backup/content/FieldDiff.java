@@ -1,6 +1,7 @@
 package io.davit.backup.content;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeType;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeSet;
@@ -10,12 +11,17 @@ public final class FieldDiff {
 
     private static final int MOST = 5;
     private static final int LONGEST = 40;
+    private static final int MOST_DETAILED = 20;
+    private static final int LONGEST_DETAILED = 160;
 
     private final boolean secret;
     private final boolean ignoreAdditions;
+    private final boolean detailed;
     private final List<String> found = new ArrayList<>();
+    private int omitted;
 
-    private FieldDiff(boolean secret, boolean ignoreAdditions) {
+    private FieldDiff(boolean secret, boolean ignoreAdditions, boolean detailed) {
+        this.detailed = detailed;
         this.secret = secret;
         this.ignoreAdditions = ignoreAdditions;
     }
@@ -26,7 +32,7 @@ public final class FieldDiff {
      * @param secret whether to omit the values
      */
     public static List<String> between(JsonNode backup, JsonNode present, boolean secret) {
-        FieldDiff fieldDiff = new FieldDiff(secret, false);
+        FieldDiff fieldDiff = new FieldDiff(secret, false, false);
         fieldDiff.compare("", backup, present);
         return fieldDiff.found;
     }
@@ -36,21 +42,35 @@ public final class FieldDiff {
      * server added, such as newer defaults, are ignored.
      */
     public static List<String> lost(JsonNode backup, JsonNode created, boolean secret) {
-        FieldDiff fieldDiff = new FieldDiff(secret, true);
+        FieldDiff fieldDiff = new FieldDiff(secret, true, false);
         fieldDiff.compare("", backup, created);
         return fieldDiff.found;
     }
 
+    /** Returns the changed values one by one, also within added and removed maps and lists, and counts the rest. */
+    public static List<String> detailed(JsonNode backup, JsonNode changed, boolean secret) {
+        FieldDiff fieldDiff = new FieldDiff(secret, false, true);
+        fieldDiff.compare("", backup, changed);
+        if (fieldDiff.omitted > 0) {
+            fieldDiff.found.add("and %d more".formatted(fieldDiff.omitted));
+        }
+        return fieldDiff.found;
+    }
+
     private void compare(String path, JsonNode backup, JsonNode present) {
-        if (found.size() == MOST || same(backup, present) || (ignoreAdditions && isUnset(backup))) {
+        if ((!detailed && found.size() == MOST) || same(backup, present) || (ignoreAdditions && isUnset(backup))) {
             return;
         }
-        if (backup.isObject() && present.isObject()) {
+        if ((backup.isObject() && present.isObject()) || expands(backup, present, JsonNodeType.OBJECT)) {
             TreeSet<String> names = new TreeSet<>();
             backup.fieldNames().forEachRemaining(names::add);
             present.fieldNames().forEachRemaining(names::add);
             for (String name : names) {
                 compare(path.isEmpty() ? name : path + "." + name, backup.path(name), present.path(name));
+            }
+        } else if (expands(backup, present, JsonNodeType.ARRAY)) {
+            for (int i = 0; i < Math.max(backup.size(), present.size()); i++) {
+                compare(path + "[" + i + "]", backup.path(i), present.path(i));
             }
         } else if (backup.isArray()
                 && present.isArray()
@@ -58,9 +78,18 @@ public final class FieldDiff {
             for (int i = 0; i < backup.size(); i++) {
                 compare(path + "[" + i + "]", backup.get(i), present.get(i));
             }
+        } else if (found.size() == MOST_DETAILED) {
+            omitted++;
         } else {
             found.add(path + (secret ? "" : " (%s, was %s)".formatted(value(present), value(backup))));
         }
+    }
+
+    private boolean expands(JsonNode one, JsonNode other, JsonNodeType type) {
+        return detailed
+                && one.size() + other.size() > 0
+                && (one.isMissingNode() || one.getNodeType() == type)
+                && (other.isMissingNode() || other.getNodeType() == type);
     }
 
     /**
@@ -79,7 +108,7 @@ public final class FieldDiff {
                 || (one.isNumber() && other.isNumber() && one.decimalValue().compareTo(other.decimalValue()) == 0);
     }
 
-    private static String value(JsonNode value) {
+    private String value(JsonNode value) {
         if (value.isMissingNode()) {
             return "nothing";
         }
@@ -87,6 +116,7 @@ public final class FieldDiff {
             return value.size() + (value.isArray() ? " items" : " fields");
         }
         String text = value.asText();
-        return text.length() > LONGEST ? text.substring(0, LONGEST) + "…" : text;
+        int longest = detailed ? LONGEST_DETAILED : LONGEST;
+        return text.length() > longest ? text.substring(0, longest) + "…" : text;
     }
 }
