@@ -91,7 +91,7 @@ public final class HookRunner {
     }
 
     /** Runs the command in one container, and returns why it failed, if it did. */
-    Optional<String> run(Hook hook, PodContainer container) {
+    public Optional<String> run(Hook hook, PodContainer container) {
         FutureTask<Boolean> command = new FutureTask<>(() -> {
             try (RunningCommand running = RunningCommand.start(client, container, hook.command(), false)) {
                 running.await();
