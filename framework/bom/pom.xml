@@ -40,6 +40,7 @@
     <bouncycastle.version>1.84</bouncycastle.version>
     <nimbus-jose-jwt.version>10.11.1</nimbus-jose-jwt.version>
     <picocli.version>4.7.7</picocli.version>
+    <commons-compress.version>1.28.0</commons-compress.version>
     <re2j.version>1.9</re2j.version>
     <jgit.version>7.8.0.202609011348-r</jgit.version>
     <dnsjava.version>3.7.1</dnsjava.version>
@@ -346,6 +347,11 @@
         <groupId>info.picocli</groupId>
         <artifactId>picocli</artifactId>
         <version>${picocli.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.commons</groupId>
+        <artifactId>commons-compress</artifactId>
+        <version>${commons-compress.version}</version>
       </dependency>
       <dependency>
         <groupId>com.google.re2j</groupId>

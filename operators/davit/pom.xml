@@ -128,6 +128,11 @@
       <groupId>info.picocli</groupId>
       <artifactId>picocli</artifactId>
     </dependency>
+    <!-- Only loaded to extract files from a volume's backup. -->
+    <dependency>
+      <groupId>org.apache.commons</groupId>
+      <artifactId>commons-compress</artifactId>
+    </dependency>
     <!-- Only loaded when tracing is enabled. -->
     <dependency>
       <groupId>io.opentelemetry</groupId>
