@@ -68,7 +68,7 @@ public final class VolumeFiles implements AutoCloseable {
         TarMessages messages = new TarMessages(true);
         try (RunningCommand running =
                 RunningCommand.start(client, pod.container(), tar.create(HelperPodSpecs.FILES), false, messages)) {
-            consumer.accept(running.output());
+            consumer.accept(new CompleteArchiveStream(running.output()));
         } catch (IOException | RuntimeException e) {
             requireAccess(messages, e);
             throw e;
