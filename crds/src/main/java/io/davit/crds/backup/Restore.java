@@ -11,6 +11,7 @@ import io.fabric8.kubernetes.client.CustomResource;
 import io.fabric8.kubernetes.model.annotation.Group;
 import io.fabric8.kubernetes.model.annotation.Version;
 import jakarta.validation.constraints.NotBlank;
+import jakarta.validation.constraints.Size;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -84,7 +85,66 @@ public class Restore extends CustomResource<Restore.Spec, Restore.Status> implem
 
             @Default("false")
             @JsonPropertyDescription("If true, nothing is changed, and the status reports what would be changed.")
-            boolean dryRun) {}
+            boolean dryRun,
+
+            @JsonPropertyDescription("The objects to restore, by resource, namespace and name in the backup, such as"
+                    + " deployments.apps/shop/web. A PVC includes its files. Defaults to all.")
+            @Nullable
+            List<@NotBlank String> objects,
+
+            @JsonPropertyDescription("Maps StorageClass names in the backup to those to use instead, in PVCs, PVs"
+                    + " and volume claim templates.")
+            @Nullable
+            Map<String, String> storageClassMapping,
+
+            @JsonPropertyDescription("Maps image registries, or paths in them such as docker.io/bitnami, to those"
+                    + " to use instead. The longest match applies. nginx stands for docker.io/library/nginx.")
+            @Nullable
+            Map<String, String> imageRegistryMapping,
+
+            @Size(max = 64)
+            @JsonPropertyDescription("Patches that are applied in order, after the StorageClass and image registry"
+                    + " mappings and before the namespace mapping.")
+            @Nullable
+            List<RestorePatch> patches,
+
+            @JsonPropertyDescription("Commands that run in pods after the restore.") @Nullable
+            RestoreHooks hooks) {
+
+        /** Creates a spec that restores objects as they were backed up, without hooks. */
+        public Spec(
+                String backup,
+                @Nullable String run,
+                @Nullable LocalObjectReference locationRef,
+                @Nullable List<String> namespaces,
+                @Nullable Map<String, String> namespaceMapping,
+                @Nullable LabelSelector selector,
+                @Nullable List<String> resources,
+                @Nullable List<String> excludedResources,
+                ConflictPolicy conflictPolicy,
+                @Nullable Map<String, ConflictPolicy> conflictPolicies,
+                @Nullable List<String> statusOf,
+                boolean dryRun) {
+            this(
+                    backup,
+                    run,
+                    locationRef,
+                    namespaces,
+                    namespaceMapping,
+                    selector,
+                    resources,
+                    excludedResources,
+                    conflictPolicy,
+                    conflictPolicies,
+                    statusOf,
+                    dryRun,
+                    null,
+                    null,
+                    null,
+                    null,
+                    null);
+        }
+    }
 
     public record Status(
             @PrinterColumn(name = "Progress")
@@ -131,7 +191,123 @@ public class Restore extends CustomResource<Restore.Spec, Restore.Status> implem
             @JsonPropertyDescription("The first 100 warnings, such as a changed node port, a pending PVC or a filter"
                     + " that matches nothing.")
             @Nullable
-            List<String> warnings) {
+            List<String> warnings,
+
+            @JsonPropertyDescription("The progress of volume files and command output, or of the objects if the"
+                    + " restore has no such data. After an operator restart, it covers only the remaining data.")
+            @Nullable
+            Transfer transfer,
+
+            @JsonPropertyDescription("The result of each hook. Set once the objects and data have been restored.")
+            @Nullable
+            List<RestoreHooks.Status> hooks) {
+
+        /** Creates a status without transfer progress and hooks. */
+        public Status(
+                @Nullable String progress,
+                @Nullable String run,
+                @Nullable Long total,
+                @Nullable Long created,
+                @Nullable Long updated,
+                @Nullable Long skipped,
+                @Nullable Long failed,
+                @Nullable List<Change> changes,
+                @Nullable Instant completionTime,
+                @Nullable Failure failure,
+                @Nullable Integer restarts,
+                @Nullable List<String> warnings) {
+            this(
+                    progress,
+                    run,
+                    total,
+                    created,
+                    updated,
+                    skipped,
+                    failed,
+                    changes,
+                    completionTime,
+                    failure,
+                    restarts,
+                    warnings,
+                    null,
+                    null);
+        }
+
+        /** Returns a copy with the given transfer progress. */
+        public Status withTransfer(@Nullable Transfer current) {
+            return new Status(
+                    progress,
+                    run,
+                    total,
+                    created,
+                    updated,
+                    skipped,
+                    failed,
+                    changes,
+                    completionTime,
+                    failure,
+                    restarts,
+                    warnings,
+                    current,
+                    hooks);
+        }
+
+        /** Returns a copy with the given step and hook results. */
+        public Status withHooks(@Nullable String step, @Nullable List<RestoreHooks.Status> all) {
+            return new Status(
+                    step,
+                    run,
+                    total,
+                    created,
+                    updated,
+                    skipped,
+                    failed,
+                    changes,
+                    completionTime,
+                    failure,
+                    restarts,
+                    warnings,
+                    transfer,
+                    all);
+        }
+
+        /** Returns a copy with the given changes. */
+        public Status withChanges(@Nullable List<Change> all) {
+            return new Status(
+                    progress,
+                    run,
+                    total,
+                    created,
+                    updated,
+                    skipped,
+                    failed,
+                    all,
+                    completionTime,
+                    failure,
+                    restarts,
+                    warnings,
+                    transfer,
+                    hooks);
+        }
+
+        /** Returns a copy that is marked as failed permanently. */
+        public Status withFailure(Failure cause) {
+            return new Status(
+                    "failed: " + cause.message(),
+                    run,
+                    total,
+                    created,
+                    updated,
+                    skipped,
+                    failed,
+                    changes,
+                    null,
+                    cause,
+                    restarts,
+                    warnings,
+                    transfer,
+                    hooks);
+        }
 
         /** Creates a status without warnings. */
         public Status(
@@ -175,7 +351,9 @@ public class Restore extends CustomResource<Restore.Spec, Restore.Status> implem
                     completionTime,
                     failure,
                     restarts,
-                    all == null || all.isEmpty() ? null : all);
+                    all == null || all.isEmpty() ? null : all,
+                    transfer,
+                    hooks);
         }
 
         /** Creates a status without restarts. */
@@ -207,7 +385,9 @@ public class Restore extends CustomResource<Restore.Spec, Restore.Status> implem
                     completionTime,
                     failure,
                     count == 0 ? null : count,
-                    warnings);
+                    warnings,
+                    transfer,
+                    hooks);
         }
 
         /** Creates the status of a restore in progress. */
@@ -226,7 +406,8 @@ public class Restore extends CustomResource<Restore.Spec, Restore.Status> implem
         /** Returns a copy that is marked as completed at the given time. */
         public Status completed(Instant time) {
             return new Status(
-                    progress, run, total, created, updated, skipped, failed, changes, time, null, restarts, warnings);
+                    progress, run, total, created, updated, skipped, failed, changes, time, null, restarts, warnings,
+                    transfer, hooks);
         }
     }
 
@@ -239,5 +420,16 @@ public class Restore extends CustomResource<Restore.Spec, Restore.Status> implem
             String action,
 
             @JsonPropertyDescription("The fields that differ, or the reason for the outcome.") @Nullable
-            String detail) {}
+            String detail,
+
+            @JsonPropertyDescription("The first 20 fields that storageClassMapping, imageRegistryMapping and patches"
+                    + " changed, with their new and old values. The values of Secrets are omitted.")
+            @Nullable
+            List<String> fields) {
+
+        /** Creates a change without mapped or patched fields. */
+        public Change(String object, String action, @Nullable String detail) {
+            this(object, action, detail, null);
+        }
+    }
 }
