@@ -26,6 +26,11 @@ spec:
       name: Progress
       priority: 0
       type: string
+    - description: The estimated remaining time in human-readable form, such as 3m20s.
+      jsonPath: .status.transfer.timeLeft
+      name: Time Left
+      priority: 0
+      type: string
     - jsonPath: .metadata.creationTimestamp
       name: Age
       type: date
@@ -72,6 +77,94 @@ spec:
                   pattern: '\S'
                   type: string
                 type: array
+              hooks:
+                description: Commands that run in pods after the restore.
+                properties:
+                  post:
+                    description: The hooks that run, in order, after the objects and data are restored. Each must name a namespace that is restored into. A command may run again if the operator restarts.
+                    items:
+                      properties:
+                        command:
+                          description: 'The command and its arguments, such as [fsfreeze, --freeze, /data]. It does not run in a shell.'
+                          items:
+                            type: string
+                          minItems: 1
+                          type: array
+                        container:
+                          description: The container in each pod. Defaults to the first container.
+                          type: string
+                        name:
+                          description: The name of the hook in messages.
+                          maxLength: 63
+                          pattern: '\S'
+                          type: string
+                        namespace:
+                          description: The namespace of the pods. Defaults to the namespace of this object.
+                          maxLength: 63
+                          pattern: '^[a-z0-9]([-a-z0-9]*[a-z0-9])?$'
+                          type: string
+                        onError:
+                          default: Fail
+                          description: 'What happens if the command fails or times out, or if no pod is running: Fail fails the backup or restore, and Continue reports a warning.'
+                          enum:
+                          - Continue
+                          - Fail
+                          type: string
+                        podSelector:
+                          description: Selects the pods. The command runs in each running pod, in name order.
+                          properties:
+                            matchExpressions:
+                              items:
+                                properties:
+                                  key:
+                                    type: string
+                                  operator:
+                                    type: string
+                                  values:
+                                    items:
+                                      type: string
+                                    type: array
+                                type: object
+                              type: array
+                            matchLabels:
+                              additionalProperties:
+                                type: string
+                              type: object
+                          type: object
+                        timeoutSeconds:
+                          default: 30
+                          description: How long to wait for the command in each pod. After that, the hook has failed. Kubernetes does not stop the command.
+                          format: int32
+                          maximum: 86400
+                          minimum: 1
+                          type: integer
+                      required:
+                      - command
+                      - name
+                      - podSelector
+                      type: object
+                    maxItems: 16
+                    minItems: 1
+                    type: array
+                  waitForReady:
+                    default: false
+                    description: If true, hooks wait until a pod is ready, and not only until its container runs.
+                    type: boolean
+                  waitTimeoutSeconds:
+                    default: 300
+                    description: How long a hook waits for its next pod. After that, the hook has failed.
+                    format: int32
+                    maximum: 86400
+                    minimum: 1
+                    type: integer
+                required:
+                - post
+                type: object
+              imageRegistryMapping:
+                additionalProperties:
+                  type: string
+                description: Maps image registries, or paths in them such as docker.io/bitnami, to those to use instead. The longest match applies. nginx stands for docker.io/library/nginx.
+                type: object
               locationRef:
                 description: 'The BackupLocation in this namespace that stores the backup. Defaults to the operator''s default location.'
                 properties:
@@ -88,6 +181,58 @@ spec:
                 items:
                   pattern: '\S'
                   type: string
+                type: array
+              objects:
+                description: The objects to restore, by resource, namespace and name in the backup, such as deployments.apps/shop/web. A PVC includes its files. Defaults to all.
+                items:
+                  pattern: '\S'
+                  type: string
+                type: array
+              patches:
+                description: Patches that are applied in order, after the StorageClass and image registry mappings and before the namespace mapping.
+                items:
+                  properties:
+                    patch:
+                      description: 'The patch, in YAML or JSON. It must not change an object''s apiVersion, kind, namespace, name or UID. A JSON patch skips the objects for which a test operation fails.'
+                      pattern: '\S'
+                      type: string
+                    target:
+                      description: Selects objects as they are in the backup. An object must match all the fields that are set. If the Restore has namespaces, Namespace objects never match.
+                      properties:
+                        annotationSelector:
+                          description: A selector for annotations, in the format of labelSelector.
+                          type: string
+                        group:
+                          description: The API group, such as apps.
+                          type: string
+                        kind:
+                          description: The kind, such as Deployment.
+                          type: string
+                        labelSelector:
+                          description: 'A label selector, such as app=web,tier!=cache.'
+                          type: string
+                        name:
+                          description: A regular expression (RE2) that matches the entire name.
+                          type: string
+                        namespace:
+                          description: A regular expression (RE2) that matches the entire namespace.
+                          type: string
+                        version:
+                          description: The API version, such as v1.
+                          type: string
+                      type: object
+                    type:
+                      description: The type of the patch. Defaults to JSON for a list of operations, and otherwise to Strategic for built-in kinds and Merge for others.
+                      enum:
+                      - JSON
+                      - Merge
+                      - Strategic
+                      type: string
+                  required:
+                  - patch
+                  - target
+                  type: object
+                maxItems: 64
                 type: array
               resources:
                 description: 'The resources to restore, such as deployments.apps, secrets or *.example.com. Use volumes for volume data and commands for the output of commands. Defaults to all.'
@@ -125,6 +270,11 @@ spec:
                   pattern: '\S'
                   type: string
                 type: array
+              storageClassMapping:
+                additionalProperties:
+                  type: string
+                description: Maps StorageClass names in the backup to those to use instead, in PVCs, PVs and volume claim templates.
+                type: object
             required:
             - backup
             type: object
@@ -141,6 +291,11 @@ spec:
                     detail:
                       description: The fields that differ, or the reason for the outcome.
                       type: string
+                    fields:
+                      description: The first 20 fields that storageClassMapping, imageRegistryMapping and patches changed, with their new and old values. The values of Secrets are omitted.
+                      items:
+                        type: string
+                      type: array
                     object:
                       description: The resource, namespace and name of the object, such as deployments.apps/shop/web.
                       type: string
@@ -218,6 +373,37 @@ spec:
                     format: date-time
                     type: string
                 type: object
+              hooks:
+                description: The result of each hook. Set once the objects and data have been restored.
+                items:
+                  properties:
+                    failedPods:
+                      description: The pods in which the command failed or timed out.
+                      items:
+                        type: string
+                      type: array
+                    message:
+                      description: The first failure, or the reason the hook was skipped.
+                      type: string
+                    name:
+                      description: The name of the hook.
+                      type: string
+                    phase:
+                      description: Succeeded only if the command succeeded in every selected pod.
+                      enum:
+                      - Failed
+                      - Pending
+                      - Running
+                      - Skipped
+                      - Succeeded
+                      type: string
+                    succeededPods:
+                      description: The pods in which the command succeeded.
+                      items:
+                        type: string
+                      type: array
+                  type: object
+                type: array
               observedGeneration:
                 description: The metadata.generation that this status reflects.
                 format: int64
@@ -242,6 +428,25 @@ spec:
                 description: The number of objects to restore.
                 format: int64
                 type: integer
+              transfer:
+                description: The progress of volume files and command output, or of the objects if the restore has no such data. After an operator restart, it covers only the remaining data.
+                properties:
+                  bytesDone:
+                    description: The number of bytes transferred so far, before deduplication and compression.
+                    format: int64
+                    type: integer
+                  estimatedCompletionTime:
+                    description: The estimated time at which the transfer ends. Unset if there is no estimate.
+                    format: date-time
+                    type: string
+                  timeLeft:
+                    description: The estimated remaining time in human-readable form, such as 3m20s.
+                    type: string
+                  totalBytes:
+                    description: The expected number of bytes. Unset if it is unknown or has been exceeded.
+                    format: int64
+                    type: integer
+                type: object
               updated:
                 description: The number of objects updated or recreated.
                 format: int64
