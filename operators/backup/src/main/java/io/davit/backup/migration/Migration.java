@@ -1,0 +1,90 @@
+package io.davit.backup.migration;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.davit.backup.content.ObjectPath;
+import io.davit.copies.BackupException;
+import io.davit.crds.backup.Restore;
+import io.davit.crds.backup.RestorePatch;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+
+/** Applies the mappings and patches of a Restore, and records which of them match an object. Thread-safe. */
+public final class Migration {
+
+    private final StorageClassMapping classes;
+    private final ImageRegistryMapping registries;
+    private final List<ObjectPatch> patches = new ArrayList<>();
+
+    /**
+     * Whether the Restore lists its namespaces. The admission policy has then checked only permissions within them,
+     * which do not allow changing a Namespace, such as its Pod Security labels.
+     */
+    private final boolean namespaced;
+
+    /**
+     * A migrated object.
+     *
+     * @param patched whether a patch changed it
+     */
+    public record Result(ObjectNode object, boolean patched, List<String> warnings) {}
+
+    /** @throws BackupException if a mapping or a patch is malformed */
+    public Migration(Restore.Spec spec) {
+        classes = new StorageClassMapping(Objects.requireNonNullElse(spec.storageClassMapping(), Map.of()));
+        registries = new ImageRegistryMapping(Objects.requireNonNullElse(spec.imageRegistryMapping(), Map.of()));
+        for (RestorePatch patch : Objects.requireNonNullElse(spec.patches(), List.<RestorePatch>of())) {
+            patches.add(new ObjectPatch("patches[%d]".formatted(patches.size()), patch));
+        }
+        namespaced = spec.namespaces() != null && !spec.namespaces().isEmpty();
+    }
+
+    static BackupException invalid(String field, String problem) {
+        return new BackupException("InvalidSpec", field + ": " + problem);
+    }
+
+    /**
+     * Migrates an object without modifying the argument.
+     *
+     * @param path the object's path in the backup
+     * @throws BackupException if a patch selects the object but does not apply to it
+     */
+    public Result apply(ObjectPath path, ObjectNode original) {
+        if ((classes.isEmpty() && registries.isEmpty() && patches.isEmpty())
+                || (namespaced && path.namespace() == null)) {
+            return new Result(original, false, List.of());
+        }
+        ObjectNode mapped = original.deepCopy();
+        classes.apply(path.resource(), mapped);
+        registries.apply(mapped);
+        ObjectNode object = mapped;
+        List<String> warnings = new ArrayList<>();
+        for (ObjectPatch patch : patches) {
+            Optional<ObjectNode> patched =
+                    patch.selects(path, original) ? patch.apply(path, object, warnings::add) : Optional.empty();
+            object = patched.orElse(object);
+        }
+        return new Result(object, !object.equals(mapped), warnings);
+    }
+
+    /** Maps the image of a pod that the restore itself starts. */
+    public String image(String image) {
+        return registries.map(image);
+    }
+
+    /** Returns a warning for each mapping and patch that has not matched any object so far. */
+    public List<String> unmatched() {
+        List<String> warnings = new ArrayList<>();
+        classes.unmatched().forEach(name -> warnings.add("storageClassMapping: %s matches nothing".formatted(name)));
+        registries
+                .unmatched()
+                .forEach(name -> warnings.add("imageRegistryMapping: %s matches nothing".formatted(name)));
+        patches.stream()
+                .filter(patch -> !patch.hasMatched())
+                .forEach(patch ->
+                        warnings.add(patch + " matches nothing" + (namespaced ? " within the namespaces" : "")));
+        return warnings;
+    }
+}
