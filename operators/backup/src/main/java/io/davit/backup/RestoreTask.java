@@ -1,5 +1,6 @@
 package io.davit.backup;
 
+import io.davit.backup.restore.ClusterRestorer;
 import io.davit.copies.FailureCause;
 import io.davit.copies.RestartCounter;
 import io.davit.copies.RetryPolicy;
@@ -7,6 +8,7 @@ import io.davit.copies.location.LocationResolver;
 import io.davit.crds.backup.Failure;
 import io.davit.crds.backup.Restore;
 import io.davit.crds.backup.Restore.Change;
+import io.davit.crds.backup.RestoreHooks;
 import io.davit.repository.Repository;
 import io.davit.repository.error.RepositoryException;
 import io.davit.repository.error.RepositoryException.Reason;
@@ -66,6 +68,11 @@ final class RestoreTask {
                         throw RestartCounter.exceeded(count, step);
                     }
                     Restore.Status done = restoreNow(restore, status -> progress.accept(status.withRestarts(count)));
+                    Failure failure = done.failure();
+                    if (failure != null) {
+                        new FailureCause(failure.reason(), failure.message(), false).logFailure(restore);
+                        return done;
+                    }
                     if (done.failed() != null && done.failed() > 0) {
                         new FailureCause("Incomplete", failures(done), false).logFailure(restore);
                     }
@@ -90,21 +97,25 @@ final class RestoreTask {
     }
 
     private static Restore.Status failed(Restore.@Nullable Status before, Failure failure) {
-        String progress = "failed: " + failure.message();
-        return before == null
-                ? new Restore.Status(progress, null, null, null, null, null, null, null, null, failure)
-                : new Restore.Status(
-                                progress,
-                                before.run(),
-                                before.total(),
-                                before.created(),
-                                before.updated(),
-                                before.skipped(),
-                                before.failed(),
-                                before.changes(),
-                                null,
-                                failure)
-                        .withWarnings(before.warnings());
+        if (before == null) {
+            return new Restore.Status(null, null, null, null, null, null, null, null).withFailure(failure);
+        }
+        List<RestoreHooks.Status> hooks = before.hooks();
+        return before.withTransfer(null)
+                .withHooks(
+                        before.progress(),
+                        hooks == null
+                                ? null
+                                : hooks.stream().map(RestoreTask::abandoned).toList())
+                .withFailure(failure);
+    }
+
+    private static RestoreHooks.Status abandoned(RestoreHooks.Status hook) {
+        return switch (hook.phase()) {
+            case Pending -> hook.in(RestoreHooks.Phase.Skipped, "the restore failed");
+            case Running -> hook.in(RestoreHooks.Phase.Failed, "the restore failed before the hook finished");
+            case Succeeded, Failed, Skipped -> hook;
+        };
     }
 
     /**
@@ -129,16 +140,7 @@ final class RestoreTask {
                 .flatMap(List::stream)
                 .forEach(change -> changes.merge(
                         change.object(), change, (old, now) -> now.action().equals("Skipped") ? old : now));
-        return new Restore.Status(
-                        status.progress(),
-                        status.run(),
-                        status.total(),
-                        status.created(),
-                        status.updated(),
-                        status.skipped(),
-                        status.failed(),
-                        List.copyOf(changes.values()))
-                .withWarnings(warnings);
+        return status.withChanges(List.copyOf(changes.values())).withWarnings(warnings);
     }
 
     private Restore.Status restoreNow(Restore restore, Consumer<Restore.Status> listener) {
@@ -148,10 +150,12 @@ final class RestoreTask {
             RunId id = chosen(restore)
                     .map(run -> before != null && before.run() != null ? run : repository.resolve(run))
                     .orElseGet(() -> newest(repository, series(restore), warnings::add));
-            Restore.Status started = keeping(
-                    before,
-                    new Restore.Status("reading the backup", id.name(), null, null, null, null, null, null)
-                            .withWarnings(warnings));
+            Restore.Status started = before != null && ClusterRestorer.hasReachedHooks(before)
+                    ? before
+                    : keeping(
+                            before,
+                            new Restore.Status("reading the backup", id.name(), null, null, null, null, null, null)
+                                    .withWarnings(warnings));
             listener.accept(started);
             try (RunReader reader = repository.read(id)) {
                 return keeping(

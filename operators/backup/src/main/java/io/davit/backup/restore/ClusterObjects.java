@@ -165,10 +165,23 @@ final class ClusterObjects {
     }
 
     ObjectNode replace(ObjectPath object, ObjectNode body) {
+        return replace(object, body, dryRun);
+    }
+
+    /** Replaces the object as a dry run, and returns the result. */
+    ObjectNode tryToReplace(ObjectPath object, ObjectNode body) {
+        return replace(object, body, "&dryRun=All");
+    }
+
+    private ObjectNode replace(ObjectPath object, ObjectNode body, String options) {
         ObjectPath place = served(object);
         body.put("apiVersion", place.apiVersion());
         return api.send(
-                "PUT", place.url() + "?" + MANAGER + dryRun, JSON, ControllerRevisions.encoded(body), ObjectNode.class);
+                "PUT",
+                place.url() + "?" + MANAGER + options,
+                JSON,
+                ControllerRevisions.encoded(body),
+                ObjectNode.class);
     }
 
     /** @param subresource such as {@code /status}; empty for the object itself */

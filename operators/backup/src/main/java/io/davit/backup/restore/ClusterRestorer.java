@@ -3,6 +3,7 @@ package io.davit.backup.restore;
 import io.davit.backup.content.DataPath;
 import io.davit.backup.content.MissingResources;
 import io.davit.backup.content.ObjectPath;
+import io.davit.backup.migration.Migration;
 import io.davit.backup.restore.PlannedAction.Action;
 import io.davit.backup.restore.RestoreProgress.Outcome;
 import io.davit.copies.BackupException;
@@ -13,6 +14,7 @@ import io.davit.operator.client.ClusterClient;
 import io.davit.repository.index.Entry;
 import io.davit.repository.run.RunReader;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -22,6 +24,8 @@ import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Restores a run into a cluster.
@@ -31,9 +35,12 @@ import java.util.stream.Collectors;
  */
 public final class ClusterRestorer {
 
+    private static final InstantSource CLOCK = InstantSource.system();
+
     private final KubernetesClient client;
     private final ClusterClient api;
     private final DataMover mover;
+    private final int listed;
 
     /**
      * @param api a client for the same cluster as {@code client}
@@ -43,9 +50,24 @@ public final class ClusterRestorer {
     }
 
     public ClusterRestorer(KubernetesClient client, ClusterClient api, DataMover mover) {
+        this(client, api, mover, RestoreProgress.MOST);
+    }
+
+    private ClusterRestorer(KubernetesClient client, ClusterClient api, DataMover mover, int listed) {
+        this.listed = listed;
         this.client = client;
         this.api = api;
         this.mover = mover;
+    }
+
+    /** Returns a restorer whose status lists every change, and so may be too large for the API server. */
+    public ClusterRestorer listingAllChanges() {
+        return new ClusterRestorer(client, api, mover, Integer.MAX_VALUE);
+    }
+
+    /** Returns whether an earlier attempt restored the objects and data, so that only hooks remain. */
+    public static boolean hasReachedHooks(Restore.@Nullable Status status) {
+        return status != null && status.hooks() != null;
     }
 
     /**
@@ -58,12 +80,17 @@ public final class ClusterRestorer {
         boolean dryRun = restore.getSpec().dryRun();
         String name = run.run().id().name();
         RestoreFilter restoreFilter = RestoreFilter.of(restore.getSpec());
+        PostRestoreHooks hooks = new PostRestoreHooks(client, restore, restoreFilter, CLOCK, progress);
+        if (hasReachedHooks(restore.getStatus())) {
+            return hooks.resume(restore.getStatus());
+        }
+        Migration migration = new Migration(restore.getSpec());
         ClusterObjects cluster = new ClusterObjects(api, dryRun);
         ObjectPreparer objectPreparer =
-                new ObjectPreparer(ForeignSchedules.suspended(run, api), restoreFilter, cluster);
+                new ObjectPreparer(ForeignSchedules.suspended(run, api), restoreFilter, migration, cluster);
         Map<String, Entry> data = data(run);
 
-        RestoreProgress beginning = new RestoreProgress(name, 0, progress);
+        RestoreProgress beginning = new RestoreProgress(name, 0, listed, progress);
         beginning.begin("comparing the backup with the cluster");
         RestorePlan plan = new RestorePlan(restoreFilter, cluster, objectPreparer);
         List<PlannedAction> planned = plan.all(run);
@@ -71,12 +98,15 @@ public final class ClusterRestorer {
             planned = plan.all(run);
         }
         List<DataPath> paths = wanted(data.keySet(), planned, restoreFilter);
-        RestoreProgress restoreProgress = new RestoreProgress(name, planned.size(), progress);
+        UnmatchedFilters.requireObjects(restoreFilter, planned, paths);
+        hooks.requireRunnable(targets(planned, paths, restoreFilter));
+        RestoreProgress restoreProgress = new RestoreProgress(name, planned.size(), listed, progress);
         MissingResources.of(run.run())
                 .forEach(missing ->
                         restoreProgress.warn("the backup is partial, without %s: %s; an earlier run may have them"
                                 .formatted(missing.resource(), missing.cause())));
         UnmatchedFilters.warnings(restoreFilter, planned, paths).forEach(restoreProgress::warn);
+        migration.unmatched().forEach(restoreProgress::warn);
         if (!dryRun) {
             refuseConflicts(planned, restoreProgress);
         }
@@ -87,8 +117,20 @@ public final class ClusterRestorer {
 
         String uid = Objects.requireNonNullElseGet(
                 restore.getMetadata().getUid(), () -> UUID.randomUUID().toString());
-        DataRestorer applications =
-                new DataRestorer(client, api, pods(restore, uid), run, data, restoreFilter, restoreProgress, dryRun);
+        RestoreTransfer transfer = dryRun
+                ? RestoreTransfer.none(CLOCK)
+                : RestoreTransfer.of(planned, paths, data, CLOCK, restoreProgress::transferred);
+        DataRestorer applications = new DataRestorer(
+                client,
+                api,
+                pods(restore, uid),
+                run,
+                data,
+                restoreFilter,
+                restoreProgress,
+                transfer,
+                migration,
+                dryRun);
         RestorableVolumes volumes = RestorableVolumes.of(paths, applications::isSnapshot, name, uid);
         planned = planned.stream()
                 .map(each -> volumes.withoutReplaced(each, objectPreparer))
@@ -101,11 +143,23 @@ public final class ClusterRestorer {
                 cluster,
                 writer,
                 restoreProgress,
+                transfer,
                 dryRun,
                 object -> applications.obstacle(object, () -> objectPreparer.read(object.entry()), paths));
         restoreExecutor.all(() -> applications.volumes(paths, restore));
         applications.commands(paths, restore);
-        return restoreProgress.end(dryRun);
+        transfer.end();
+        return hooks.run(restoreProgress.end(dryRun), applications::failure);
+    }
+
+    /** Returns the namespaces that objects or data are restored into. */
+    private static Set<String> targets(List<PlannedAction> planned, List<DataPath> data, RestoreFilter restoreFilter) {
+        return Stream.concat(
+                        planned.stream().map(each -> RestoreFilter.namespaceOf(each.from())),
+                        data.stream().map(DataPath::namespace))
+                .filter(namespace -> !namespace.isEmpty())
+                .map(restoreFilter::mapped)
+                .collect(Collectors.toSet());
     }
 
     /** A Restore from the command line does not exist in the cluster and has no UID. */

@@ -7,6 +7,7 @@ import io.davit.backup.content.ObjectJson;
 import io.davit.backup.content.ObjectPath;
 import io.davit.backup.content.VolumeArchive;
 import io.davit.backup.content.VolumeSnapshots;
+import io.davit.backup.migration.Migration;
 import io.davit.backup.restore.PlannedAction.Action;
 import io.davit.backup.restore.RestoreProgress.Outcome;
 import io.davit.copies.BackupException;
@@ -64,10 +65,15 @@ final class DataRestorer {
     private final Map<String, Entry> entries;
     private final RestoreFilter restoreFilter;
     private final RestoreProgress restoreProgress;
+    private final RestoreTransfer transfer;
+    private final Migration migration;
     private final boolean dryRun;
 
     /** Volumes whose restore failed and left them empty or incomplete. */
     private final List<DataPath> incomplete = new ArrayList<>();
+
+    /** The first failure in each target namespace. */
+    private final Map<String, DataPath> failures = new HashMap<>();
 
     DataRestorer(
             KubernetesClient client,
@@ -77,6 +83,8 @@ final class DataRestorer {
             Map<String, Entry> entries,
             RestoreFilter restoreFilter,
             RestoreProgress restoreProgress,
+            RestoreTransfer transfer,
+            Migration migration,
             boolean dryRun) {
         this.client = client;
         this.api = api;
@@ -85,6 +93,8 @@ final class DataRestorer {
         this.entries = entries;
         this.restoreFilter = restoreFilter;
         this.restoreProgress = restoreProgress;
+        this.transfer = transfer;
+        this.migration = migration;
         this.dryRun = dryRun;
     }
 
@@ -140,6 +150,7 @@ final class DataRestorer {
                     incomplete.add(path);
                     attempt(path, () -> volume(path));
                 }
+                transfer.finish(path);
             }
         }
     }
@@ -167,8 +178,19 @@ final class DataRestorer {
                     restoreProgress.begin("restoring " + path);
                     attempt(path, () -> command(path, began));
                 }
+                transfer.finish(path);
             }
         }
+    }
+
+    /** Returns data that could not be restored into a target namespace. */
+    Optional<DataPath> failure(String namespace) {
+        return Optional.ofNullable(failures.get(namespace));
+    }
+
+    private void fail(DataPath path, String cause) {
+        failures.putIfAbsent(restoreFilter.mapped(path.namespace()), path);
+        restoreProgress.add(path.toString(), Outcome.Failed, cause);
     }
 
     private interface Work {
@@ -182,7 +204,7 @@ final class DataRestorer {
             if (Thread.currentThread().isInterrupted()) {
                 throw new BackupException("Interrupted", "interrupted while " + path + " was restored", e);
             }
-            restoreProgress.add(path.toString(), Outcome.Failed, FailureCause.describe(e));
+            fail(path, FailureCause.describe(e));
         }
     }
 
@@ -195,11 +217,10 @@ final class DataRestorer {
         if (claim == null) {
             if (dryRun) {
                 incomplete.remove(path);
+                restoreProgress.add(path.toString(), Outcome.Restored, "");
+            } else {
+                fail(path, "its PVC does not exist: create it, or include it in the restore");
             }
-            restoreProgress.add(
-                    path.toString(),
-                    dryRun ? Outcome.Restored : Outcome.Failed,
-                    dryRun ? "" : "its PVC does not exist: create it, or include it in the restore");
             return;
         }
         boolean awaits = awaitsFiles(claim);
@@ -265,6 +286,9 @@ final class DataRestorer {
                 ? api.fromTree(how.path(VolumeArchive.FIELD), VolumeArchive.class)
                 : new VolumeArchive(Tar.OTHER, requested, null, List.of());
         String image = pods.mover().imageFor(requested, archive.image());
+        if (!image.equals(pods.mover().image())) {
+            image = migration.image(image);
+        }
         Entry data = entry(path.data());
         if (replace) {
             // Detect a corrupt backup before the existing files are deleted.
@@ -290,7 +314,7 @@ final class DataRestorer {
                 }
                 files.deleteAll();
             }
-            try (InputStream content = run.open(data)) {
+            try (InputStream content = transfer.counting(run.open(data))) {
                 warnings.addAll(files.extract(tar, content));
             }
             // A controller or a user may have created a pod in the meantime.
@@ -422,7 +446,9 @@ final class DataRestorer {
             restoreProgress.add(path.toString(), Outcome.Restored, "");
         } else {
             Pod wanted = HelperPodSpecs.withImage(
-                    namespace, Objects.requireNonNull(how.image()), Objects.requireNonNullElse(how.env(), List.of()));
+                    namespace,
+                    migration.image(Objects.requireNonNull(how.image())),
+                    Objects.requireNonNullElse(how.env(), List.of()));
             try (HelperPod pod = pods.start(wanted, PodUser.NOBODY, PATIENCE)) {
                 feed(pod.container(), command, path);
             }
@@ -451,7 +477,7 @@ final class DataRestorer {
     }
 
     private void feed(PodContainer place, List<String> command, DataPath path) throws IOException {
-        try (InputStream data = run.open(entry(path.data()));
+        try (InputStream data = transfer.counting(run.open(entry(path.data())));
                 RunningCommand running = RunningCommand.start(client, place, command, true)) {
             running.feed(data);
         }

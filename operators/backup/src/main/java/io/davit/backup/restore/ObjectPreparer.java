@@ -5,9 +5,13 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.davit.backup.content.FieldDiff;
 import io.davit.backup.content.ObjectJson;
 import io.davit.backup.content.ObjectPath;
+import io.davit.backup.migration.Migration;
+import io.davit.backup.migration.StorageClassMapping;
+import io.davit.backup.restore.PlannedAction.Changes;
 import io.davit.copies.BackupException;
 import io.davit.repository.index.Entry;
 import io.davit.repository.run.RunReader;
+import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -21,8 +25,10 @@ final class ObjectPreparer {
     private final RestoreFilter restoreFilter;
     private final ClusterObjects cluster;
     private final NamespaceMapping mapping;
+    private final Migration migration;
 
-    ObjectPreparer(RunReader run, RestoreFilter restoreFilter, ClusterObjects cluster) {
+    ObjectPreparer(RunReader run, RestoreFilter restoreFilter, Migration migration, ClusterObjects cluster) {
+        this.migration = migration;
         this.run = run;
         this.restoreFilter = restoreFilter;
         this.cluster = cluster;
@@ -30,8 +36,73 @@ final class ObjectPreparer {
     }
 
     /** Returns the object as it was backed up. */
-    ObjectNode read(Entry entry) {
+    ObjectNode original(Entry entry) {
         return ObjectJson.read(entry.path(), run.read(entry));
+    }
+
+    /** Returns the object as if it had been backed up after its migration. */
+    ObjectNode read(Entry entry) {
+        return migrate(ObjectPath.parse(entry.path()).orElseThrow(), original(entry))
+                .object();
+    }
+
+    /** @throws BackupException if a patch does not apply */
+    Migration.Result migrate(ObjectPath from, ObjectNode original) {
+        return migration.apply(from, original);
+    }
+
+    /** Describes a migration's effect on what is restored. */
+    Changes changes(ObjectPath from, ObjectNode original, Migration.Result result) {
+        if (result.object().equals(original)) {
+            return Changes.NONE;
+        }
+        String resource = from.resource();
+        List<String> fields = FieldDiff.detailed(
+                restorable(resource, original), restorable(resource, result.object()), resource.equals("secrets"));
+        List<String> warnings = new ArrayList<>(result.warnings());
+        if (fields.isEmpty() && result.patched()) {
+            warnings.add("its patches change only fields that are not restored");
+        }
+        boolean storageClass = (resource.equals(VolumeBinding.CLAIMS) || resource.equals(VolumeBinding.VOLUMES))
+                && !StorageClassMapping.classOf(original).equals(StorageClassMapping.classOf(result.object()));
+        return new Changes(fields, List.copyOf(warnings), storageClass);
+    }
+
+    /** Returns the fields that a restore sets, or tries to. */
+    private ObjectNode restorable(String resource, ObjectNode object) {
+        ObjectNode kept = object.deepCopy();
+        tidy(resource, kept);
+        if (resource.equals("services")) {
+            kept.set("spec", object.path("spec"));
+        }
+        if (resource.equals(VolumeBinding.CLAIMS) && object.path("spec").has("volumeName")) {
+            kept.withObject("/spec").set("volumeName", object.at("/spec/volumeName"));
+        }
+        if (object.path("metadata").has("ownerReferences")) {
+            kept.withObject("/metadata").set("ownerReferences", object.at("/metadata/ownerReferences"));
+        }
+        return kept;
+    }
+
+    /**
+     * Returns whether restoring a patched object would leave the live object as it is. A patch omits defaults, which
+     * only the API server knows.
+     */
+    boolean matchesWithDefaults(PlannedAction planned, ObjectNode present) {
+        try {
+            ObjectNode body = wanted(planned, _ -> {});
+            body.withObject("/metadata").set("resourceVersion", present.at("/metadata/resourceVersion"));
+            if (planned.from().resource().equals("services")) {
+                ServerPopulatedFields.removeAddresses(body.withObject("/spec"));
+            }
+            ObjectNode one = cluster.tryToReplace(planned.to(), body);
+            ObjectNode other = present.deepCopy();
+            tidy(planned.from().resource(), one);
+            tidy(planned.from().resource(), other);
+            return one.equals(other);
+        } catch (KubernetesClientException | BackupException e) {
+            return false;
+        }
     }
 
     /**

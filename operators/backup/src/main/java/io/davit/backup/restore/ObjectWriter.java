@@ -150,7 +150,7 @@ final class ObjectWriter {
             case RECREATE -> recreate(planned);
             case KEEP -> there(planned, Outcome.Kept);
             case SKIP -> there(planned, Outcome.Skipped);
-            case REFUSE -> Result.without(planned, Outcome.Failed, planned.detail(), false);
+            case REFUSE, FAIL -> Result.without(planned, Outcome.Failed, planned.detail(), false);
             case LEAVE_OUT -> Result.without(planned, Outcome.Omitted, planned.detail(), false);
         };
     }
@@ -254,7 +254,8 @@ final class ObjectWriter {
                 differences.isEmpty() ? Action.KEEP : Action.UPDATE,
                 String.join(", ", differences),
                 new Present(
-                        ClusterObjects.uid(present), present.path("metadata").path("ownerReferences")));
+                        ClusterObjects.uid(present), present.path("metadata").path("ownerReferences")),
+                planned.migration());
         return attempt(again);
     }
 

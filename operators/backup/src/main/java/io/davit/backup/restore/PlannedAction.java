@@ -3,6 +3,7 @@ package io.davit.backup.restore;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.davit.backup.content.ObjectPath;
 import io.davit.repository.index.Entry;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param owners its owner references in the backup
  * @param detail the fields that differ, or the reason it is skipped
  * @param present the live object, or null; if the action is still to create, the live object is terminating
+ * @param migration what mappings and patches change in the object
  */
 record PlannedAction(
         Entry entry,
@@ -23,7 +25,8 @@ record PlannedAction(
         JsonNode owners,
         Action action,
         String detail,
-        @Nullable Present present) {
+        @Nullable Present present,
+        Changes migration) {
 
     enum Action {
         CREATE,
@@ -35,6 +38,8 @@ record PlannedAction(
         SKIP,
         /** The object exists and differs, which fails the restore. */
         REFUSE,
+        /** The object cannot be restored, because a patch does not apply to it. */
+        FAIL,
         /** The object is never restored, whether or not it exists. */
         LEAVE_OUT,
         /** Its resource is unavailable, so it is compared with the cluster later. */
@@ -42,12 +47,22 @@ record PlannedAction(
     }
 
     PlannedAction with(Action other, String why) {
-        return new PlannedAction(entry, from, to, uid, owners, other, why, present);
+        return new PlannedAction(entry, from, to, uid, owners, other, why, present, migration);
     }
 
     /** Returns whether the object is restored into another namespace. */
     boolean isMapped() {
         return !from.equals(to);
+    }
+
+    /**
+     * The effect of mappings and patches on an object.
+     *
+     * @param fields the changed fields, with their new and old values
+     * @param storageClass whether a PVC or PV has another StorageClass than in the backup
+     */
+    record Changes(List<String> fields, List<String> warnings, boolean storageClass) {
+        static final Changes NONE = new Changes(List.of(), List.of(), false);
     }
 
     /** The live object of the same name. */

@@ -33,6 +33,7 @@ final class RestoreExecutor {
     private final ClusterObjects cluster;
     private final ObjectWriter writer;
     private final RestoreProgress restoreProgress;
+    private final RestoreTransfer transfer;
 
     private final boolean dryRun;
 
@@ -52,6 +53,7 @@ final class RestoreExecutor {
             ClusterObjects cluster,
             ObjectWriter writer,
             RestoreProgress restoreProgress,
+            RestoreTransfer transfer,
             boolean dryRun,
             Function<PlannedAction, Optional<String>> obstacles) {
         this.obstacles = obstacles;
@@ -59,6 +61,7 @@ final class RestoreExecutor {
         this.cluster = cluster;
         this.writer = writer;
         this.restoreProgress = restoreProgress;
+        this.transfer = transfer;
 
         this.dryRun = dryRun;
         for (PlannedAction each : planned) {
@@ -122,7 +125,7 @@ final class RestoreExecutor {
                 postponed.add(result.planned());
             } else {
                 results.add(result);
-                restoreProgress.add(result.planned().to(), result.done(), result.detail());
+                restoreProgress.add(result.planned(), result.done(), result.detail());
             }
         }
         return postponed;
@@ -135,6 +138,7 @@ final class RestoreExecutor {
     }
 
     private Optional<Result> restoreOrDefer(PlannedAction object, Queue<PlannedAction> deferred) {
+        transfer.count(object);
         try {
             return Optional.of(restore(object, false));
         } catch (ObjectWriter.NodePortTaken e) {

@@ -19,10 +19,12 @@ import org.jspecify.annotations.Nullable;
  * Applies the filters, namespace mapping and conflict policies of a Restore to objects.
  *
  * @param namespaces empty for all
+ * @param objects such as {@code deployments.apps/shop/web}; empty for all
  * @param statusOf the resources whose status is restored
  */
 record RestoreFilter(
         Set<String> namespaces,
+        Set<String> objects,
         Map<String, String> mapping,
         @Nullable LabelSelector selector,
         ResourceFilter names,
@@ -47,6 +49,7 @@ record RestoreFilter(
     static RestoreFilter of(Restore.Spec spec) {
         return new RestoreFilter(
                 Set.copyOf(Objects.requireNonNullElse(spec.namespaces(), List.of())),
+                Set.copyOf(Objects.requireNonNullElse(spec.objects(), List.of())),
                 Objects.requireNonNullElse(spec.namespaceMapping(), Map.of()),
                 spec.selector(),
                 ResourceFilter.of(spec.resources(), spec.excludedResources()),
@@ -63,6 +66,7 @@ record RestoreFilter(
      */
     boolean wants(ObjectPath object) {
         return names.contain(object.resource())
+                && (objects.isEmpty() || objects.contains(object.toString()))
                 && (namespaces.isEmpty()
                         || (namespaces.contains(namespaceOf(object))
                                 && !object.group().equals(OWN_GROUP)));
@@ -71,13 +75,15 @@ record RestoreFilter(
     /**
      * Returns whether application data is restored. With a selector, only the data of matching PVCs is.
      *
-     * @param objects the display names of all objects being restored
+     * @param restored the display names of all objects being restored
      */
-    boolean wants(DataPath data, Set<String> objects) {
-        String claim = "persistentvolumeclaims/" + data.namespace() + "/" + data.name();
+    boolean wants(DataPath data, Set<String> restored) {
+        boolean ofClaim = data.kind().equals(DataPath.VOLUMES)
+                && restored.contains("persistentvolumeclaims/" + data.namespace() + "/" + data.name());
         return names.contain(data.kind())
+                && (objects.isEmpty() || ofClaim || objects.contains(data.toString()))
                 && (namespaces.isEmpty() || namespaces.contains(data.namespace()))
-                && (selector == null || (data.kind().equals(DataPath.VOLUMES) && objects.contains(claim)));
+                && (selector == null || ofClaim);
     }
 
     boolean wantsLabels(JsonNode object) {

@@ -5,8 +5,11 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.davit.backup.content.ExtensionResources;
 import io.davit.backup.content.ObjectJson;
 import io.davit.backup.content.ObjectPath;
+import io.davit.backup.migration.Migration;
 import io.davit.backup.restore.PlannedAction.Action;
+import io.davit.backup.restore.PlannedAction.Changes;
 import io.davit.backup.restore.PlannedAction.Present;
+import io.davit.copies.BackupException;
 import io.davit.crds.backup.Restore.ConflictPolicy;
 import io.davit.repository.crypto.Spool;
 import io.davit.repository.index.Entry;
@@ -82,7 +85,7 @@ final class RestorePlan {
     private Wanted byLabels(Wanted foundation) {
         return foundation.needed()
                         || restoreFilter.selector() == null
-                        || restoreFilter.wantsLabels(objectPreparer.read(foundation.entry()))
+                        || restoreFilter.wantsLabels(objectPreparer.original(foundation.entry()))
                 ? foundation
                 : new Wanted(foundation.entry(), foundation.from(), true);
     }
@@ -134,14 +137,14 @@ final class RestorePlan {
     PlannedAction decide(PlannedAction undecided) {
         return decide(
                 new Wanted(undecided.entry(), undecided.from(), false),
-                objectPreparer.read(undecided.entry()),
+                objectPreparer.original(undecided.entry()),
                 cluster.getIfAvailable(undecided.to()).orElse(null));
     }
 
     private Optional<PlannedAction> plan(Wanted wanted, byte @Nullable [] present) {
         return InFlightBytes.with(
                 wanted.entry(),
-                () -> Optional.of(objectPreparer.read(wanted.entry()))
+                () -> Optional.of(objectPreparer.original(wanted.entry()))
                         .filter(copy -> wanted.needed() || restoreFilter.wantsLabels(copy))
                         .map(copy -> decide(
                                 wanted,
@@ -151,29 +154,53 @@ final class RestorePlan {
                                         : ObjectJson.read(wanted.from().toString(), present))));
     }
 
-    private PlannedAction decide(Wanted wanted, ObjectNode copy, @Nullable ObjectNode present) {
+    private PlannedAction decide(Wanted wanted, ObjectNode original, @Nullable ObjectNode present) {
         ObjectPath from = wanted.from();
-        String uid = ClusterObjects.uid(copy);
-        JsonNode owners = copy.path("metadata").path("ownerReferences").deepCopy();
+        String why =
+                ClusterOwnedObjects.why(from, original).orElseGet(() -> FinishedObjects.why(from.resource(), original));
+        if (!why.isEmpty()) {
+            return creation(wanted, original, present, Changes.NONE).with(Action.LEAVE_OUT, why);
+        }
+        Migration.Result migrated;
+        try {
+            migrated = objectPreparer.migrate(from, original);
+        } catch (BackupException e) {
+            return creation(wanted, original, present, Changes.NONE).with(Action.FAIL, String.valueOf(e.getMessage()));
+        }
+        ObjectNode copy = migrated.object();
+        PlannedAction planned = creation(wanted, copy, present, objectPreparer.changes(from, original, migrated));
+        if (present == null || present.path("metadata").has("deletionTimestamp")) {
+            return planned;
+        }
+        ConflictPolicy policy = wanted.needed() ? ConflictPolicy.Skip : restoreFilter.policyOfObject(from.resource());
+        List<String> differences = new ArrayList<>(objectPreparer.differences(from, copy, present));
+        if (!differences.isEmpty() && migrated.patched() && objectPreparer.matchesWithDefaults(planned, present)) {
+            differences.clear();
+        }
+        // Not a conflict under Fail: an interrupted restore may have had to change the addresses.
+        if (from.resource().equals("services") && policy != ConflictPolicy.Fail) {
+            differences.addAll(ServiceAddresses.changedPorts(copy, present));
+        }
+        return planned.with(action(true, differences.isEmpty(), policy), String.join(", ", differences));
+    }
+
+    private PlannedAction creation(Wanted wanted, ObjectNode copy, @Nullable ObjectNode present, Changes migration) {
         Present found = present == null
                 ? null
                 : new Present(
                         ClusterObjects.uid(present),
                         present.path("metadata").path("ownerReferences").deepCopy());
-        ObjectNode staying = present == null || present.path("metadata").has("deletionTimestamp") ? null : present;
-        String why = ClusterOwnedObjects.why(from, copy).orElseGet(() -> FinishedObjects.why(from.resource(), copy));
-        ConflictPolicy policy = wanted.needed() ? ConflictPolicy.Skip : restoreFilter.policyOfObject(from.resource());
-        List<String> differences = new ArrayList<>();
-        if (staying != null) {
-            differences.addAll(objectPreparer.differences(from, copy, staying));
-            // Not a conflict under Fail: an interrupted restore may have had to change the addresses.
-            if (from.resource().equals("services") && policy != ConflictPolicy.Fail) {
-                differences.addAll(ServiceAddresses.changedPorts(copy, staying));
-            }
-        }
-        Action action = !why.isEmpty() ? Action.LEAVE_OUT : action(staying != null, differences.isEmpty(), policy);
-        String detail = why.isEmpty() ? String.join(", ", differences) : why;
-        return new PlannedAction(wanted.entry(), from, restoreFilter.target(from), uid, owners, action, detail, found);
+        JsonNode owners = copy.path("metadata").path("ownerReferences").deepCopy();
+        return new PlannedAction(
+                wanted.entry(),
+                wanted.from(),
+                restoreFilter.target(wanted.from()),
+                ClusterObjects.uid(copy),
+                owners,
+                Action.CREATE,
+                "",
+                found,
+                migration);
     }
 
     static Action action(boolean present, boolean equal, ConflictPolicy policy) {

@@ -3,6 +3,7 @@ package io.davit.backup.restore;
 import io.davit.backup.content.ObjectPath;
 import io.davit.crds.backup.Restore;
 import io.davit.crds.backup.Restore.Change;
+import io.davit.crds.backup.Transfer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -13,21 +14,24 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /** Counts the outcomes of a restore and reports progress periodically. */
 final class RestoreProgress {
 
-    private static final int MOST = 100;
+    static final int MOST = 100;
     private static final long PAUSE = Duration.ofSeconds(1).toNanos();
 
     private final String run;
     private long total;
+    private final int listed;
     private final Consumer<Restore.Status> listener;
     private final Map<Outcome, Long> counts = new EnumMap<>(Outcome.class);
     private final Map<Outcome, List<Change>> changes = new EnumMap<>(Outcome.class);
     private final Map<Outcome, Long> objects = new EnumMap<>(Outcome.class);
     private final Set<String> warnings = new LinkedHashSet<>();
     private boolean moreWarnings;
+    private @Nullable Transfer transfer;
     private String progress = "";
     private long told = System.nanoTime();
 
@@ -46,7 +50,9 @@ final class RestoreProgress {
         Kept
     }
 
-    RestoreProgress(String run, long total, Consumer<Restore.Status> listener) {
+    /** @param listed the maximum number of changes in the status */
+    RestoreProgress(String run, long total, int listed, Consumer<Restore.Status> listener) {
+        this.listed = listed;
         this.run = run;
         this.total = total;
         this.listener = listener;
@@ -54,6 +60,11 @@ final class RestoreProgress {
 
     synchronized void begin(String step) {
         progress = step;
+        tell();
+    }
+
+    synchronized void transferred(Transfer current) {
+        transfer = current;
         tell();
     }
 
@@ -72,29 +83,50 @@ final class RestoreProgress {
     /** Counts an object that is not in the backup. */
     synchronized void addUnplanned(ObjectPath object, Outcome outcome, String detail) {
         total++;
-        add(object, outcome, detail);
+        add(object, outcome, detail, List.of());
     }
 
     /** Counts an object that is part of the total. */
-    synchronized void add(ObjectPath object, Outcome outcome, String detail) {
+    synchronized void add(PlannedAction planned, Outcome outcome, String detail) {
+        boolean written = outcome == Outcome.Created || outcome == Outcome.Updated || outcome == Outcome.Recreated;
+        if (written) {
+            planned.migration().warnings().forEach(warning -> warn(planned.to(), warning));
+        }
+        add(
+                planned.to(),
+                outcome,
+                detail,
+                written || outcome == Outcome.Failed ? planned.migration().fields() : List.of());
+    }
+
+    private void add(ObjectPath object, Outcome outcome, String detail, List<String> fields) {
         objects.merge(outcome, 1L, Long::sum);
-        add(object.toString(), outcome, detail);
+        add(object.toString(), outcome, detail, fields);
     }
 
     /** Counts a result that is not part of the total, such as that of application data. */
     synchronized void add(String object, Outcome outcome, String detail) {
+        add(object, outcome, detail, List.of());
+    }
+
+    private void add(String object, Outcome outcome, String detail, List<String> fields) {
         counts.merge(outcome, 1L, Long::sum);
         List<Change> same = changes.computeIfAbsent(outcome, any -> new ArrayList<>());
-        Change change = new Change(object, action(outcome), detail.isEmpty() ? null : detail);
-        if (!detail.isEmpty() && same.size() == MOST) {
-            same.stream().filter(each -> each.detail() == null).findFirst().ifPresent(same::remove);
+        Change change =
+                new Change(object, action(outcome), detail.isEmpty() ? null : detail, fields.isEmpty() ? null : fields);
+        if (!isPlain(change) && same.size() == listed) {
+            same.stream().filter(RestoreProgress::isPlain).findFirst().ifPresent(same::remove);
         }
-        if ((outcome != Outcome.Kept || !detail.isEmpty()) && same.size() < MOST) {
+        if ((outcome != Outcome.Kept || !detail.isEmpty()) && same.size() < listed) {
             same.add(change);
         }
         if (System.nanoTime() - told > PAUSE) {
             tell();
         }
+    }
+
+    private static boolean isPlain(Change change) {
+        return change.detail() == null && change.fields() == null;
     }
 
     private static String action(Outcome outcome) {
@@ -122,9 +154,8 @@ final class RestoreProgress {
         List<Change> first = changes.entrySet().stream()
                 .sorted(Map.Entry.comparingByKey())
                 .flatMap(each -> each.getValue().stream()
-                        .sorted(Comparator.comparing((Change change) -> change.detail() == null)
-                                .thenComparing(Change::object)))
-                .limit(MOST)
+                        .sorted(Comparator.comparing(RestoreProgress::isPlain).thenComparing(Change::object)))
+                .limit(listed)
                 .toList();
         return new Restore.Status(
                         progress,
@@ -135,7 +166,8 @@ final class RestoreProgress {
                         count(Outcome.Kept, Outcome.Skipped, Outcome.Omitted),
                         count(Outcome.Failed),
                         first)
-                .withWarnings(List.copyOf(warnings));
+                .withWarnings(List.copyOf(warnings))
+                .withTransfer(transfer);
     }
 
     /**

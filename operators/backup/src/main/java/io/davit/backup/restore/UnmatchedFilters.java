@@ -2,15 +2,30 @@ package io.davit.backup.restore;
 
 import io.davit.backup.content.DataPath;
 import io.davit.backup.content.ResourceFilter;
+import io.davit.copies.BackupException;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.TreeSet;
 
 /** Finds the filters of a Restore that match nothing in the backup, which are usually misspelled. */
 final class UnmatchedFilters {
 
     private UnmatchedFilters() {}
+
+    /** Throws an exception if an object that the Restore names is not among those to restore. */
+    static void requireObjects(RestoreFilter restoreFilter, List<PlannedAction> objects, List<DataPath> data) {
+        Set<String> missing = new TreeSet<>(restoreFilter.objects());
+        objects.forEach(each -> missing.remove(each.from().toString()));
+        data.forEach(each -> missing.remove(each.toString()));
+        if (!missing.isEmpty()) {
+            throw new BackupException(
+                    "Missing",
+                    "objects: %s is not in the backup, or another filter excludes it; names look like deployments.apps/shop/web. Nothing was changed"
+                            .formatted(String.join(", ", missing)));
+        }
+    }
 
     static List<String> warnings(RestoreFilter restoreFilter, List<PlannedAction> objects, List<DataPath> data) {
         Set<String> namespaces = new HashSet<>();

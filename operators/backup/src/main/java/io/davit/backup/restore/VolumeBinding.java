@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.davit.backup.content.ObjectJson;
 import io.davit.backup.content.ObjectPath;
+import io.davit.backup.migration.StorageClassMapping;
 import io.davit.backup.restore.PlannedAction.Action;
 import io.davit.repository.crypto.Spool;
 import io.fabric8.kubernetes.api.model.Quantity;
@@ -67,11 +68,23 @@ final class VolumeBinding {
      */
     String prepare(PlannedAction planned, JsonNode backup, ObjectNode claim) {
         String name = backup.at(VOLUME_NAME).asText();
+        boolean otherClass = planned.migration().storageClass();
+        if (otherClass && volumes.hasSnapshot(planned.from())) {
+            restoreProgress.warn(
+                    planned.to(),
+                    "is restored from a volume snapshot, and stays pending unless StorageClass %s has the same CSI driver"
+                            .formatted(StorageClassMapping.classOf(backup)));
+        }
         if (name.isEmpty() || volumes.hasSnapshot(planned.from())) {
             volumes.awaitData(planned, claim);
             return "";
         }
         JsonNode volume = get(volume(name));
+        if (otherClass
+                && stays(volume)
+                && !StorageClassMapping.classOf(volume).equals(StorageClassMapping.classOf(backup))) {
+            return replace(planned, backup, claim, "has another StorageClass", false);
+        }
         boolean free = isUnclaimed(volume) && !planned.isMapped();
         boolean released = isReleasedBy(planned.to(), volume);
         boolean hasData = volumes.hasData(planned.from());
@@ -104,7 +117,7 @@ final class VolumeBinding {
         JsonNode annotations = backup.at("/metadata/annotations");
         boolean provisioned = annotations.has("volume.kubernetes.io/storage-provisioner")
                 || annotations.has("volume.beta.kubernetes.io/storage-provisioner");
-        String className = backup.at(CLASS).asText();
+        String className = StorageClassMapping.classOf(backup);
         JsonNode storageClass = className.isEmpty()
                 ? MissingNode.getInstance()
                 : get(new ObjectPath("storage.k8s.io", "v1", "storageclasses", null, className));
@@ -126,7 +139,12 @@ final class VolumeBinding {
             }
             return "gets a new volume: " + cause;
         }
-        String awaited = planned.isMapped() ? name + "-" + planned.to().namespace() : name;
+        String awaited = name;
+        if (planned.isMapped()) {
+            awaited += "-" + planned.to().namespace();
+        } else if (planned.migration().storageClass() && !className.isEmpty()) {
+            awaited += "-" + className;
+        }
         claim.withObject("/spec").put("volumeName", awaited);
         String detail = "stays pending until PV %s is available: %s%s"
                 .formatted(

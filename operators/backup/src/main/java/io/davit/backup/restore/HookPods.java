@@ -1,0 +1,166 @@
+package io.davit.backup.restore;
+
+import io.davit.copies.FailureCause;
+import io.davit.copies.command.ExecPods;
+import io.davit.copies.command.PodContainer;
+import io.davit.crds.backup.Hook;
+import io.davit.operator.client.LabelSelectors;
+import io.fabric8.kubernetes.api.model.Container;
+import io.fabric8.kubernetes.api.model.ContainerStatus;
+import io.fabric8.kubernetes.api.model.OwnerReference;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.PodTemplateSpec;
+import io.fabric8.kubernetes.api.model.apps.ReplicaSet;
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.fabric8.kubernetes.client.readiness.Readiness;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Finds the pods that a restore hook has yet to run in, while they are being created and started. */
+final class HookPods {
+
+    /** The status lists each pod, and must fit into an object. */
+    private static final int MAX_PODS = 500;
+
+    /** What a hook does next. */
+    sealed interface Step {
+
+        record Run(PodContainer container) implements Step {}
+
+        record Wait(String reason) implements Step {}
+
+        record Fail(String reason) implements Step {}
+
+        record Done() implements Step {}
+    }
+
+    private final KubernetesClient client;
+    private final Hook hook;
+    private final String namespace;
+    private final boolean ready;
+
+    /** @param ready whether a pod must be ready, and not only running */
+    HookPods(KubernetesClient client, Hook hook, String namespace, boolean ready) {
+        this.client = client;
+        this.hook = hook;
+        this.namespace = namespace;
+        this.ready = ready;
+    }
+
+    /** @param finished the names of the pods that the hook has run in */
+    Step next(Set<String> finished) {
+        try {
+            return next(list(), finished);
+        } catch (KubernetesClientException e) {
+            FailureCause cause = FailureCause.of(e);
+            return cause.passes() ? new Step.Wait(cause.message()) : new Step.Fail(cause.message());
+        }
+    }
+
+    private List<Pod> list() {
+        return client.pods().inNamespace(namespace).withLabelSelector(hook.podSelector()).list().getItems().stream()
+                .filter(pod -> !ExecPods.isOwn(pod)
+                        && pod.getMetadata().getDeletionTimestamp() == null
+                        && !"Succeeded".equals(pod.getStatus().getPhase())
+                        && !"Failed".equals(pod.getStatus().getPhase()))
+                .sorted(Comparator.comparing(HookPods::name))
+                .toList();
+    }
+
+    private Step next(List<Pod> pods, Set<String> finished) {
+        List<Pod> remaining =
+                pods.stream().filter(pod -> !finished.contains(name(pod))).toList();
+        if (finished.size() + remaining.size() > MAX_PODS) {
+            return new Step.Fail("it selects more than %d pods".formatted(MAX_PODS));
+        }
+        for (Pod pod : remaining) {
+            PodContainer container = ExecPods.container(pod, hook.container());
+            if (!hasContainer(pod, container.container())) {
+                return new Step.Fail(
+                        "pod %s/%s has no container %s".formatted(namespace, name(pod), container.container()));
+            }
+            if (canRun(pod, container.container())) {
+                return new Step.Run(container);
+            }
+        }
+        if (!remaining.isEmpty()) {
+            return new Step.Wait("pod %s/%s is not %s"
+                    .formatted(namespace, name(remaining.getFirst()), ready ? "ready" : "running"));
+        }
+        if (finished.isEmpty()) {
+            return new Step.Wait("no pod in namespace %s has the labels %s"
+                    .formatted(namespace, LabelSelectors.format(hook.podSelector())));
+        }
+        Optional<OwnerReference> growing = pods.stream()
+                .flatMap(pod -> pod.getMetadata().getOwnerReferences().stream())
+                .distinct()
+                .filter(owner -> lacksPods(owner, pods))
+                .findFirst();
+        return growing.isEmpty()
+                ? new Step.Done()
+                : new Step.Wait("%s %s/%s has not created all its pods"
+                        .formatted(
+                                growing.get().getKind(),
+                                namespace,
+                                growing.get().getName()));
+    }
+
+    private static boolean hasContainer(Pod pod, String container) {
+        return Stream.concat(pod.getSpec().getContainers().stream(), pod.getSpec().getInitContainers().stream())
+                .map(Container::getName)
+                .anyMatch(container::equals);
+    }
+
+    private boolean canRun(Pod pod, String container) {
+        Stream<ContainerStatus> statuses = Stream.concat(
+                pod.getStatus().getContainerStatuses().stream(), pod.getStatus().getInitContainerStatuses().stream());
+        return (!ready || Readiness.isPodReady(pod))
+                && statuses.anyMatch(status -> status.getName().equals(container)
+                        && status.getState() != null
+                        && status.getState().getRunning() != null);
+    }
+
+    /** Returns whether a controller will create more pods that the hook selects. A StatefulSet creates one at a time. */
+    private boolean lacksPods(OwnerReference owner, List<Pod> pods) {
+        long present = pods.stream()
+                .filter(pod -> pod.hasOwnerReferenceFor(owner.getUid()))
+                .count();
+        if (!owner.getApiVersion().equals("apps/v1")) {
+            return false;
+        }
+        if (owner.getKind().equals("StatefulSet")) {
+            StatefulSet set = client.apps()
+                    .statefulSets()
+                    .inNamespace(namespace)
+                    .withName(owner.getName())
+                    .get();
+            return set != null
+                    && present < set.getSpec().getReplicas()
+                    && selects(set.getSpec().getTemplate());
+        }
+        if (owner.getKind().equals("ReplicaSet")) {
+            ReplicaSet set = client.apps()
+                    .replicaSets()
+                    .inNamespace(namespace)
+                    .withName(owner.getName())
+                    .get();
+            return set != null
+                    && present < set.getSpec().getReplicas()
+                    && selects(set.getSpec().getTemplate());
+        }
+        return false;
+    }
+
+    private boolean selects(PodTemplateSpec template) {
+        return LabelSelectors.matches(hook.podSelector(), template.getMetadata().getLabels());
+    }
+
+    private static String name(Pod pod) {
+        return pod.getMetadata().getName();
+    }
+}

@@ -1,0 +1,242 @@
+package io.davit.backup.restore;
+
+import io.davit.backup.content.DataPath;
+import io.davit.backup.hook.HookRunner;
+import io.davit.backup.restore.HookPods.Step;
+import io.davit.copies.AccessChecker;
+import io.davit.copies.BackupException;
+import io.davit.copies.command.PodContainer;
+import io.davit.crds.backup.Failure;
+import io.davit.crds.backup.Hook;
+import io.davit.crds.backup.Restore;
+import io.davit.crds.backup.RestoreHooks;
+import io.davit.crds.backup.RestoreHooks.Phase;
+import io.fabric8.kubernetes.api.model.authorization.v1.ResourceAttributesBuilder;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Runs the hooks of a Restore in order, and reports each pod's result, so that a resumed restore repeats only the
+ * commands whose result was not stored.
+ */
+final class PostRestoreHooks {
+
+    private static final long POLL_MILLIS = 500;
+
+    /** Separates the summary of the objects from that of the hooks in {@code status.progress}. */
+    private static final String SEPARATOR = "; ";
+
+    private final KubernetesClient client;
+    private final RestoreHooks spec;
+    private final String home;
+    private final boolean dryRun;
+    private final InstantSource clock;
+    private final Consumer<Restore.Status> listener;
+    private final Map<String, RestoreHooks.Status> results = new LinkedHashMap<>();
+
+    /** @throws BackupException if the hooks are invalid */
+    PostRestoreHooks(
+            KubernetesClient client,
+            Restore restore,
+            RestoreFilter restoreFilter,
+            InstantSource clock,
+            Consumer<Restore.Status> listener) {
+        this.client = client;
+        this.spec = Objects.requireNonNullElse(restore.getSpec().hooks(), new RestoreHooks(List.of(), 1, false));
+        this.home = Objects.requireNonNullElse(restore.getMetadata().getNamespace(), "default");
+        this.dryRun = restore.getSpec().dryRun();
+        this.clock = clock;
+        this.listener = listener;
+        for (Hook hook : spec.post()) {
+            if (results.put(hook.name(), new RestoreHooks.Status(hook.name(), Phase.Pending, null, null, null))
+                    != null) {
+                throw new BackupException("InvalidSpec", "hooks.post: two hooks are named " + hook.name());
+            }
+        }
+        if (!restoreFilter.namespaces().isEmpty()) {
+            // The admission policy has checked the user's permissions, including pods/exec, only in these.
+            requireWithin(restoreFilter.namespaces().stream()
+                    .map(restoreFilter::mapped)
+                    .collect(Collectors.toSet()));
+        }
+    }
+
+    /**
+     * Checks the hooks before anything is changed.
+     *
+     * @param targets the namespaces that are restored into
+     */
+    void requireRunnable(Set<String> targets) {
+        requireWithin(targets);
+        AccessChecker access = new AccessChecker(client);
+        for (Hook hook : spec.post()) {
+            String namespace = hook.namespaceOr(home);
+            if (!access.has(new ResourceAttributesBuilder()
+                    .withNamespace(namespace)
+                    .withVerb("create")
+                    .withGroup("")
+                    .withResource("pods")
+                    .withSubresource("exec")
+                    .build())) {
+                throw access.forbidden("run hooks in pods of namespace " + namespace, AccessChecker.ALL, namespace);
+            }
+        }
+    }
+
+    private void requireWithin(Set<String> targets) {
+        for (Hook hook : spec.post()) {
+            if (!targets.contains(hook.namespaceOr(home))) {
+                throw new BackupException(
+                        "InvalidSpec",
+                        "hook %s: nothing is restored into namespace %s; set the hook's namespace to one that is, after namespaceMapping"
+                                .formatted(hook.name(), hook.namespaceOr(home)));
+            }
+        }
+    }
+
+    /**
+     * Runs the hooks and returns the final status, which has a failure if a required hook did not succeed.
+     *
+     * @param restored the result for the objects and data
+     * @param failedData returns data that could not be restored into a namespace
+     */
+    Restore.Status run(Restore.Status restored, Function<String, Optional<DataPath>> failedData) {
+        if (results.isEmpty()) {
+            return restored;
+        }
+        if (dryRun) {
+            results.replaceAll((_, result) -> result.in(Phase.Skipped, "hooks do not run in a dry run"));
+            return status(restored, "hooks not run");
+        }
+        for (Hook hook : spec.post()) {
+            failedData.apply(hook.namespaceOr(home)).ifPresent(path -> skip(hook, path + " was not restored"));
+        }
+        return runPending(restored);
+    }
+
+    /** Continues with the hooks and pods that have no result in the status. */
+    Restore.Status resume(Restore.Status before) {
+        Objects.requireNonNull(before.hooks()).forEach(result -> results.replace(result.name(), result));
+        return dryRun ? run(before, _ -> Optional.empty()) : runPending(before);
+    }
+
+    private Restore.Status runPending(Restore.Status restored) {
+        List<String> warnings = new ArrayList<>();
+        Failure failure = null;
+        for (Hook hook : spec.post()) {
+            Phase phase = result(hook).phase();
+            if (phase == Phase.Pending || phase == Phase.Running) {
+                if (failure == null) {
+                    run(hook, step -> listener.accept(status(restored, step)));
+                } else {
+                    skip(hook, "an earlier hook did not succeed");
+                }
+            }
+            if (result(hook).phase() != Phase.Succeeded) {
+                String message = String.valueOf(result(hook).message());
+                if (hook.onError() == Hook.OnError.Continue) {
+                    warnings.add(message);
+                } else if (failure == null) {
+                    failure = new Failure(clock.instant(), HookRunner.FAILED, message);
+                }
+            }
+        }
+        warnings.addAll(Objects.requireNonNullElse(restored.warnings(), List.of()));
+        long succeeded = results.values().stream()
+                .filter(result -> result.phase() == Phase.Succeeded)
+                .count();
+        Restore.Status status = status(restored, "%d of %d hooks succeeded".formatted(succeeded, results.size()))
+                .withWarnings(warnings);
+        return failure == null ? status : status.withFailure(failure);
+    }
+
+    private void run(Hook hook, Consumer<String> report) {
+        HookPods pods = new HookPods(client, hook, hook.namespaceOr(home), spec.waitForReady());
+        results.put(hook.name(), result(hook).in(Phase.Running, result(hook).message()));
+        Instant deadline = clock.instant().plusSeconds(spec.waitTimeoutSeconds());
+        while (result(hook).phase() == Phase.Running) {
+            Set<String> finished = new HashSet<>(orEmpty(result(hook).succeededPods()));
+            finished.addAll(orEmpty(result(hook).failedPods()));
+            switch (pods.next(finished)) {
+                case Step.Run(PodContainer container) -> {
+                    report.accept("running hook %s in pod %s".formatted(hook.name(), container.pod()));
+                    record(hook, container.pod(), new HookRunner(client).run(hook, container));
+                    deadline = clock.instant().plusSeconds(spec.waitTimeoutSeconds());
+                }
+                case Step.Wait(String reason) -> {
+                    if (clock.instant().isAfter(deadline)) {
+                        fail(
+                                hook,
+                                "%s after %d seconds (waitTimeoutSeconds)"
+                                        .formatted(reason, spec.waitTimeoutSeconds()));
+                    } else {
+                        report.accept("hook %s is waiting: %s".formatted(hook.name(), reason));
+                        ClusterObjects.pause(POLL_MILLIS);
+                    }
+                }
+                case Step.Fail(String reason) -> fail(hook, reason);
+                case Step.Done _ -> {
+                    String message = result(hook).message();
+                    results.put(
+                            hook.name(), result(hook).in(message == null ? Phase.Succeeded : Phase.Failed, message));
+                }
+            }
+        }
+    }
+
+    private void record(Hook hook, String pod, Optional<String> failure) {
+        RestoreHooks.Status before = result(hook);
+        boolean stops = failure.isPresent() && hook.onError() != Hook.OnError.Continue;
+        results.put(
+                hook.name(),
+                new RestoreHooks.Status(
+                        hook.name(),
+                        stops ? Phase.Failed : Phase.Running,
+                        failure.isEmpty() ? plus(before.succeededPods(), pod) : before.succeededPods(),
+                        failure.isPresent() ? plus(before.failedPods(), pod) : before.failedPods(),
+                        before.message() == null ? failure.orElse(null) : before.message()));
+    }
+
+    private void fail(Hook hook, String reason) {
+        String message =
+                Objects.requireNonNullElse(result(hook).message(), "hook %s: %s".formatted(hook.name(), reason));
+        results.put(hook.name(), result(hook).in(Phase.Failed, message));
+    }
+
+    private void skip(Hook hook, String reason) {
+        results.put(
+                hook.name(), result(hook).in(Phase.Skipped, "hook %s was skipped: %s".formatted(hook.name(), reason)));
+    }
+
+    private RestoreHooks.Status result(Hook hook) {
+        return Objects.requireNonNull(results.get(hook.name()));
+    }
+
+    private Restore.Status status(Restore.Status restored, String step) {
+        String summary = String.valueOf(restored.progress()).split(SEPARATOR, 2)[0];
+        return restored.withHooks(summary + SEPARATOR + step, List.copyOf(results.values()));
+    }
+
+    private static List<String> plus(@Nullable List<String> pods, String pod) {
+        List<String> all = new ArrayList<>(orEmpty(pods));
+        all.add(pod);
+        return List.copyOf(all);
+    }
+
+    private static List<String> orEmpty(@Nullable List<String> pods) {
+        return pods == null ? List.of() : pods;
+    }
+}

@@ -1,0 +1,95 @@
+package io.davit.backup.restore;
+
+import io.davit.backup.content.DataPath;
+import io.davit.backup.progress.TransferMeter;
+import io.davit.crds.backup.Transfer;
+import io.davit.repository.index.Entry;
+import java.io.InputStream;
+import java.time.InstantSource;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+
+/**
+ * Measures the bytes of a restore: those of application data, or those of the objects if there is no such data. The two
+ * are restored at such different rates that their sum would give no useful estimate.
+ */
+final class RestoreTransfer {
+
+    private final TransferMeter meter;
+    private final Consumer<Transfer> listener;
+
+    /** The objects that have not been counted yet. An object can be attempted several times. */
+    private final Set<Entry> objects = ConcurrentHashMap.newKeySet();
+
+    /** The sizes of the unfinished data, which is restored by one thread. */
+    private final Map<DataPath, Long> data = new HashMap<>();
+
+    private RestoreTransfer(InstantSource clock, Consumer<Transfer> listener) {
+        this.meter = new TransferMeter(clock, listener);
+        this.listener = listener;
+    }
+
+    /** Returns a transfer that reports nothing, for a dry run. */
+    static RestoreTransfer none(InstantSource clock) {
+        return new RestoreTransfer(clock, _ -> {});
+    }
+
+    /** @param entries the run's application data, by path */
+    static RestoreTransfer of(
+            List<PlannedAction> planned,
+            List<DataPath> paths,
+            Map<String, Entry> entries,
+            InstantSource clock,
+            Consumer<Transfer> listener) {
+        RestoreTransfer transfer = new RestoreTransfer(clock, listener);
+        for (DataPath path : paths) {
+            Entry entry = entries.get(path.data());
+            if (entry != null) {
+                transfer.data.put(path, entry.size());
+            }
+        }
+        if (transfer.data.isEmpty()) {
+            planned.forEach(each -> transfer.objects.add(each.entry()));
+        }
+        transfer.meter.expect(transfer.remainingData()
+                + transfer.objects.stream().mapToLong(Entry::size).sum());
+        return transfer;
+    }
+
+    void count(PlannedAction object) {
+        if (objects.remove(object.entry())) {
+            meter.add(object.entry().size());
+        }
+    }
+
+    InputStream counting(InputStream content) {
+        return meter.counting(content);
+    }
+
+    /** Removes from the total whatever was not read of this data, because it was skipped or failed. */
+    void finish(DataPath path) {
+        if (data.remove(path) == null) {
+            return;
+        }
+        if (data.isEmpty()) {
+            end();
+        } else {
+            meter.expect(meter.current().bytesDone() + remainingData());
+            listener.accept(meter.current());
+        }
+    }
+
+    /** Reports the final count, without an estimate. */
+    void end() {
+        long done = meter.current().bytesDone();
+        listener.accept(new Transfer(done, done, null, null));
+    }
+
+    private long remainingData() {
+        return data.values().stream().mapToLong(Long::longValue).sum();
+    }
+}

@@ -1,0 +1,187 @@
+package io.davit.backup.restore;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNull;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.davit.backup.BackupFixtures;
+import io.davit.copies.command.PodContainer;
+import io.davit.copies.command.RunningCommand;
+import io.davit.crds.backup.Backup;
+import io.davit.crds.backup.Restore;
+import io.davit.crds.backup.RestoreHooks;
+import io.davit.crds.backup.RestoreHooks.Phase;
+import io.davit.crds.backup.Transfer;
+import io.davit.test.OperatorTest;
+import io.davit.test.TestCluster;
+import io.fabric8.kubernetes.api.model.LabelSelector;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.readiness.Readiness;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.springframework.test.context.ContextConfiguration;
+
+/** Hooks after a restore, in running pods. */
+@OperatorTest
+@ContextConfiguration(classes = ClusterRestorerTest.Application.class)
+class RestoreHooksTest {
+
+    private static final String DATABASE = """
+            apiVersion: apps/v1
+            kind: StatefulSet
+            metadata: {name: db}
+            spec:
+              replicas: %d
+              serviceName: db
+              selector: {matchLabels: {app: db}}
+              template:
+                metadata: {labels: {app: db}}
+                spec: {terminationGracePeriodSeconds: 0, containers: [{name: db, image: 'busybox:1.37', command: [sleep, '3600']}]}
+            """;
+
+    private static final String MAPPED = "namespaceMapping: {SOURCE: COPY}\n";
+
+    private RestoreScenario scenario;
+    private KubernetesClient client;
+
+    @BeforeEach
+    void connect(TestCluster cluster, KubernetesClient kubernetes) {
+        client = kubernetes;
+        scenario = new RestoreScenario(cluster, kubernetes);
+    }
+
+    private void backUp(int replicas, Backup.Source... data) {
+        scenario.cluster.apply(DATABASE.formatted(replicas));
+        if (data.length > 0) {
+            scenario.cluster.await(Pod.class, "db-0", Readiness::isPodReady);
+        }
+        scenario.backUp(List.of("statefulsets.apps"), data);
+    }
+
+    private static String hook(String name, String namespace, String script, String more) {
+        return "{name: %s, namespace: %s, podSelector: {matchLabels: {app: db}}, command: [sh, -c, '%s'], timeoutSeconds: 120, %s}"
+                .formatted(name, namespace, script, more);
+    }
+
+    private static String logging(String name, String namespace) {
+        return hook(name, namespace, "echo %s >> /tmp/log".formatted(name), "");
+    }
+
+    private static String hooks(String... hooks) {
+        return "hooks: {waitTimeoutSeconds: 120, post: %s}\n".formatted(List.of(hooks));
+    }
+
+    private List<String> log(String namespace, String pod) throws IOException {
+        List<String> command = List.of("sh", "-c", "touch /tmp/log; cat /tmp/log");
+        try (RunningCommand cat =
+                RunningCommand.start(client, new PodContainer(namespace, pod, "db"), command, false)) {
+            return new String(cat.output().readAllBytes(), UTF_8).lines().toList();
+        }
+    }
+
+    @Test
+    void waitsForEveryReplicaAndResumesWithoutRepeatingACommand() throws IOException {
+        backUp(2);
+        Restore restore =
+                scenario.of(MAPPED + "conflictPolicy: Recreate\n" + hooks(logging("a", "COPY"), logging("b", "COPY")));
+
+        Restore.Status status = scenario.restore(restore);
+
+        assertThat(status.failure()).isNull();
+        assertThat(status.progress()).startsWith("restored ").endsWith("; 2 of 2 hooks succeeded");
+        assertThat(status.hooks())
+                .containsExactly(
+                        new RestoreHooks.Status("a", Phase.Succeeded, List.of("db-0", "db-1"), null, null),
+                        new RestoreHooks.Status("b", Phase.Succeeded, List.of("db-0", "db-1"), null, null));
+        assertThat(log(scenario.copy, "db-1")).containsExactly("a", "b");
+
+        restore.setStatus(scenario.reports.stream()
+                .filter(report -> requireNonNull(report.progress()).endsWith("running hook b in pod db-1"))
+                .findFirst()
+                .orElseThrow());
+        assertThat(scenario.restore(restore)).isEqualTo(status);
+        assertThat(log(scenario.copy, "db-0")).containsExactly("a", "b");
+        assertThat(log(scenario.copy, "db-1")).containsExactly("a", "b", "b");
+    }
+
+    @Test
+    void reportsFailuresAndSkipsTheHooksAfterARequiredOne() throws IOException {
+        backUp(1);
+
+        Restore.Status status = scenario.restore(hooks(
+                hook("optional", "SOURCE", "echo no cache >&2; exit 3", "onError: Continue"),
+                hook("typo", "SOURCE", "true", "container: bd, onError: Continue"),
+                logging("first", "SOURCE"),
+                hook("slow", "SOURCE", "sleep 600", "").replace("timeoutSeconds: 120", "timeoutSeconds: 1"),
+                logging("last", "SOURCE")));
+
+        assertThat(status.hooks())
+                .extracting(RestoreHooks.Status::phase)
+                .containsExactly(Phase.Failed, Phase.Failed, Phase.Succeeded, Phase.Failed, Phase.Skipped);
+        assertThat(requireNonNull(status.hooks()).getFirst().failedPods()).containsExactly("db-0");
+        assertThat(status.warnings())
+                .satisfiesExactly(
+                        first -> assertThat(first).contains("hook optional", "exit code 3", "no cache"),
+                        second -> assertThat(second).contains("hook typo", "db-0 has no container bd"));
+        assertThat(requireNonNull(status.failure()).reason()).isEqualTo("HookFailed");
+        assertThat(requireNonNull(status.failure()).message()).contains("hook slow", "timeoutSeconds");
+        assertThat(log(scenario.source, "db-0")).containsExactly("first");
+    }
+
+    @Test
+    void failsAHookWithoutPodsButNotItsDryRun() {
+        backUp(0);
+        String spec = hooks(logging("a", "SOURCE")).replace("waitTimeoutSeconds: 120", "waitTimeoutSeconds: 1");
+
+        Restore.Status planned = scenario.restore(spec + "dryRun: true");
+        assertThat(planned.failure()).isNull();
+        assertThat(planned.hooks()).extracting(RestoreHooks.Status::phase).containsExactly(Phase.Skipped);
+
+        Restore.Status status = scenario.restore(spec);
+        assertThat(status.hooks()).extracting(RestoreHooks.Status::phase).containsExactly(Phase.Failed);
+        assertThat(requireNonNull(status.failure()).message())
+                .contains("no pod in namespace", "app=db", "waitTimeoutSeconds");
+    }
+
+    @Test
+    void rejectsHooksOutsideTheTargetNamespacesBeforeChangingAnything() {
+        backUp(0);
+        String original = MAPPED + hooks(logging("a", "SOURCE"));
+        Restore resumed = scenario.of(original + "namespaces: [SOURCE]");
+        resumed.setStatus(new Restore.Status("", "run", null, null, null, null, null, null).withHooks("", List.of()));
+
+        for (Restore restore : List.of(scenario.of(original), resumed)) {
+            assertThatThrownBy(() -> scenario.restore(restore))
+                    .hasMessageContaining("hook a: nothing is restored into namespace " + scenario.source);
+        }
+        assertThatThrownBy(() -> scenario.restore(MAPPED + hooks(logging("a", "COPY"), logging("a", "COPY"))))
+                .hasMessageContaining("two hooks are named a");
+        assertThat(client.namespaces().withName(scenario.copy).get()).isNull();
+    }
+
+    @Test
+    void countsTheBytesOfDataAndSkipsHooksIfDataFails() throws IOException {
+        backUp(1, dump("orders", List.of("sh", "-c", "cat > /tmp/orders; exit 1")), dump("unused", List.of()));
+
+        Restore.Status status =
+                scenario.restore("conflictPolicies: {commands: Update}\n" + hooks(logging("a", "SOURCE")));
+
+        assertThat(scenario.reports).extracting(Restore.Status::transfer).contains(new Transfer(6, 12L, null, null));
+        assertThat(status.transfer()).isEqualTo(new Transfer(6, 6L, null, null));
+        assertThat(status.hooks()).extracting(RestoreHooks.Status::phase).containsExactly(Phase.Skipped);
+        assertThat(requireNonNull(status.failure()).message())
+                .contains("hook a was skipped", "/orders was not restored");
+        assertThat(log(scenario.source, "db-0")).isEmpty();
+    }
+
+    private Backup.Source dump(String name, List<String> restore) {
+        LabelSelector pods = new LabelSelector(List.of(), Map.of("app", "db"));
+        return BackupFixtures.command(
+                new Backup.Command(name, scenario.source, pods, null, null, null, List.of("echo", "12345"), restore));
+    }
+}

@@ -1,0 +1,74 @@
+package io.davit.backup.restore;
+
+import io.davit.backup.BackupFixtures;
+import io.davit.backup.InMemoryRun;
+import io.davit.backup.capture.Capture;
+import io.davit.crds.backup.Backup;
+import io.davit.crds.backup.Restore;
+import io.davit.operator.client.ClusterClient;
+import io.davit.operator.runtime.api.KubernetesJson;
+import io.davit.test.TestCluster;
+import io.fabric8.kubernetes.api.model.NamespaceBuilder;
+import io.fabric8.kubernetes.api.model.ServiceAccount;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Stream;
+
+/** A new namespace that is backed up and restored. In a spec, {@code SOURCE} and {@code COPY} stand for namespaces. */
+final class RestoreScenario {
+
+    final String source;
+    final String copy;
+    final TestCluster cluster;
+    final InMemoryRun run = new InMemoryRun();
+    final List<Restore.Status> reports = new CopyOnWriteArrayList<>();
+
+    private final KubernetesClient client;
+    private final ClusterClient api;
+
+    RestoreScenario(TestCluster testCluster, KubernetesClient client) {
+        this.client = client;
+        api = ClusterClient.of(client, Duration.ofMinutes(1));
+        source = client.resource(new NamespaceBuilder()
+                        .withNewMetadata()
+                        .withGenerateName("scenario-")
+                        .endMetadata()
+                        .build())
+                .create()
+                .getMetadata()
+                .getName();
+        copy = source + "-copy";
+        cluster = testCluster.in(source);
+        cluster.await(ServiceAccount.class, "default", _ -> true);
+    }
+
+    /** Backs up the given resources of the namespace, and application data. */
+    void backUp(List<String> resources, Backup.Source... data) {
+        Backup.Source objects = new Backup.Source(List.of(source), false, null, resources, null, null, null);
+        Backup backup = BackupFixtures.of(
+                Stream.concat(Stream.of(objects), Stream.of(data)).toArray(Backup.Source[]::new));
+        run.commit(new Capture(client, api).copy(backup, run, _ -> {}).facts());
+    }
+
+    Restore of(String spec) {
+        return new KubernetesJson()
+                .serialization()
+                .unmarshal(
+                        "apiVersion: davit.io/v1\nkind: Restore\nmetadata: {name: back, namespace: default}\nspec:\n"
+                                + ("backup: nightly\n" + spec)
+                                        .replace("SOURCE", source)
+                                        .replace("COPY", copy)
+                                        .indent(2),
+                        Restore.class);
+    }
+
+    Restore.Status restore(String spec) {
+        return restore(of(spec));
+    }
+
+    Restore.Status restore(Restore restore) {
+        return new ClusterRestorer(client, api).restore(restore, run, reports::add);
+    }
+}
