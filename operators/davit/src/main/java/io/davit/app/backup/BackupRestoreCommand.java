@@ -3,11 +3,15 @@ package io.davit.app.backup;
 import io.davit.app.cli.KubeconfigOption;
 import io.davit.app.cli.Logging;
 import io.davit.app.cli.OperatorClient;
+import io.davit.app.cli.ProgressBar;
 import io.davit.app.client.ClientConfig;
 import io.davit.backup.content.MissingResources;
 import io.davit.backup.inspection.RunExporter;
+import io.davit.backup.progress.TransferMeter;
 import io.davit.backup.restore.ClusterRestorer;
 import io.davit.crds.backup.Restore;
+import io.davit.crds.backup.RestorePatch;
+import io.davit.crds.backup.Transfer;
 import io.davit.repository.Repository;
 import io.davit.repository.run.Run;
 import io.davit.repository.run.RunReader;
@@ -15,11 +19,13 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
@@ -33,11 +39,14 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "restore",
         description =
-                "Restores a run into the current kubeconfig context, or into files. The cluster does not need the operator.",
+                "Restores a run, or a part of it, into the current kubeconfig context or into files. The cluster does not need the operator.",
         footer = {
             "",
             "For example: davit backup restore shop/nightly --to files",
-            "             davit backup restore shop/nightly --map shop=shop-copy --dry-run"
+            "             davit backup restore shop/nightly --map shop=shop-copy --dry-run",
+            "             davit backup restore shop/nightly --object secrets/shop/db",
+            "             davit backup restore shop/nightly --volume shop/uploads \\",
+            "               --path images/logo.png --to files"
         },
         mixinStandardHelpOptions = true)
 final class BackupRestoreCommand implements Callable<Integer> {
@@ -55,10 +64,54 @@ final class BackupRestoreCommand implements Callable<Integer> {
     private @Nullable Path files;
 
     @Option(
+            names = {"-n", "--namespace"},
+            paramLabel = "NAME",
+            split = ",",
+            description = "Restores only this namespace of the backup. Can be repeated.")
+    private List<String> only = List.of();
+
+    @Option(
+            names = "--object",
+            paramLabel = "RESOURCE/NAMESPACE/NAME",
+            description = "Restores only this object, such as deployments.apps/shop/web. A PVC includes its files."
+                    + " Can be repeated.")
+    private List<String> objects = List.of();
+
+    @Option(
+            names = "--volume",
+            paramLabel = "NAMESPACE/PVC",
+            description = "Extracts the files of this volume into the directory of --to.")
+    private @Nullable String volume;
+
+    @Option(
+            names = "--path",
+            paramLabel = "PATH",
+            description = "Extracts only this file or directory, relative to the root of --volume. Can be repeated.")
+    private List<String> paths = List.of();
+
+    @Option(
             names = "--map",
             paramLabel = "FROM=TO",
             description = "Restores a namespace under another name. Can be repeated.")
     private Map<String, String> namespaces = Map.of();
+
+    @Option(
+            names = "--map-storage-class",
+            paramLabel = "FROM=TO",
+            description = "Replaces a StorageClass. Can be repeated.")
+    private Map<String, String> storageClasses = Map.of();
+
+    @Option(
+            names = "--map-registry",
+            paramLabel = "FROM=TO",
+            description = "Replaces an image registry, or a path in one. Can be repeated.")
+    private Map<String, String> registries = Map.of();
+
+    @Option(
+            names = "--patches",
+            paramLabel = "FILE",
+            description = "A YAML file with a list of patches, as in the spec.patches of a Restore.")
+    private @Nullable Path patchFile;
 
     @Option(
             names = "--resources",
@@ -87,28 +140,83 @@ final class BackupRestoreCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException {
         Logging.verbosity(0);
-        if (files != null && (dryRun || resources != null || !namespaces.isEmpty())) {
-            throw new ParameterException(
-                    spec.commandLine(), "--to writes the entire run: omit --map, --resources and --dry-run");
-        }
+        checkOptions();
+        List<RestorePatch> patches = patchFile == null ? List.of() : PatchFile.read(patchFile);
         PrintWriter out = spec.commandLine().getOut();
         try (Repository repository = location.open()) {
             Run found = run.find(repository);
             try (RunReader reader = repository.read(found.id())) {
-                if (files != null) {
-                    out.printf("Wrote %,d files into %s%n", RunExporter.write(reader, files), files);
-                    if (found.isPartial()) {
-                        out.println("Warning: the backup is " + MissingResources.summary(MissingResources.of(found)));
-                    }
-                    out.flush();
-                    return ExitCode.OK;
+                SelectedEntries selected = new SelectedEntries(reader, only, objects);
+                selected.requireAll();
+                if (files == null) {
+                    return restore(found, reader, patches, out);
                 }
-                return restore(found, reader, out);
+                if (volume != null) {
+                    return extract(new BackedUpVolume(reader, volume), files, out);
+                }
+                out.printf("Wrote %,d files into %s%n", RunExporter.write(selected, files), files);
+                if (found.isPartial()) {
+                    out.println("Warning: the backup is " + MissingResources.summary(MissingResources.of(found)));
+                }
+                return ExitCode.OK;
             }
+        } finally {
+            out.flush();
         }
     }
 
-    private int restore(Run found, RunReader reader, PrintWriter out) {
+    private void checkOptions() {
+        if (files != null) {
+            reject("--to", "--map", "--map-storage-class", "--map-registry", "--patches", "--resources", "--dry-run");
+        }
+        if (volume != null) {
+            reject("--volume", "--namespace", "--object");
+        }
+        if (volume != null && files == null) {
+            throw new ParameterException(
+                    spec.commandLine(),
+                    "--volume requires --to DIR; to restore it into the cluster, use --object persistentvolumeclaims/"
+                            + volume);
+        }
+        if (volume == null && !paths.isEmpty()) {
+            throw new ParameterException(spec.commandLine(), "--path requires --volume NAMESPACE/PVC");
+        }
+    }
+
+    private void reject(String option, String... others) {
+        List<String> given = Stream.of(others)
+                .filter(spec.commandLine().getParseResult()::hasMatchedOption)
+                .toList();
+        if (!given.isEmpty()) {
+            throw new ParameterException(
+                    spec.commandLine(), "%s cannot be combined with %s".formatted(option, String.join(", ", given)));
+        }
+    }
+
+    private int extract(BackedUpVolume source, Path directory, PrintWriter out) throws IOException {
+        ArchiveExtractor.Result result;
+        try (ProgressBar bar = new ProgressBar(spec.commandLine().getErr())) {
+            result = new ArchiveExtractor(directory, paths, skipped -> {
+                        bar.clear();
+                        out.println("Skipped " + skipped);
+                        out.flush();
+                    })
+                    .extract(() -> {
+                        TransferMeter meter = new TransferMeter(InstantSource.system(), each -> show(bar, each));
+                        meter.expect(source.size());
+                        return meter.counting(source.open());
+                    });
+        }
+        source.warnings().forEach(warning -> out.println("Warning: in the backup, " + warning));
+        result.missing().forEach(path -> out.println("Failed %s: not found in volume %s".formatted(path, volume)));
+        out.printf(
+                "Wrote %,d files into %s%s%n",
+                result.written(), directory, result.skipped() == 0 ? "" : ", skipped " + result.skipped());
+        boolean onlySkipped = result.written() == 0 && result.skipped() > 0;
+        return result.missing().isEmpty() && !onlySkipped ? ExitCode.OK : ExitCode.SOFTWARE;
+    }
+
+    private int restore(Run found, RunReader reader, List<RestorePatch> patches, PrintWriter out) {
         Restore restore = new Restore();
         restore.getMetadata()
                 .setCreationTimestamp(
@@ -117,7 +225,7 @@ final class BackupRestoreCommand implements Callable<Integer> {
                 found.id().series(),
                 found.id().name(),
                 null,
-                null,
+                only,
                 namespaces,
                 null,
                 resources,
@@ -125,22 +233,37 @@ final class BackupRestoreCommand implements Callable<Integer> {
                 conflicts,
                 null,
                 null,
-                dryRun));
+                dryRun,
+                objects,
+                storageClasses,
+                registries,
+                patches,
+                null));
         ClientConfig target = dryRun
                 ? kubeconfig.access()
                 : kubeconfig.accessToWrite(spec.commandLine().getErr());
-        try (OperatorClient cluster = new OperatorClient(target)) {
-            Restore.Status status =
-                    new ClusterRestorer(cluster.client(), cluster.clusterClient()).restore(restore, reader, step -> {});
+        try (OperatorClient cluster = new OperatorClient(target);
+                ProgressBar bar = new ProgressBar(spec.commandLine().getErr())) {
+            ClusterRestorer restorer = new ClusterRestorer(cluster.client(), cluster.clusterClient());
+            Restore.Status status = (dryRun ? restorer.listingAllChanges() : restorer)
+                    .restore(restore, reader, step -> show(bar, step.transfer()));
+            bar.clear();
             for (Restore.Change change : Objects.requireNonNullElse(status.changes(), List.<Restore.Change>of())) {
                 out.println(change.action() + " " + change.object()
                         + (change.detail() == null ? "" : ": " + change.detail()));
+                Objects.requireNonNullElse(change.fields(), List.<String>of())
+                        .forEach(field -> out.println("  " + field));
             }
             Objects.requireNonNullElse(status.warnings(), List.<String>of())
                     .forEach(warning -> out.println("Warning: " + warning));
             out.println(status.progress());
-            out.flush();
             return status.failed() == null || status.failed() == 0 ? ExitCode.OK : ExitCode.SOFTWARE;
+        }
+    }
+
+    private static void show(ProgressBar bar, @Nullable Transfer transfer) {
+        if (transfer != null) {
+            bar.update(transfer.bytesDone(), transfer.totalBytes(), transfer.estimatedCompletionTime());
         }
     }
 }

@@ -1,0 +1,171 @@
+package io.davit.app.backup;
+
+import io.davit.app.cli.CommandException;
+import java.io.BufferedInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
+import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
+
+/** Streams the selected files and directories of a tar archive into a new local directory. For one use. */
+final class ArchiveExtractor {
+
+    /**
+     * @param written the number of files and links
+     * @param missing the selected paths that are not in the archive
+     */
+    record Result(long written, long skipped, List<String> missing) {}
+
+    private final TargetDirectory target;
+    private final Set<String> selected;
+    private final Set<String> missing;
+    private final Consumer<String> onSkipped;
+
+    /** The selected hard links to files that are not selected, by the name of the file. */
+    private final Map<String, List<String>> detachedLinks = new HashMap<>();
+
+    private long written;
+    private long skipped;
+
+    /**
+     * @param paths the files and directories to extract; empty for all
+     * @param onSkipped receives the name of each entry that is not extracted, with the reason
+     */
+    ArchiveExtractor(Path directory, List<String> paths, Consumer<String> onSkipped) {
+        this.target = new TargetDirectory(directory);
+        this.selected =
+                paths.stream().map(ArchiveExtractor::normalized).collect(Collectors.toCollection(LinkedHashSet::new));
+        this.missing = new LinkedHashSet<>(selected);
+        this.missing.remove("");
+        this.onSkipped = onSkipped;
+    }
+
+    /** Removes empty and {@code .} components, and keeps {@code ..} for the target directory to reject. */
+    private static String normalized(String path) {
+        return Stream.of(path.split("/"))
+                .filter(part -> !part.isEmpty() && !part.equals("."))
+                .collect(Collectors.joining("/"));
+    }
+
+    /** @param archive opens the archive; called again if a hard link needs content that came before it */
+    Result extract(Supplier<InputStream> archive) throws IOException {
+        try (TarArchiveInputStream tar = open(archive)) {
+            Set<String> open = new LinkedHashSet<>(selected.isEmpty() ? Set.of("") : selected);
+            TarArchiveEntry entry;
+            while (!open.isEmpty() && (entry = tar.getNextEntry()) != null) {
+                String name = normalized(entry.getName());
+                if (isSelected(name)) {
+                    missing.removeIf(path -> contains(path, name));
+                    extract(entry, name, tar);
+                    if (!entry.isDirectory() && !name.isEmpty()) {
+                        open.remove(name);
+                    }
+                }
+            }
+        }
+        if (!detachedLinks.isEmpty()) {
+            extractDetachedLinks(archive);
+        }
+        return new Result(written, skipped, List.copyOf(missing));
+    }
+
+    private static TarArchiveInputStream open(Supplier<InputStream> archive) {
+        return new TarArchiveInputStream(new BufferedInputStream(archive.get(), 1 << 16), "UTF-8");
+    }
+
+    private boolean isSelected(String name) {
+        return selected.isEmpty() || selected.stream().anyMatch(path -> contains(path, name));
+    }
+
+    private static boolean contains(String path, String name) {
+        return path.isEmpty() || name.equals(path) || name.startsWith(path + "/");
+    }
+
+    private void extract(TarArchiveEntry entry, String name, InputStream content) throws IOException {
+        String linked = normalized(entry.getLinkName());
+        if (entry.isLink() && !isSelected(linked)) {
+            detachedLinks.computeIfAbsent(linked, _ -> new ArrayList<>()).add(name);
+        } else if (entry.isLink()) {
+            write(name, () -> target.hardLink(name, linked));
+        } else if (entry.isSymbolicLink()) {
+            write(name, () -> target.symbolicLink(name, entry.getLinkName()));
+        } else if (entry.isDirectory()) {
+            attempt(name, () -> target.directory(name, entry.getMode()));
+        } else if (isRegularFile(entry)) {
+            write(name, () -> target.file(name, content, entry.getMode(), entry.getLastModifiedTime()));
+        } else {
+            skip(name, "it is a device or a FIFO");
+        }
+    }
+
+    private static boolean isRegularFile(TarArchiveEntry entry) {
+        return !(entry.isLink()
+                || entry.isSymbolicLink()
+                || entry.isDirectory()
+                || entry.isFIFO()
+                || entry.isBlockDevice()
+                || entry.isCharacterDevice());
+    }
+
+    private void extractDetachedLinks(Supplier<InputStream> archive) throws IOException {
+        try (TarArchiveInputStream tar = open(archive)) {
+            TarArchiveEntry entry;
+            while (!detachedLinks.isEmpty() && (entry = tar.getNextEntry()) != null) {
+                List<String> names = isRegularFile(entry) ? detachedLinks.remove(normalized(entry.getName())) : null;
+                if (names != null) {
+                    extract(entry, names.getFirst(), tar);
+                    for (String name : names.subList(1, names.size())) {
+                        write(name, () -> target.hardLink(name, names.getFirst()));
+                    }
+                }
+            }
+        }
+        detachedLinks.values().stream().flatMap(List::stream).forEach(name -> skip(name, TargetDirectory.NOT_A_FILE));
+    }
+
+    private interface Action {
+        void run() throws IOException;
+    }
+
+    private void write(String name, Action action) throws IOException {
+        if (attempt(name, action)) {
+            written++;
+        }
+    }
+
+    private boolean attempt(String name, Action action) throws IOException {
+        try {
+            action.run();
+            return true;
+        } catch (TargetDirectory.Rejected e) {
+            skip(name, String.valueOf(e.getMessage()));
+        } catch (InvalidPathException e) {
+            skip(name, "its name is not valid in this file system or locale");
+        } catch (IOException e) {
+            throw new CommandException("cannot extract %s: %s".formatted(printable(name), e));
+        }
+        return false;
+    }
+
+    private void skip(String name, String reason) {
+        skipped++;
+        onSkipped.accept(printable(name + ": " + reason));
+    }
+
+    /** An application chooses its file names, which must not control the terminal. */
+    private static String printable(String text) {
+        return text.replaceAll("\\p{Cc}", "?");
+    }
+}

@@ -1,0 +1,113 @@
+package io.davit.app.backup;
+
+import io.davit.app.cli.CommandException;
+import io.davit.backup.content.DataPath;
+import io.davit.backup.content.ObjectPath;
+import io.davit.repository.index.Entry;
+import io.davit.repository.run.Run;
+import io.davit.repository.run.RunReader;
+import java.io.InputStream;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * The part of a run that {@code --namespace} and {@code --object} select. Closing it leaves the run open.
+ *
+ * @param namespaces empty for all
+ * @param objects empty for all
+ */
+record SelectedEntries(RunReader all, List<String> namespaces, List<String> objects) implements RunReader {
+
+    /** @param names the values of {@code --object} that select the entry */
+    private record Owner(String namespace, List<String> names) {
+
+        static Owner of(Entry entry) {
+            return ObjectPath.parse(entry.path()).map(Owner::ofObject).orElseGet(() -> ofData(entry.path()));
+        }
+
+        static Owner ofObject(ObjectPath path) {
+            return new Owner(
+                    path.resource().equals("namespaces")
+                            ? path.name()
+                            : Objects.requireNonNullElse(path.namespace(), ""),
+                    List.of(path.toString()));
+        }
+
+        static Owner ofData(String path) {
+            String[] parts = path.split("/", -1);
+            if (parts.length < 4) {
+                return new Owner("", List.of());
+            }
+            String name = "/" + parts[1] + "/" + parts[2];
+            return new Owner(
+                    parts[1],
+                    parts[0].equals(DataPath.VOLUMES)
+                            ? List.of(parts[0] + name, "persistentvolumeclaims" + name)
+                            : List.of(parts[0] + name));
+        }
+    }
+
+    /** Throws an exception if a namespace or an object selects nothing. */
+    void requireAll() {
+        if (namespaces.isEmpty() && objects.isEmpty()) {
+            return;
+        }
+        Set<String> missingNamespaces = new LinkedHashSet<>(namespaces);
+        Set<String> missingObjects = new LinkedHashSet<>(objects);
+        try (Stream<Entry> entries = all.entries()) {
+            entries.map(Owner::of).filter(this::isInNamespaces).forEach(owner -> {
+                missingNamespaces.remove(owner.namespace());
+                owner.names().forEach(missingObjects::remove);
+            });
+        }
+        String run = run().id().name();
+        if (!missingNamespaces.isEmpty()) {
+            throw new CommandException(
+                    "run %s has nothing in namespace %s".formatted(run, String.join(", ", missingNamespaces)));
+        }
+        if (!missingObjects.isEmpty()) {
+            throw new CommandException(
+                    "run %s has no %s%s: use the plural resource with its group, as in deployments.apps/shop/web"
+                            .formatted(
+                                    run,
+                                    String.join(", ", missingObjects),
+                                    namespaces.isEmpty() ? "" : " in namespace " + String.join(", ", namespaces)));
+        }
+    }
+
+    private boolean isInNamespaces(Owner owner) {
+        return namespaces.isEmpty() || namespaces.contains(owner.namespace());
+    }
+
+    @Override
+    public Stream<Entry> entries() {
+        return all.entries().filter(entry -> {
+            Owner owner = Owner.of(entry);
+            return isInNamespaces(owner)
+                    && (objects.isEmpty() || owner.names().stream().anyMatch(objects::contains));
+        });
+    }
+
+    @Override
+    public Run run() {
+        return all.run();
+    }
+
+    @Override
+    public byte[] read(Entry entry) {
+        return all.read(entry);
+    }
+
+    @Override
+    public InputStream open(Entry entry) {
+        return all.open(entry);
+    }
+
+    @Override
+    public void close() {
+        // The caller closes the run.
+    }
+}

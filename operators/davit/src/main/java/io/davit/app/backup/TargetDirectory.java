@@ -1,0 +1,172 @@
+package io.davit.app.backup;
+
+import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
+
+import io.davit.app.cli.CommandException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.FileTime;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Arrays;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * A new directory for the files of an untrusted archive, which only its owner can enter. It is created with the first
+ * entry.
+ *
+ * <p>Nothing is overwritten or written through a link, and no link resolves to a path outside it.
+ */
+final class TargetDirectory {
+
+    static final String NOT_A_FILE = "it is a hard link to something other than a restored file";
+
+    private static final int BLOCK = 1 << 16;
+    private static final byte[] ZEROS = new byte[BLOCK];
+    private static final int PERMISSIONS = 0777;
+    private static final int OWNER = 0700;
+
+    /** Signals that an entry is not safe to write. */
+    static final class Rejected extends IOException {
+
+        private static final long serialVersionUID = 1;
+
+        Rejected(String reason) {
+            super(reason);
+        }
+    }
+
+    private final Path root;
+    private final byte[] block = new byte[BLOCK];
+    private boolean created;
+
+    /** @throws CommandException if the directory exists, or its parent does not */
+    TargetDirectory(Path root) {
+        if (Files.exists(root, NOFOLLOW_LINKS)) {
+            throw new CommandException(root + " already exists: specify a new directory");
+        }
+        Path parent = root.toAbsolutePath().getParent();
+        if (parent != null && !Files.isDirectory(parent)) {
+            throw new CommandException("directory %s does not exist".formatted(parent));
+        }
+        this.root = root;
+    }
+
+    /** Its owner can always write to the directory, because its files follow. */
+    void directory(String name, int mode) throws IOException {
+        if (name.isEmpty()) {
+            createRoot();
+            return;
+        }
+        Path directory = resolve(name);
+        requireDirectory(directory);
+        setMode(directory, mode | OWNER);
+    }
+
+    /** Writes a file with holes in place of blocks of zeros. An incomplete file is deleted. */
+    void file(String name, InputStream content, int mode, FileTime modified) throws IOException {
+        Path file = unused(name);
+        FileChannel channel = FileChannel.open(file, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
+        try (channel) {
+            long size = 0;
+            for (int count; (count = content.readNBytes(block, 0, BLOCK)) > 0; size += count) {
+                if (!Arrays.equals(block, 0, count, ZEROS, 0, count)) {
+                    write(channel, ByteBuffer.wrap(block, 0, count), size);
+                }
+            }
+            if (channel.size() < size) {
+                write(channel, ByteBuffer.allocate(1), size - 1);
+            }
+        } catch (IOException | RuntimeException e) {
+            Files.delete(file);
+            throw e;
+        }
+        Files.setLastModifiedTime(file, modified);
+        setMode(file, mode);
+    }
+
+    private static void write(FileChannel channel, ByteBuffer bytes, long position) throws IOException {
+        channel.position(position);
+        while (bytes.hasRemaining()) {
+            channel.write(bytes);
+        }
+    }
+
+    /**
+     * Accepts {@code ..} only at the start of the destination. There it climbs real directories, whereas after a name it
+     * could climb out of another link's destination.
+     */
+    void symbolicLink(String name, String destination) throws IOException {
+        List<String> parts = Stream.of(destination.split("/"))
+                .filter(part -> !part.isEmpty() && !part.equals("."))
+                .toList();
+        long up = parts.stream().takeWhile(".."::equals).count();
+        if (destination.isEmpty()
+                || destination.startsWith("/")
+                || up >= name.split("/", -1).length
+                || parts.lastIndexOf("..") >= up) {
+            throw new Rejected(
+                    "it is a symbolic link to %s, which may be outside the target directory".formatted(destination));
+        }
+        Files.createSymbolicLink(unused(name), Path.of(destination));
+    }
+
+    void hardLink(String name, String existing) throws IOException {
+        Path file = resolve(existing);
+        if (!Files.isRegularFile(file, NOFOLLOW_LINKS)) {
+            throw new Rejected(NOT_A_FILE);
+        }
+        Files.createLink(unused(name), file);
+    }
+
+    private Path unused(String name) throws IOException {
+        Path path = resolve(name);
+        if (Files.exists(path, NOFOLLOW_LINKS)) {
+            throw new Rejected("another entry has the same name");
+        }
+        return path;
+    }
+
+    /** Returns the path of an entry, and creates its parent directories. */
+    private Path resolve(String name) throws IOException {
+        List<String> parts = List.of(name.split("/", -1));
+        if (parts.contains("..")) {
+            throw new Rejected("its path leaves the target directory");
+        }
+        createRoot();
+        Path path = root;
+        for (String part : parts.subList(0, parts.size() - 1)) {
+            path = path.resolve(part);
+            requireDirectory(path);
+        }
+        return path.resolve(parts.getLast());
+    }
+
+    private void createRoot() throws IOException {
+        if (!created) {
+            Files.createDirectory(
+                    root, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+            created = true;
+        }
+    }
+
+    private static void requireDirectory(Path directory) throws IOException {
+        if (Files.isDirectory(directory, NOFOLLOW_LINKS)) {
+            return;
+        }
+        if (Files.exists(directory, NOFOLLOW_LINKS)) {
+            throw new Rejected("its path leads through a link or a file");
+        }
+        Files.createDirectory(directory);
+    }
+
+    /** Omits the setuid, setgid and sticky bits, because the local user owns the files. */
+    private static void setMode(Path path, int mode) throws IOException {
+        Files.setAttribute(path, "unix:mode", mode & PERMISSIONS);
+    }
+}
