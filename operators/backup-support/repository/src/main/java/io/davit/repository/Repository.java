@@ -258,6 +258,14 @@ public final class Repository implements AutoCloseable {
         return new Journal(blobStore, derivedKeys, names.ofSeries(series));
     }
 
+    /**
+     * Makes a run unverified. Call this before deleting the newest run of a series: a verification record that outlives
+     * its manifest marks the run as lost.
+     */
+    public void deleteVerification(RunId id) {
+        blobStore.list(RunSlot.VERIFICATIONS + names.of(id)).forEach(file -> blobStore.delete(file.name()));
+    }
+
     /** Deletes a run if it exists, even a corrupt one. Its data is reclaimed by {@link #collectGarbage}. */
     public void delete(RunId id) {
         for (RunSlot slot : catalog.slots(names.of(id))) {

@@ -122,7 +122,7 @@ public final class Capture {
     }
 
     /** Returns the names of the VolumeSnapshotContents that a run references. */
-    static Set<String> snapshots(Run run) {
+    public static Set<String> snapshots(Run run) {
         Set<String> names = new HashSet<>();
         run.facts().path(SNAPSHOTS).forEach(name -> names.add(name.asString()));
         return names;
