@@ -8,8 +8,8 @@ import java.util.Set;
 
 /**
  * The default exclusions: objects that a cluster regenerates. These are Events, Leases, Nodes and the objects they
- * report, endpoints of Services with a selector, certificate signing requests, BackupRuns and Restores. A resource that
- * is requested by name is still backed up.
+ * report, endpoints of Services with a selector, certificate signing requests, BackupRuns, BackupRunDeletions,
+ * StoredRuns and Restores. A resource that is requested by name is still backed up.
  */
 final class DefaultExclusions {
 
@@ -27,6 +27,8 @@ final class DefaultExclusions {
             "certificatesigningrequests.certificates.k8s.io",
             "storageversions.internal.apiserver.k8s.io",
             "backupruns.davit.io",
+            "backuprundeletions.davit.io",
+            "storedruns.davit.io",
             "restores.davit.io");
 
     private static final Map<String, String> LABELS = Map.of(
