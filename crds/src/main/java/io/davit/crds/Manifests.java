@@ -10,7 +10,8 @@ import java.util.stream.Collectors;
 /** Provides the CRDs and admission policies of the bundled operators as YAML manifests. */
 public final class Manifests {
 
-    private static final List<String> BACKUP = List.of("backups", "backupruns", "backuplocations", "restores");
+    private static final List<String> BACKUP =
+            List.of("backups", "backupruns", "backuplocations", "restores", "storedruns", "backuprundeletions");
     private static final List<String> ETCD =
             List.of("etcdsnapshots", "etcdsnapshotschedules", "etcdmaintenances", "etcdrestores");
 

@@ -26,7 +26,7 @@ class ManifestsTest {
         }
         make(folder);
 
-        assertThat(texts(MANIFESTS)).isEqualTo(texts(folder)).hasSize(9);
+        assertThat(texts(MANIFESTS)).isEqualTo(texts(folder)).hasSize(11);
     }
 
     private static void make(Path definitions) {

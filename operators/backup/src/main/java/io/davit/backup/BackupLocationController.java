@@ -1,5 +1,6 @@
 package io.davit.backup;
 
+import io.davit.backup.catalog.StoredRunSynchronizer;
 import io.davit.backup.git.GitLocations;
 import io.davit.copies.FailureCause;
 import io.davit.copies.location.LocationResolver;
@@ -9,37 +10,78 @@ import io.davit.operator.Operator;
 import io.davit.operator.Progress;
 import io.davit.operator.RbacRule;
 import io.davit.operator.Reported;
+import io.davit.operator.Resources;
+import io.davit.repository.Repository;
+import io.fabric8.kubernetes.api.model.Condition;
+import io.fabric8.kubernetes.api.model.LocalObjectReference;
 import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
-/** Reconciles BackupLocations by checking that they are usable. */
+/** Reconciles BackupLocations: lists their runs as StoredRuns, and checks that they are usable. */
 @Operator
 @RbacRule(resources = "secrets", verbs = "create", allNamespaces = true)
 public final class BackupLocationController {
 
+    private static final Logger LOG = LoggerFactory.getLogger(BackupLocationController.class);
+
     private final LocationResolver locations;
     private final GitLocations git;
+    private final StoredRunSynchronizer storedRuns;
+    private final LocationGarbageCollector garbage;
 
-    BackupLocationController(LocationResolver locations, GitLocations git) {
+    BackupLocationController(
+            LocationResolver locations,
+            GitLocations git,
+            StoredRunSynchronizer storedRuns,
+            LocationGarbageCollector garbage) {
         this.locations = locations;
         this.git = git;
+        this.storedRuns = storedRuns;
+        this.garbage = garbage;
     }
 
+    /** @param unlisted present if some runs have no StoredRun */
+    record CheckResult(BackupLocation.Status status, Optional<Condition> unlisted) {}
+
     @External(keep = true)
-    BackupLocation.Status check(BackupLocation location, Progress<BackupLocation.Status> progress) {
+    CheckResult check(BackupLocation location, Progress<CheckResult> progress) {
         try {
+            // First, because the check fails if any run is corrupt.
+            Optional<Condition> unlisted = storedRuns.synchronize(location);
             if (location.getSpec().git() != null) {
                 git.check(location);
-                return new BackupLocation.Status(null, null);
+                return new CheckResult(new BackupLocation.Status(null, null), unlisted);
             }
-            return locations.check(location);
+            collectGarbage(location);
+            return new CheckResult(locations.check(location), unlisted);
         } catch (RuntimeException e) {
             // Retry, because no event signals that a Secret or a bucket was fixed.
             throw FailureCause.of(e).retry(location);
         }
     }
 
+    /** Continues what retention or a deletion began, so that space is freed even if no Backup uses the location. */
+    private void collectGarbage(BackupLocation location) {
+        String namespace = location.getMetadata().getNamespace();
+        LocalObjectReference reference = new LocalObjectReference(Resources.name(location));
+        if (Boolean.TRUE.equals(location.getSpec().readOnly()) || !garbage.isDueAgain(namespace, reference)) {
+            return;
+        }
+        try (Repository repository = locations.open(namespace, reference)) {
+            garbage.collect(namespace, reference, repository);
+        } catch (RuntimeException e) {
+            LOG.warn("Could not garbage-collect {}: {}", Resources.describe(location), FailureCause.describe(e));
+        }
+    }
+
     @Reported
-    Optional<BackupLocation.Status> status(BackupLocation location, Optional<BackupLocation.Status> check) {
-        return check;
+    Optional<BackupLocation.Status> status(BackupLocation location, Optional<CheckResult> check) {
+        return check.map(CheckResult::status);
+    }
+
+    @Reported
+    Optional<Condition> unlistedRuns(BackupLocation location, Optional<CheckResult> check) {
+        return check.flatMap(CheckResult::unlisted);
     }
 }

@@ -1,5 +1,7 @@
 package io.davit.backup;
 
+import io.davit.backup.catalog.KeyedLock;
+import io.davit.backup.catalog.StoredRunSynchronizer;
 import io.davit.backup.git.GitLocations;
 import io.davit.copies.command.DataMover;
 import io.davit.copies.location.DefaultLocation;
@@ -23,7 +25,8 @@ public record BackupOperators(
         BackupController backups,
         BackupRunController runs,
         RestoreController restores,
-        BackupLocationController locations) {
+        BackupLocationController locations,
+        BackupRunDeletionController deletions) {
 
     /**
      * Creates the controllers for one cluster.
@@ -81,7 +84,9 @@ public record BackupOperators(
         GitLocations git = new GitLocations(locations, clock);
         LocationGarbageCollector garbage =
                 new LocationGarbageCollector(api, namespace, UUID.randomUUID().toString(), clock);
-        RetentionTask retentionTask = new RetentionTask(api, locations, git, garbage, clock);
+        KeyedLock seriesLock = new KeyedLock();
+        StoredRunSynchronizer storedRuns = new StoredRunSynchronizer(api, locations);
+        RetentionTask retentionTask = new RetentionTask(api, locations, git, seriesLock, storedRuns, garbage, clock);
         BackupMetrics meters = new BackupMetrics(registry, clock);
         Gauge.builder("davit.backup.operator", () -> 1)
                 .description("Always 1 while the backup operator is running")
@@ -91,11 +96,13 @@ public record BackupOperators(
                 new BackupRunController(
                         new BackupTask(api, locations, git, backupEngine, retentionTask, clock, most), meters),
                 new RestoreController(new RestoreTask(locations, backupEngine, clock)),
-                new BackupLocationController(locations, git));
+                new BackupLocationController(locations, git, storedRuns, garbage),
+                new BackupRunDeletionController(
+                        new RunDeletionTask(api, locations, seriesLock, storedRuns, garbage, clock)));
     }
 
     /** Returns the annotated operators. */
     public List<Object> all() {
-        return List.of(backups, runs, restores, locations);
+        return List.of(backups, runs, restores, locations, deletions);
     }
 }

@@ -1,6 +1,5 @@
 package io.davit.backup;
 
-import io.davit.crds.backup.Backup;
 import io.davit.operator.RbacRule;
 import io.davit.operator.client.ClusterClient;
 import io.davit.repository.Repository;
@@ -14,6 +13,7 @@ import java.time.InstantSource;
 import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -45,14 +45,23 @@ final class LocationGarbageCollector {
         this.clock = clock;
     }
 
-    void collect(Backup backup, Repository repository) {
-        LocalObjectReference location = backup.getSpec().locationRef();
-        boolean isDue = location == null
-                ? acquire(home, "davit-backup")
-                : acquire(backup.getMetadata().getNamespace(), "davit-backup-" + location.getName());
+    /** Returns whether this cluster has collected the location's garbage before, and the next collection is due. */
+    boolean isDueAgain(String namespace, LocalObjectReference location) {
+        return api.get(Lease.class, namespace, lease(location))
+                .filter(lease -> !isFresh(lease, clock.instant()))
+                .isPresent();
+    }
+
+    /** @param location null for the operator's default location */
+    void collect(String namespace, @Nullable LocalObjectReference location, Repository repository) {
+        boolean isDue = location == null ? acquire(home, "davit-backup") : acquire(namespace, lease(location));
         if (isDue) {
             LOG.info("Garbage-collected a backup location: {}", repository.collectGarbage());
         }
+    }
+
+    private static String lease(LocalObjectReference location) {
+        return "davit-backup-" + location.getName();
     }
 
     /** Acquires the Lease, unless it was acquired within the last hour. */

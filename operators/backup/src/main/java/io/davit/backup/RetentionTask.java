@@ -2,22 +2,21 @@ package io.davit.backup;
 
 import io.davit.backup.capture.Capture;
 import io.davit.backup.capture.UncommittedSnapshots;
+import io.davit.backup.catalog.KeyedLock;
+import io.davit.backup.catalog.StoredRunSynchronizer;
 import io.davit.backup.git.GitLocations;
 import io.davit.copies.location.LocationResolver;
 import io.davit.copies.retention.RetentionPolicy;
 import io.davit.copies.retention.RunOwnership;
 import io.davit.crds.backup.Backup;
 import io.davit.crds.backup.BackupRun;
-import io.davit.crds.backup.Restore;
 import io.davit.operator.client.ClusterClient;
 import io.davit.repository.Repository;
 import io.davit.repository.run.Run;
-import io.davit.repository.run.RunId;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
@@ -36,6 +35,8 @@ final class RetentionTask {
     private final ClusterClient api;
     private final LocationResolver locations;
     private final GitLocations git;
+    private final KeyedLock seriesLock;
+    private final StoredRunSynchronizer storedRuns;
     private final LocationGarbageCollector garbage;
     private final InstantSource clock;
 
@@ -43,11 +44,15 @@ final class RetentionTask {
             ClusterClient api,
             LocationResolver locations,
             GitLocations git,
+            KeyedLock seriesLock,
+            StoredRunSynchronizer storedRuns,
             LocationGarbageCollector garbage,
             InstantSource clock) {
         this.api = api;
         this.locations = locations;
         this.git = git;
+        this.seriesLock = seriesLock;
+        this.storedRuns = storedRuns;
         this.garbage = garbage;
         this.clock = clock;
     }
@@ -79,13 +84,27 @@ final class RetentionTask {
     RunOwnership.Notice applyRetention(Backup backup, Repository repository) {
         Instant now = clock.instant();
         String namespace = backup.getMetadata().getNamespace();
-        String name = backup.getMetadata().getName();
         List<BackupRun> runs = runs(backup);
         if (repository.isReadOnly()) {
             UnstoredRunCleaner.of(runs, now).forEach(api::delete);
             return RunOwnership.Notice.NONE;
         }
-        List<Run> stored = repository.runs(namespace + "/" + name);
+        String series = namespace + "/" + backup.getMetadata().getName();
+        RunOwnership.Notice notice;
+        try {
+            notice = seriesLock.call(series, () -> deleteExpired(backup, series, runs, repository, now));
+        } finally {
+            storedRuns.refresh(namespace, backup.getSpec().locationRef(), repository, series);
+        }
+        UnstoredRunCleaner.of(runs, now).forEach(api::delete);
+        garbage.collect(namespace, backup.getSpec().locationRef(), repository);
+        settleSnapshots(series, runs, repository, now);
+        return notice;
+    }
+
+    private RunOwnership.Notice deleteExpired(
+            Backup backup, String series, List<BackupRun> runs, Repository repository, Instant now) {
+        List<Run> stored = repository.runs(series);
         RunOwnership ownership = RunOwnership.of(
                 stored,
                 repository.cluster(stored).orElseThrow(),
@@ -93,15 +112,12 @@ final class RetentionTask {
                 copy -> runs.stream().anyMatch(run -> RunMetadata.isOf(copy, run)));
         List<Run> expired = RetentionPolicy.of(backup.getSpec(), BackupSchedules.zone(backup))
                 .expired(ownership.own(), now);
-        for (Run copy : withoutRestored(expired)) {
+        for (Run copy : new RunDeleter(api).withoutRestored(expired)) {
             runs.stream().filter(run -> RunMetadata.isOf(copy, run)).forEach(api::delete);
             Capture.release(api, copy);
             repository.delete(copy.id());
-            LOG.info("Deleted expired run {} of Backup {}/{}", copy.id(), namespace, name);
+            LOG.info("Deleted expired run {} of Backup {}", copy.id(), series);
         }
-        UnstoredRunCleaner.of(runs, now).forEach(api::delete);
-        garbage.collect(backup, repository);
-        settleSnapshots(namespace + "/" + name, runs, repository, now);
         return ownership.notice();
     }
 
@@ -114,21 +130,5 @@ final class RetentionTask {
         UncommittedSnapshots.runs(api, series, now.minus(DAY)).stream()
                 .filter(run -> !going.contains(run.name()))
                 .forEach(run -> UncommittedSnapshots.settle(api, run, repository.run(repository.resolve(run))));
-    }
-
-    /** Filters out the backups that a Restore in any namespace is still reading. */
-    private List<Run> withoutRestored(List<Run> copies) {
-        if (copies.isEmpty()) {
-            return copies;
-        }
-        Set<RunId> restored = api.list(Restore.class, null)
-                .filter(restore -> !RestoreTask.hasEnded(restore))
-                .map(RestoreTask::chosen)
-                .flatMap(Optional::stream)
-                .collect(Collectors.toSet());
-        return copies.stream()
-                .filter(copy -> !restored.contains(copy.id())
-                        && !restored.contains(copy.id().unqualified()))
-                .toList();
     }
 }

@@ -6,7 +6,9 @@ import io.davit.apiserver.security.StaticToken;
 import io.davit.crds.backup.Backup;
 import io.davit.crds.backup.BackupLocation;
 import io.davit.crds.backup.BackupRun;
+import io.davit.crds.backup.BackupRunDeletion;
 import io.davit.crds.backup.Restore;
+import io.davit.crds.backup.StoredRun;
 import io.davit.generator.crd.CrdGenerator;
 import io.davit.operator.runtime.api.KubernetesJson;
 import io.davit.pki.HostNames;
@@ -42,7 +44,13 @@ public final class TestServer implements AutoCloseable {
                 .toList();
         server = DavitServer.start(DavitServerOptions.of(store, keyring).withTokens(tokens));
         admin = client(ADMIN);
-        CrdGenerator.of(List.of(Backup.class, BackupRun.class, BackupLocation.class, Restore.class))
+        CrdGenerator.of(List.of(
+                        Backup.class,
+                        BackupRun.class,
+                        BackupLocation.class,
+                        Restore.class,
+                        StoredRun.class,
+                        BackupRunDeletion.class))
                 .forEach(definition -> {
                     admin.resource(definition).serverSideApply();
                     admin.resource(definition)

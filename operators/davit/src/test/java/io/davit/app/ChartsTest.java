@@ -150,6 +150,7 @@ class ChartsTest {
 
         assertThat(writable)
                 .containsExactly(
+                        "strict-davit-backup-aggregate-to-admin [backuprundeletions]",
                         "strict-davit-backup-aggregate-to-admin [backupruns]",
                         "strict-davit-backup-aggregate-to-admin [backups]",
                         "strict-davit-backup-aggregate-to-admin [restores]",

@@ -4,6 +4,7 @@ import io.davit.backup.BackupController;
 import io.davit.backup.BackupLocationController;
 import io.davit.backup.BackupOperators;
 import io.davit.backup.BackupRunController;
+import io.davit.backup.BackupRunDeletionController;
 import io.davit.backup.OrphanedPodCleaner;
 import io.davit.backup.RestoreController;
 import io.davit.copies.location.DefaultLocation;
@@ -78,5 +79,10 @@ public class BackupApplication {
     @Bean
     BackupLocationController backupLocations(BackupOperators operators) {
         return operators.locations();
+    }
+
+    @Bean
+    BackupRunDeletionController backupRunDeletions(BackupOperators operators) {
+        return operators.deletions();
     }
 }

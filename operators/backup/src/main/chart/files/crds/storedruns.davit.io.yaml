@@ -1,0 +1,1 @@
+../../../../../../../crds/manifests/storedruns.davit.io-v1.yml

@@ -1,0 +1,71 @@
+package io.davit.backup;
+
+import io.davit.backup.capture.Capture;
+import io.davit.crds.backup.BackupRun;
+import io.davit.crds.backup.Restore;
+import io.davit.operator.Waiting;
+import io.davit.operator.client.ClusterClient;
+import io.davit.repository.Repository;
+import io.davit.repository.run.Run;
+import io.davit.repository.run.RunId;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** Deletes runs together with their objects in a cluster. */
+public final class RunDeleter {
+
+    private final ClusterClient api;
+
+    public RunDeleter(ClusterClient api) {
+        this.api = api;
+    }
+
+    /** @throws Waiting if a Restore or the run's BackupRun is still working on it */
+    public void requireUnused(Run run) {
+        if (backupRun(run).filter(each -> !RunStatus.hasEnded(each)).isPresent()) {
+            throw new Waiting("InUse", "run %s is still being verified".formatted(run.id()));
+        }
+        if (withoutRestored(List.of(run)).isEmpty()) {
+            throw new Waiting("InUse", "a Restore is still reading run " + run.id());
+        }
+    }
+
+    /** Filters out the runs that a Restore in any namespace is still reading. */
+    List<Run> withoutRestored(List<Run> runs) {
+        if (runs.isEmpty()) {
+            return runs;
+        }
+        Set<RunId> restored = api.list(Restore.class, null)
+                .filter(restore -> !RestoreTask.hasEnded(restore))
+                .map(RestoreTask::chosen)
+                .flatMap(Optional::stream)
+                .collect(Collectors.toSet());
+        return runs.stream()
+                .filter(run -> !restored.contains(run.id())
+                        && !restored.contains(run.id().unqualified()))
+                .toList();
+    }
+
+    /** Returns the BackupRun that wrote the run, if it is in this cluster. */
+    Optional<BackupRun> backupRun(Run run) {
+        return api.get(
+                        BackupRun.class,
+                        run.id().series().replaceFirst("/.*", ""),
+                        run.id().unqualified().name())
+                .filter(each -> RunMetadata.isOf(run, each));
+    }
+
+    /**
+     * Deletes the run, its BackupRun and its volume snapshots. Can be repeated after an interruption, which leaves an
+     * unverified run.
+     */
+    public void delete(Repository repository, Run run) {
+        // First, so that nothing else is deleted if the location denies it.
+        repository.deleteVerification(run.id());
+        backupRun(run).ifPresent(api::delete);
+        Capture.release(api, run);
+        repository.delete(run.id());
+    }
+}

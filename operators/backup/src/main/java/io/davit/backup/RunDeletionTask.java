@@ -1,0 +1,202 @@
+package io.davit.backup;
+
+import io.davit.backup.capture.Capture;
+import io.davit.backup.catalog.DeletionCandidate;
+import io.davit.backup.catalog.KeyedLock;
+import io.davit.backup.catalog.StoredRunSynchronizer;
+import io.davit.copies.BackupException;
+import io.davit.copies.FailureCause;
+import io.davit.copies.RetryPolicy;
+import io.davit.copies.location.LocationResolver;
+import io.davit.copies.retention.RunOwnership;
+import io.davit.crds.backup.BackupRunDeletion;
+import io.davit.crds.backup.BackupRunDeletion.Status;
+import io.davit.crds.backup.Failure;
+import io.davit.operator.Resources;
+import io.davit.operator.Waiting;
+import io.davit.operator.client.ClusterClient;
+import io.davit.repository.Repository;
+import io.davit.repository.run.Run;
+import io.davit.repository.run.RunId;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Carries out a BackupRunDeletion.
+ *
+ * <p>Before anything is deleted, the status records the start time of the run. After a crash, this distinguishes a run
+ * that was deleted from one that never existed, and from a new one with the same name.
+ */
+final class RunDeletionTask {
+
+    private static final Logger LOG = LoggerFactory.getLogger(RunDeletionTask.class);
+    private static final String FIELD_MANAGER = "davit-backup-run-deletion";
+
+    private final ClusterClient api;
+    private final LocationResolver locations;
+    private final RunDeleter deleter;
+    private final KeyedLock seriesLock;
+    private final StoredRunSynchronizer storedRuns;
+    private final LocationGarbageCollector garbage;
+    private final InstantSource clock;
+    private final Instant began;
+
+    /** @param seriesLock shared with retention, so that the two never rely on a run that the other deletes */
+    RunDeletionTask(
+            ClusterClient api,
+            LocationResolver locations,
+            KeyedLock seriesLock,
+            StoredRunSynchronizer storedRuns,
+            LocationGarbageCollector garbage,
+            InstantSource clock) {
+        this.api = api;
+        this.locations = locations;
+        this.deleter = new RunDeleter(api);
+        this.seriesLock = seriesLock;
+        this.storedRuns = storedRuns;
+        this.garbage = garbage;
+        this.clock = clock;
+        this.began = clock.instant();
+    }
+
+    /** @throws Waiting if a retry may succeed */
+    Status delete(BackupRunDeletion request) {
+        if (hasEnded(request)) {
+            return request.getStatus();
+        }
+        return RetryPolicy.of(
+                request,
+                began,
+                clock.instant(),
+                () -> deleteNow(request),
+                cause -> new Status(null, null, null, new Failure(now(), cause.reason(), cause.message())));
+    }
+
+    private static boolean hasEnded(BackupRunDeletion request) {
+        Status status = request.getStatus();
+        return status != null && (status.completionTime() != null || status.failure() != null);
+    }
+
+    private Status deleteNow(BackupRunDeletion request) {
+        BackupRunDeletion.Spec spec = request.getSpec();
+        String namespace = request.getMetadata().getNamespace();
+        RunId id = new RunId(spec.backup().contains("/") ? spec.backup() : namespace + "/" + spec.backup(), spec.run());
+        try (Repository repository = locations.open(namespace, spec.locationRef())) {
+            if (repository.isReadOnly()) {
+                throw new BackupException("ReadOnly", "the BackupLocation is read-only, so nothing is deleted from it");
+            }
+            List<String> warnings =
+                    new ArrayList<>(seriesLock.call(id.series(), () -> delete(request, repository, id)));
+            LOG.info("Deleted run {}, as requested by {}", id, Resources.describe(request));
+            storedRuns.refresh(namespace, spec.locationRef(), repository, id.series());
+            try {
+                garbage.collect(namespace, spec.locationRef(), repository);
+            } catch (RuntimeException e) {
+                warnings.add("no space is freed while garbage collection fails: " + FailureCause.describe(e));
+            }
+            return new Status(null, now(), warnings.isEmpty() ? null : warnings, null);
+        }
+    }
+
+    /** Returns warnings about what is left behind. */
+    private List<String> delete(BackupRunDeletion request, Repository repository, RunId id) {
+        Optional<DeletionCandidate> found = DeletionCandidate.find(repository, id);
+        Optional<Instant> accepted = accepted(request);
+        Optional<Run> readable = found.flatMap(DeletionCandidate::run);
+        if (accepted.isPresent()) {
+            if (found.isEmpty() || (readable.isPresent() && !accepted.equals(readable.map(RunDeletionTask::started)))) {
+                return List.of();
+            }
+        } else {
+            checkCluster(request.getSpec(), found.orElseThrow(() -> notFound(request, id)), repository);
+        }
+        if (found.filter(DeletionCandidate::isLastVerified).isPresent()
+                && !Boolean.TRUE.equals(request.getSpec().allowLastVerified())) {
+            throw new BackupException(
+                    "LastVerifiedRun",
+                    "no other verified run replaces %s; to delete it anyway, set spec.allowLastVerified".formatted(id));
+        }
+        if (readable.isEmpty()) {
+            repository.deleteVerification(id);
+            repository.delete(id);
+            return List.of("the run was corrupt, so its BackupRun and volume snapshots, if any, were not deleted");
+        }
+        Run run = readable.get();
+        deleter.requireUnused(run);
+        boolean own = isOwn(run, repository);
+        api.applyStatus(request, Map.of("runStartTime", started(run)), FIELD_MANAGER);
+        deleter.delete(repository, run);
+        return own || Capture.snapshots(run).isEmpty()
+                ? List.of()
+                : List.of("these VolumeSnapshotContents may remain in the cluster that wrote the run: "
+                        + String.join(
+                                ", ", Capture.snapshots(run).stream().sorted().toList()));
+    }
+
+    /** Reads the live object, because the cached one may predate the previous attempt. */
+    private Optional<Instant> accepted(BackupRunDeletion request) {
+        BackupRunDeletion live = api.get(
+                        BackupRunDeletion.class, request.getMetadata().getNamespace(), Resources.name(request))
+                .filter(each ->
+                        each.getMetadata().getUid().equals(request.getMetadata().getUid()))
+                .orElseThrow(() -> new Waiting("Missing", Resources.describe(request) + " was deleted"));
+        return Optional.ofNullable(live.getStatus()).map(Status::runStartTime);
+    }
+
+    private void checkCluster(BackupRunDeletion.Spec spec, DeletionCandidate candidate, Repository repository) {
+        RunId id = candidate.id();
+        String cluster = candidate.cluster();
+        if (spec.cluster() != null && !spec.cluster().equals(cluster)) {
+            throw new BackupException(
+                    "ClusterMismatch", "run %s is of cluster %s, not %s".formatted(id, cluster, spec.cluster()));
+        }
+        if (spec.cluster() == null) {
+            Run run = candidate
+                    .run()
+                    .orElseThrow(() -> new BackupException(
+                            "Damaged",
+                            "run %s cannot be read; to delete it anyway, set spec.cluster to %s"
+                                    .formatted(id, cluster)));
+            if (!isOwn(run, repository)) {
+                throw new BackupException(
+                        "ForeignRun",
+                        "this cluster is not known to have written run %s; to delete it anyway, set spec.cluster to %s"
+                                .formatted(id, cluster));
+            }
+        }
+    }
+
+    private boolean isOwn(Run run, Repository repository) {
+        String cluster = repository.cluster(repository.runs(run.id().series())).orElseThrow();
+        return RunOwnership.of(
+                        List.of(run),
+                        cluster,
+                        null,
+                        each -> deleter.backupRun(each).isPresent())
+                .foreign()
+                .isEmpty();
+    }
+
+    private static BackupException notFound(BackupRunDeletion request, RunId id) {
+        return new BackupException(
+                "NotFound",
+                request.getSpec().locationRef() == null
+                        ? "run %s not found in the operator's default location; check spec.locationRef".formatted(id)
+                        : "run %s not found in the location; see kubectl get storedruns".formatted(id));
+    }
+
+    private static Instant started(Run run) {
+        return run.started().truncatedTo(ChronoUnit.SECONDS);
+    }
+
+    private Instant now() {
+        return clock.instant().truncatedTo(ChronoUnit.SECONDS);
+    }
+}

@@ -1,0 +1,38 @@
+package io.davit.backup.catalog;
+
+import io.davit.operator.Waiting;
+import java.util.HashSet;
+import java.util.Set;
+import java.util.function.Supplier;
+
+/** Serializes work that has the same key, so that a slow location delays no other. Not reentrant. */
+public final class KeyedLock {
+
+    private final Set<String> held = new HashSet<>();
+
+    /** @throws Waiting if the thread is interrupted while it waits */
+    public <T> T call(String key, Supplier<T> work) {
+        acquire(key);
+        try {
+            return work.get();
+        } finally {
+            release(key);
+        }
+    }
+
+    private synchronized void acquire(String key) {
+        try {
+            while (!held.add(key)) {
+                wait();
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new Waiting("Interrupted", "interrupted while waiting for other work on " + key);
+        }
+    }
+
+    private synchronized void release(String key) {
+        held.remove(key);
+        notifyAll();
+    }
+}

@@ -1,0 +1,195 @@
+package io.davit.backup.application;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
+
+import io.davit.await.Await;
+import io.davit.backup.RunFixtures;
+import io.davit.backup.inspection.RunSummary;
+import io.davit.crds.backup.BackupLocation;
+import io.davit.crds.backup.BackupRun;
+import io.davit.crds.backup.BackupRunDeletion;
+import io.davit.crds.backup.StoredRun;
+import io.davit.repository.Repository;
+import io.davit.repository.blobstore.FileBlobStore;
+import io.davit.repository.crypto.KeyEncryptionKey;
+import io.davit.repository.run.RunId;
+import io.davit.repository.run.RunReader;
+import io.davit.test.OperatorTest;
+import io.davit.test.TestCluster;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.Base64;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.springframework.test.annotation.DirtiesContext;
+import org.springframework.test.context.DynamicPropertyRegistry;
+import org.springframework.test.context.DynamicPropertySource;
+
+/** Lists and deletes runs with the permissions of the chart. */
+@OperatorTest
+@DirtiesContext
+class StoredRunOperatorTest {
+
+    private static final byte[] KEY = KeyEncryptionKey.random();
+
+    @TempDir
+    private static Path folder;
+
+    @DynamicPropertySource
+    static void location(DynamicPropertyRegistry properties) {
+        properties.add("davit.backup.directory", () -> folder);
+    }
+
+    @BeforeEach
+    void createCrdAndKey(TestCluster cluster, KubernetesClient client) throws IOException {
+        // Only the CRDs of reconciled kinds are installed automatically.
+        client.resource(Files.readString(Path.of("src/main/chart/files/crds/storedruns.davit.io.yaml")))
+                .serverSideApply();
+        Await.atMost(Duration.ofSeconds(30)).ignoreExceptions().until(() -> cluster.list(StoredRun.class) != null);
+        cluster.apply("""
+                apiVersion: v1
+                kind: Secret
+                metadata: {name: davit-backup-key}
+                data: {key: '%s'}
+                """.formatted(Base64.getEncoder().encodeToString(KEY)));
+    }
+
+    private static Path directory(TestCluster cluster, String location) {
+        return folder.resolve("namespaces").resolve(cluster.namespace()).resolve(location);
+    }
+
+    private static Repository open(TestCluster cluster, String location) {
+        return Repository.open(
+                new FileBlobStore(directory(cluster, location)), KeyEncryptionKey.of(KEY), InstantSource.system());
+    }
+
+    private static List<Path> files(Path directory) throws IOException {
+        try (Stream<Path> files = Files.walk(directory)) {
+            return files.filter(Files::isRegularFile).sorted().toList();
+        }
+    }
+
+    private static BackupLocation location(TestCluster cluster, String name, boolean readOnly) {
+        return cluster.apply("""
+                apiVersion: davit.io/v1
+                kind: BackupLocation
+                metadata: {name: %1$s}
+                spec: {directory: {path: %1$s}, readOnly: %2$s}
+                """.formatted(name, readOnly));
+    }
+
+    private static BackupRunDeletion deletion(TestCluster cluster, String name, String spec) {
+        return cluster.apply("""
+                apiVersion: davit.io/v1
+                kind: BackupRunDeletion
+                metadata: {name: %s}
+                spec: {%s}
+                """.formatted(name, spec));
+    }
+
+    private static List<StoredRun> listed(TestCluster cluster, String location) {
+        return cluster.list(StoredRun.class).stream()
+                .filter(run -> run.getSpec().locationRef().getName().equals(location))
+                .toList();
+    }
+
+    @Test
+    void listsTheReadableRunsOfAReadOnlyLocationAndChangesNothing(TestCluster cluster) throws IOException {
+        try (Repository repository = open(cluster, "archive")) {
+            RunFixtures.verified(repository, "west", "shop/nightly", "corrupt");
+            Files.write(files(directory(cluster, "archive").resolve("runs")).getFirst(), new byte[100]);
+            RunFixtures.verified(repository, "west", "shop/nightly", "monday");
+            repository.deleteVerification(RunFixtures.verified(repository, "east", "shop/nightly", "monday")
+                    .id());
+        }
+        List<Path> before = files(directory(cluster, "archive"));
+
+        BackupLocation archive = location(cluster, "archive", true);
+
+        cluster.awaitReason(archive, "Damaged");
+        assertThat(listed(cluster, "archive"))
+                .map(StoredRun::getSpec)
+                .extracting(
+                        StoredRun.Spec::backup,
+                        StoredRun.Spec::run,
+                        StoredRun.Spec::cluster,
+                        StoredRun.Spec::verified,
+                        StoredRun.Spec::size)
+                .containsExactlyInAnyOrder(
+                        tuple("shop/nightly", "monday", "west", true, "6"),
+                        tuple("shop/nightly", "monday@east", "east", false, "6"));
+        String spec = "backup: shop/nightly, run: monday@east, cluster: east, locationRef: {name: archive}";
+        cluster.awaitReason(deletion(cluster, "denied", spec), "ReadOnly");
+        StoredRun deleted = listed(cluster, "archive").getFirst();
+        cluster.delete(deleted);
+        cluster.awaitQuiet();
+        cluster.advance(Duration.ofMinutes(10));
+        cluster.await(StoredRun.class, deleted.getMetadata().getName());
+        assertThat(files(directory(cluster, "archive"))).isEqualTo(before);
+
+        cluster.delete(archive);
+        cluster.awaitGone(deleted);
+    }
+
+    @Test
+    void deletesARunOnlyOnRequestAndFreesItsSpaceWithoutABackup(TestCluster cluster) throws IOException {
+        BackupLocation disk = cluster.awaitReady(location(cluster, "disk", false));
+        String series = cluster.namespace() + "/manual";
+        try (Repository repository = open(cluster, "disk")) {
+            RunFixtures.verified(repository, "west", series, "foreign");
+        }
+        String spec = "backup: manual, locationRef: {name: disk}, ";
+        assertThat(cluster.awaitReason(deletion(cluster, "foreign", spec + "run: foreign"), "ForeignRun")
+                        .getMessage())
+                .contains("set spec.cluster to west");
+        cluster.awaitQuiet();
+        cluster.advance(Duration.ofMinutes(10));
+        cluster.awaitQuiet();
+        assertThat(listed(cluster, "disk")).hasSize(1);
+
+        var backup = cluster.apply("""
+                apiVersion: davit.io/v1
+                kind: Backup
+                metadata: {name: manual}
+                spec: {sources: [{excludedResources: [events]}], locationRef: {name: disk}}
+                """);
+        BackupRun own = cluster.awaitReady(cluster.apply("""
+                apiVersion: davit.io/v1
+                kind: BackupRun
+                metadata: {name: own}
+                spec: {backupRef: {name: manual}}
+                """));
+        assertThat(listed(cluster, "disk")).hasSize(2);
+        try (Repository repository = open(cluster, "disk");
+                RunReader reader = repository.read(new RunId(series, "own"))) {
+            assertThat(RunSummary.of(reader))
+                    .containsKey("backups.davit.io")
+                    .doesNotContainKeys("storedruns.davit.io", "backuprundeletions.davit.io");
+        }
+        cluster.delete(backup);
+
+        cluster.awaitReason(deletion(cluster, "last", spec + "run: own"), "LastVerifiedRun");
+        spec += "allowLastVerified: true, ";
+        cluster.awaitReady(deletion(cluster, "own", spec + "run: own"));
+        cluster.awaitGone(own);
+        cluster.awaitReady(deletion(cluster, "named", spec + "run: foreign, cluster: west"));
+        assertThat(listed(cluster, "disk")).isEmpty();
+
+        cluster.awaitQuiet();
+        for (int collection = 0; collection < 2; collection++) {
+            cluster.advance(Duration.ofHours(25));
+            cluster.awaitQuiet();
+        }
+        assertThat(files(directory(cluster, "disk")))
+                .noneMatch(file -> file.getParent().endsWith("packs"));
+        cluster.delete(disk);
+    }
+}
