@@ -265,3 +265,33 @@ metadata:
 spec:
   policyName: restores.davit.io
   validationActions: [Deny]
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicy
+metadata:
+  name: backuprundeletions.davit.io
+  annotations: {helm.sh/resource-policy: keep}
+spec:
+  failurePolicy: Fail
+  matchConstraints:
+    resourceRules:
+    - apiGroups: [davit.io]
+      apiVersions: ['*']
+      operations: [CREATE]  # the spec is immutable
+      resources: [backuprundeletions]
+  validations:
+  - expression: >-
+      !object.spec.backup.contains('/') || authorizer.group('davit.io').resource('backuprundeletions')
+      .namespace(object.spec.backup.split('/')[0]).check('create').allowed()
+    message: >-
+      spec.backup: deleting a run of another namespace's Backup requires permission to create backuprundeletions in that namespace
+    reason: Forbidden
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicyBinding
+metadata:
+  name: backuprundeletions.davit.io
+  annotations: {helm.sh/resource-policy: keep}
+spec:
+  policyName: backuprundeletions.davit.io
+  validationActions: [Deny]

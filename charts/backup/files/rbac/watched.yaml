@@ -1,4 +1,4 @@
-# BackupController; BackupLocationController; BackupRunController; RestoreController
+# BackupController; BackupLocationController; BackupRunController; BackupRunDeletionController; RestoreController
 - apiGroups: ['']
   resources: [events]
   verbs: [create, patch]
@@ -9,6 +9,14 @@
 # BackupLocationController
 - apiGroups: [davit.io]
   resources: [backuplocations/status]
+  verbs: [patch]
+# BackupRunDeletionController
+- apiGroups: [davit.io]
+  resources: [backuprundeletions]
+  verbs: [list, watch]
+# BackupRunDeletionController
+- apiGroups: [davit.io]
+  resources: [backuprundeletions/status]
   verbs: [patch]
 # BackupController, @RbacRule; BackupController.next; BackupController.runs; BackupRunController
 - apiGroups: [davit.io]
@@ -34,3 +42,7 @@
 - apiGroups: [davit.io]
   resources: [restores/status]
   verbs: [patch]
+# StoredRunSynchronizer, @RbacRule
+- apiGroups: [davit.io]
+  resources: [storedruns]
+  verbs: [list, create, update, delete]
