@@ -8,7 +8,7 @@ import picocli.CommandLine.Spec;
 /** {@code davit backup}: starts backup runs, and inspects existing ones with or without a cluster. */
 @Command(
         name = "backup",
-        description = "Starts, lists, compares, verifies and restores backups.",
+        description = "Starts, lists, compares, verifies, restores and deletes backups.",
         mixinStandardHelpOptions = true,
         subcommands = {
             BackupNowCommand.class,
@@ -16,7 +16,8 @@ import picocli.CommandLine.Spec;
             BackupDescribeCommand.class,
             BackupDiffCommand.class,
             BackupVerifyCommand.class,
-            BackupRestoreCommand.class
+            BackupRestoreCommand.class,
+            BackupDeleteCommand.class
         },
         synopsisSubcommandLabel = "COMMAND")
 public final class BackupCommand implements Runnable {
@@ -27,6 +28,6 @@ public final class BackupCommand implements Runnable {
     @Override
     public void run() {
         throw new ParameterException(
-                spec.commandLine(), "missing subcommand: now, list, describe, diff, verify or restore");
+                spec.commandLine(), "missing subcommand: now, list, describe, diff, verify, restore or delete");
     }
 }

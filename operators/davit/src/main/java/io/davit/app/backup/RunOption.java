@@ -41,7 +41,7 @@ final class RunOption {
         return runs;
     }
 
-    private static String series(String backup) {
+    static String series(String backup) {
         return backup.contains("/") ? backup : "default/" + backup;
     }
 

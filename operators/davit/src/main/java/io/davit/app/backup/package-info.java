@@ -1,4 +1,4 @@
-/** {@code davit backup}: starts, inspects, verifies and restores backups. */
+/** {@code davit backup}: starts, inspects, verifies, restores and deletes backups. */
 @NullMarked
 package io.davit.app.backup;
 
