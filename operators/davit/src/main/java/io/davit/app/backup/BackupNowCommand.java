@@ -11,6 +11,7 @@ import io.davit.model.json.Json;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.OptionalInt;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
@@ -19,8 +20,6 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.MissingNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** {@code davit backup now}: starts a backup run outside its schedule. */
@@ -85,39 +84,20 @@ final class BackupNowCommand implements Callable<Integer> {
 
     /** Prints the run's progress until its verification result is known. */
     private int follow(RawApiClient api, String path) throws InterruptedException {
-        String told = "";
-        while (true) {
-            RawApiClient.Answer answer = api.get(path);
-            if (!answer.ok()) {
-                throw new CommandException("cannot read the BackupRun: " + answer.message());
-            }
-            JsonNode status = answer.body().path("status");
-            String progress = status.path("progress")
-                    .asString(condition(status, "Ready").path("message").asString(""));
-            if (!progress.isEmpty() && !progress.equals(told)) {
-                say(progress);
-                told = progress;
-            }
-            JsonNode verified = condition(status, "Verified");
-            String result = verified.path("status").asString("Unknown");
-            if (!result.equals("Unknown")) {
-                say(verified.path("message").asString(""));
-                return result.equals("True") ? ExitCode.OK : ExitCode.SOFTWARE;
-            }
-            if (status.has("completionTime") && !status.has("verification")) {
-                return ExitCode.OK; // Git exports are not verified
-            }
-            Thread.sleep(PAUSE);
-        }
-    }
-
-    private static JsonNode condition(JsonNode status, String type) {
-        for (JsonNode condition : status.path("conditions")) {
-            if (condition.path("type").asString("").equals(type)) {
-                return condition;
+        try (RunReporter reporter =
+                new RunReporter(spec.commandLine().getOut(), spec.commandLine().getErr())) {
+            while (true) {
+                RawApiClient.Answer answer = api.get(path);
+                if (!answer.ok()) {
+                    throw new CommandException("cannot read the BackupRun: " + answer.message());
+                }
+                OptionalInt exitCode = reporter.report(answer.body().path("status"));
+                if (exitCode.isPresent()) {
+                    return exitCode.getAsInt();
+                }
+                Thread.sleep(PAUSE);
             }
         }
-        return MissingNode.getInstance();
     }
 
     private void say(String line) {
