@@ -2,11 +2,13 @@ package io.davit.app.backup;
 
 import io.davit.app.cli.Logging;
 import io.davit.app.cli.TextTable;
+import io.davit.backup.capture.Capture;
 import io.davit.backup.inspection.RunSummary;
 import io.davit.repository.Repository;
 import io.davit.repository.run.Run;
 import io.davit.repository.run.RunReader;
 import java.io.PrintWriter;
+import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -15,7 +17,7 @@ import picocli.CommandLine.Spec;
 /** {@code davit backup describe}: shows the contents of a backup run. */
 @Command(
         name = "describe",
-        description = "Shows the contents and the verification result of a run. No cluster is needed.",
+        description = "Shows the contents, the warnings and the verification result of a run. No cluster is needed.",
         mixinStandardHelpOptions = true)
 final class BackupDescribeCommand implements Runnable {
 
@@ -44,6 +46,11 @@ final class BackupDescribeCommand implements Runnable {
                     + found.verification()
                             .map(each -> (each.passed() ? "yes, " : "no, ") + each.time() + ": " + each.message())
                             .orElse("not verified"));
+            List<String> warnings = Capture.fileWarnings(found);
+            if (!warnings.isEmpty()) {
+                out.println("Warnings:");
+                RunReporter.warningLines(warnings, warnings.size()).forEach(line -> out.println("  " + line));
+            }
             out.println("Contents:");
             try (RunReader reader = repository.read(found.id())) {
                 RunSummary.of(reader).forEach((what, count) -> out.printf("  %-50s %,9d%n", what, count));
