@@ -189,7 +189,7 @@ class StoredRunOperatorTest {
             cluster.awaitQuiet();
         }
         assertThat(files(directory(cluster, "disk")))
-                .noneMatch(file -> file.getParent().endsWith("packs"));
+                .noneMatch(file -> file.toString().contains("/packs/"));
         cluster.delete(disk);
     }
 }
