@@ -39,7 +39,7 @@ public class Backup extends CustomResource<Backup.Spec, Backup.Status> implement
             message = "specify what to back up in source or sources")
     public record Spec(
             @PrinterColumn
-            @JsonPropertyDescription("The namespace to back up. Shorthand for an entry in sources with that namespace.")
+            @JsonPropertyDescription("The namespace whose objects to back up. Shorthand for an entry in sources with that namespace.")
             @Nullable
             String source,
 
@@ -92,7 +92,39 @@ public class Backup extends CustomResource<Backup.Spec, Backup.Status> implement
             @JsonPropertyDescription("Extends retention to runs that other clusters wrote to the location. By default,"
                     + " those runs are never deleted.")
             @Nullable
-            Takeover takeover) {
+            Takeover takeover,
+
+            @JsonPropertyDescription("Commands that run in pods before and after the application data is captured.")
+            @Nullable
+            Hooks hooks) {
+
+        /** Creates a spec without hooks. */
+        public Spec(
+                @Nullable String source,
+                @Nullable List<Source> sources,
+                @Nullable String schedule,
+                @Nullable String timeZone,
+                boolean suspend,
+                ConcurrencyPolicy concurrencyPolicy,
+                @Nullable Long startingDeadlineSeconds,
+                @Nullable Integer retention,
+                @Nullable Gfs gfs,
+                @Nullable LocalObjectReference locationRef,
+                @Nullable Takeover takeover) {
+            this(
+                    source,
+                    sources,
+                    schedule,
+                    timeZone,
+                    suspend,
+                    concurrencyPolicy,
+                    startingDeadlineSeconds,
+                    retention,
+                    gfs,
+                    locationRef,
+                    takeover,
+                    null);
+        }
 
         /** Creates a spec without a takeover. */
         public Spec(
@@ -121,6 +153,19 @@ public class Backup extends CustomResource<Backup.Spec, Backup.Status> implement
         }
     }
 
+    public record Hooks(
+            @Size(max = 20)
+            @JsonPropertyDescription("The hooks that run, in order, before volumes and commands are backed up.")
+            @Nullable
+            List<Hook> pre,
+
+            @Size(max = 20)
+            @JsonPropertyDescription("The hooks that run, in order, as soon as the snapshots are taken and the other"
+                    + " data is copied. They also run if the run fails, is deleted or is interrupted, and may run"
+                    + " more than once.")
+            @Nullable
+            List<Hook> post) {}
+
     /** Grandfather-father-son retention: the number of days, weeks, months and years for which one run is kept. */
     @ValidationRule(
             value = "self.daily + self.weekly + self.monthly + self.yearly > 0",
@@ -147,9 +192,18 @@ public class Backup extends CustomResource<Backup.Spec, Backup.Status> implement
             value = "!(has(self.volume) && has(self.command))"
                     + " && (!has(self.volume) && !has(self.command) || !has(self.namespaces) && !self.cluster)",
             message = "must select either objects, a volume or a command: use a separate list item for each")
+    @ValidationRule(
+            value = "!has(self.volume) && !has(self.command)"
+                    + " || !has(self.volumes) && !has(self.namespaceSelector) && !has(self.excludedNamespaces)",
+            message = "volumes, namespaceSelector and excludedNamespaces cannot be combined with volume or command:"
+                    + " use a separate list item")
+    @ValidationRule(
+            value = "!self.cluster || !has(self.namespaceSelector)",
+            message = "cluster and namespaceSelector are mutually exclusive")
     public record Source(
-            @JsonPropertyDescription("The namespaces to back up, including the Namespace objects. Defaults to the"
-                    + " Backup's namespace, unless cluster is true.")
+            @JsonPropertyDescription("The namespaces to back up, including the Namespace objects: names, or patterns"
+                    + " with * and ?, such as team-*. Defaults to the Backup's namespace, unless cluster or"
+                    + " namespaceSelector is set.")
             @Nullable
             List<@NotBlank String> namespaces,
 
@@ -176,7 +230,66 @@ public class Backup extends CustomResource<Backup.Spec, Backup.Status> implement
             @JsonPropertyDescription(
                     "Backs up the output of a command that runs in a container, such as a database dump.")
             @Nullable
-            Command command) {}
+            Command command,
+
+            @JsonPropertyDescription(
+                    "Selects namespaces by their labels. If namespaces is also set, a namespace must" + " match both.")
+            io.fabric8.kubernetes.api.model.@Nullable LabelSelector namespaceSelector,
+
+            @Size(max = 100)
+            @JsonPropertyDescription("The namespaces to exclude, in the same format as namespaces.")
+            @Nullable
+            List<@NotBlank String> excludedNamespaces,
+
+            @JsonPropertyDescription("If set, even to {}, also backs up the data of the PersistentVolumeClaims in"
+                    + " these namespaces, except those with the annotation davit.io/exclude-volume-data: \"true\".")
+            @Nullable
+            Volumes volumes) {
+
+        /** Creates a source that selects namespaces only by name and discovers no volumes. */
+        public Source(
+                @Nullable List<String> namespaces,
+                boolean cluster,
+                io.fabric8.kubernetes.api.model.@Nullable LabelSelector selector,
+                @Nullable List<String> resources,
+                @Nullable List<String> excludedResources,
+                @Nullable Volume volume,
+                @Nullable Command command) {
+            this(namespaces, cluster, selector, resources, excludedResources, volume, command, null, null, null);
+        }
+    }
+
+    /** How to back up the data of a PVC. Without a VolumeSnapshotClass for its driver, the files are always copied. */
+    public enum VolumeMethod {
+        SnapshotCopy,
+        Snapshot,
+        Files
+    }
+
+    private static final String METHODS = "How to back up the data. SnapshotCopy copies the files of a temporary"
+            + " snapshot to the location, Snapshot keeps a snapshot in the storage system, and Files copies the files"
+            + " of the volume itself. A volume without a VolumeSnapshotClass always uses Files.";
+
+    private static final String CLONE_CLASS = "The StorageClass of the temporary PersistentVolumeClaim that"
+            + " SnapshotCopy reads. Its reclaim policy must be Delete. Defaults to the class of the original.";
+
+    private static final String MOVER_IMAGE = "The image of the data mover pod, which reads and writes the files. It"
+            + " must provide sh, sleep and tar. The default value selects the operator's data mover image, if one is"
+            + " configured.";
+
+    /** Selects the PVCs of a source's namespaces. */
+    public record Volumes(
+            @JsonPropertyDescription("A label selector that restricts the PersistentVolumeClaims whose data is backed"
+                    + " up, in addition to the source's selector.")
+            io.fabric8.kubernetes.api.model.@Nullable LabelSelector selector,
+
+            @Default("SnapshotCopy") @JsonPropertyDescription(METHODS)
+            VolumeMethod method,
+
+            @JsonPropertyDescription(CLONE_CLASS) @Nullable String cloneStorageClassName,
+
+            @Default("docker.io/library/busybox:1.37") @JsonPropertyDescription(MOVER_IMAGE)
+            String image) {}
 
     public record Volume(
             @JsonPropertyDescription("The namespace of the PersistentVolumeClaim. Defaults to the Backup's namespace.")
@@ -186,11 +299,19 @@ public class Backup extends CustomResource<Backup.Spec, Backup.Status> implement
             @NotBlank @JsonPropertyDescription("The name of the PersistentVolumeClaim.")
             String claimName,
 
-            @Default("docker.io/library/busybox:1.37")
-            @JsonPropertyDescription("The image of the data mover pod, which reads and writes the files. It must"
-                    + " provide sh, sleep and tar. The default value selects the operator's data mover"
-                    + " image, if one is configured.")
-            String image) {}
+            @Default("docker.io/library/busybox:1.37") @JsonPropertyDescription(MOVER_IMAGE)
+            String image,
+
+            @JsonPropertyDescription(METHODS + " Defaults to Snapshot.") @Nullable
+            VolumeMethod method,
+
+            @JsonPropertyDescription(CLONE_CLASS) @Nullable String cloneStorageClassName) {
+
+        /** Creates a volume with the default method. */
+        public Volume(@Nullable String namespace, String claimName, String image) {
+            this(namespace, claimName, image, null, null);
+        }
+    }
 
     /** A pair of dump and restore commands that run in an existing pod or a temporary one. */
     @ValidationRule(

@@ -79,10 +79,69 @@ public class BackupRun extends CustomResource<BackupRun.Spec, BackupRun.Status> 
             @Nullable
             Integer restarts,
 
-            @JsonPropertyDescription("Resources that were unavailable during the run. Such a run is partial and never"
-                    + " causes a complete run to expire.")
+            @JsonPropertyDescription("Resources and discovered volumes that were unavailable during the run. Such a"
+                    + " run is partial and never causes a complete run to expire.")
             @Nullable
-            List<MissingResource> missing) {
+            List<MissingResource> missing,
+
+            @PrinterColumn
+            @JsonPropertyDescription("The number of PersistentVolumeClaims whose data was backed up.")
+            @Nullable
+            Long volumes,
+
+            @JsonPropertyDescription("The number of PersistentVolumeClaims whose data was not backed up. The reasons"
+                    + " are in warnings and missing.")
+            @Nullable
+            Long omittedVolumes,
+
+            @PrinterColumn(name = "Warnings") @JsonPropertyDescription("The number of warnings.") @Nullable
+            Long warningCount,
+
+            @JsonPropertyDescription("The first 100 warnings. They are also stored with the backup.") @Nullable
+            List<String> warnings,
+
+            @JsonPropertyDescription("The progress of copying volumes and the output of commands. Set only while the"
+                    + " backup is being written.")
+            @Nullable
+            Transfer transfer) {
+
+        /** Creates a status without volumes, warnings or a transfer. */
+        public Status(
+                @Nullable String progress,
+                @Nullable Instant startTime,
+                @Nullable Instant completionTime,
+                @Nullable Long objects,
+                @Nullable Long bytes,
+                @Nullable Long storedBytes,
+                @Nullable String revision,
+                @Nullable Long skew,
+                @Nullable Verification verification,
+                @Nullable Failure failure,
+                @Nullable Long unrestorable,
+                @Nullable List<UnrestorableObject> unrestorableObjects,
+                @Nullable Integer restarts,
+                @Nullable List<MissingResource> missing) {
+            this(
+                    progress,
+                    startTime,
+                    completionTime,
+                    objects,
+                    bytes,
+                    storedBytes,
+                    revision,
+                    skew,
+                    verification,
+                    failure,
+                    unrestorable,
+                    unrestorableObjects,
+                    restarts,
+                    missing,
+                    null,
+                    null,
+                    null,
+                    null,
+                    null);
+        }
 
         /** Creates a status without missing resources. */
         public Status(
@@ -160,13 +219,19 @@ public class BackupRun extends CustomResource<BackupRun.Spec, BackupRun.Status> 
                     unrestorable,
                     unrestorableObjects,
                     count == 0 ? null : count,
-                    missing);
+                    missing,
+                    volumes,
+                    omittedVolumes,
+                    warningCount,
+                    warnings,
+                    transfer);
         }
     }
 
     public record MissingResource(
             @JsonPropertyDescription(
-                    "The resource, such as certificates.example.com, or *.example.com for a whole API group.")
+                    "The resource, such as certificates.example.com, *.example.com for a whole API group, or"
+                            + " volumes/shop/uploads for the data of a PersistentVolumeClaim.")
             String resource,
 
             @JsonPropertyDescription("The reason the resource could not be read.")

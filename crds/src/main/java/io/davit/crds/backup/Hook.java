@@ -31,8 +31,8 @@ public record Hook(
         String container,
 
         @NotEmpty
-        @JsonPropertyDescription("The command and its arguments, such as [fsfreeze, --freeze, /data]. It does not"
-                + " run in a shell.")
+        @JsonPropertyDescription(
+                "The command and its arguments, such as [fsfreeze, --freeze, /data]. It does not" + " run in a shell.")
         List<String> command,
 
         @Default("30")

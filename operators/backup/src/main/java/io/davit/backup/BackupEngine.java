@@ -1,5 +1,6 @@
 package io.davit.backup;
 
+import io.davit.backup.capture.CaptureContext;
 import io.davit.backup.capture.CaptureResult;
 import io.davit.crds.backup.Backup;
 import io.davit.crds.backup.Restore;
@@ -12,7 +13,10 @@ import java.util.function.Consumer;
 interface BackupEngine {
 
     /** Writes the Backup's sources to the run. */
-    CaptureResult capture(Backup backup, RunWriter run, Consumer<String> progress);
+    CaptureResult capture(Backup backup, RunWriter run, CaptureContext context);
+
+    /** Runs the post hooks that an interrupted attempt of the run still owes. */
+    void runPendingHooks(Backup backup, String runUid);
 
     /** Verifies the run with a test restore. */
     Verification verify(RunReader run);

@@ -1,10 +1,13 @@
 package io.davit.backup;
 
 import io.davit.backup.capture.Capture;
+import io.davit.backup.capture.CaptureContext;
 import io.davit.backup.capture.CaptureResult;
 import io.davit.backup.capture.UncommittedSnapshots;
+import io.davit.backup.content.DataSummary;
 import io.davit.backup.content.MissingResources;
 import io.davit.backup.git.GitLocations;
+import io.davit.backup.progress.TransferMeter;
 import io.davit.copies.FailureCause;
 import io.davit.copies.RestartCounter;
 import io.davit.copies.RetryPolicy;
@@ -13,6 +16,7 @@ import io.davit.crds.backup.Backup;
 import io.davit.crds.backup.Backup.ConcurrencyPolicy;
 import io.davit.crds.backup.BackupRun;
 import io.davit.crds.backup.Failure;
+import io.davit.crds.backup.Transfer;
 import io.davit.operator.Waiting;
 import io.davit.operator.client.ClusterClient;
 import io.davit.repository.Repository;
@@ -30,6 +34,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -100,6 +105,10 @@ final class BackupTask {
                 began,
                 clock.instant(),
                 () -> {
+                    // First of all, because an application may still be frozen.
+                    findBackup(run)
+                            .ifPresent(each -> backupEngine.runPendingHooks(
+                                    each, run.getMetadata().getUid()));
                     if (count > 0) {
                         progress.accept(before);
                         backupEngine.deleteLeftoverPods(id(run).toString());
@@ -161,10 +170,15 @@ final class BackupTask {
     }
 
     private Backup backup(BackupRun run) {
-        String namespace = run.getMetadata().getNamespace();
-        String name = run.getSpec().backupRef().getName();
-        return api.get(Backup.class, namespace, name)
-                .orElseThrow(() -> new Waiting("Missing", "Backup %s/%s does not exist".formatted(namespace, name)));
+        return findBackup(run)
+                .orElseThrow(() -> new Waiting("Missing", "Backup %s does not exist".formatted(id(run).series())));
+    }
+
+    private Optional<Backup> findBackup(BackupRun run) {
+        return api.get(
+                Backup.class,
+                run.getMetadata().getNamespace(),
+                run.getSpec().backupRef().getName());
     }
 
     /** Cancels earlier runs in progress if this run is scheduled and the concurrency policy is {@code Replace}. */
@@ -204,7 +218,7 @@ final class BackupTask {
         RunId id = id(run);
         Optional<RunWriter> files = git.begin(backup, id);
         if (files.isPresent()) {
-            return RunStatus.of(write(run, backup, files.get(), progress));
+            return RunStatus.of(write(run, backup, files.get(), 0, progress));
         }
         try (Repository repository = locations.open(backup)) {
             Run copy = repository
@@ -223,7 +237,11 @@ final class BackupTask {
     private Run capture(
             Repository repository, BackupRun run, Backup backup, RunId id, Consumer<BackupRun.Status> progress) {
         try {
-            return write(run, backup, repository.begin(id), progress);
+            long expected = repository.runs(id.series()).stream()
+                    .findFirst()
+                    .map(previous -> DataSummary.of(previous).bytes())
+                    .orElse(0L);
+            return write(run, backup, repository.begin(id), expected, progress);
         } catch (RepositoryException e) {
             if (e.reason() != Reason.Exists) {
                 throw e;
@@ -239,13 +257,25 @@ final class BackupTask {
         }
     }
 
-    private Run write(BackupRun run, Backup backup, RunWriter writer, Consumer<BackupRun.Status> progress) {
+    /**
+     * @param expected the size of the previous run's application data; zero if unknown
+     */
+    private Run write(
+            BackupRun run, Backup backup, RunWriter writer, long expected, Consumer<BackupRun.Status> progress) {
         Instant started = clock.instant();
+        AtomicReference<String> step = new AtomicReference<>("backing up");
+        Consumer<Transfer> report =
+                transfer -> progress.accept(RunStatus.of(String.valueOf(step.get()), started, writer, transfer));
+        TransferMeter meter = new TransferMeter(clock, report);
+        meter.expect(expected);
         try (writer) {
-            progress.accept(RunStatus.of("backing up", started, writer));
+            report.accept(meter.current());
             settleSnapshots(backup, id(run), Optional.empty()); // earlier attempts can no longer commit the run
             CaptureResult captureResult = backupEngine.capture(
-                    backup, writer, doing -> progress.accept(RunStatus.of(doing, started, writer)));
+                    backup, writer, new CaptureContext(run.getMetadata().getUid(), meter, doing -> {
+                        step.set(doing);
+                        report.accept(meter.current());
+                    }));
             MissingResources.of(captureResult.facts())
                     .forEach(missing -> LOG.warn(
                             "BackupRun {} is partial, without {}: {}",
@@ -266,7 +296,8 @@ final class BackupTask {
     /** Cleans up the volume snapshots that an interrupted attempt may have left. */
     private void settleSnapshots(Backup backup, RunId id, Optional<Run> copy) {
         List<Backup.Source> sources = backup.getSpec().sources();
-        if (sources != null && sources.stream().anyMatch(source -> source.volume() != null)) {
+        if (sources != null
+                && sources.stream().anyMatch(source -> source.volume() != null || source.volumes() != null)) {
             UncommittedSnapshots.settle(api, id, copy);
         }
     }

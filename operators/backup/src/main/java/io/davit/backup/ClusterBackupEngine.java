@@ -1,7 +1,9 @@
 package io.davit.backup;
 
 import io.davit.backup.capture.Capture;
+import io.davit.backup.capture.CaptureContext;
 import io.davit.backup.capture.CaptureResult;
+import io.davit.backup.hook.BackupHooks;
 import io.davit.backup.restore.ClusterRestorer;
 import io.davit.backup.verification.BackupVerifier;
 import io.davit.copies.FailureCause;
@@ -35,6 +37,7 @@ import org.slf4j.LoggerFactory;
         resources = {"volumesnapshots", "volumesnapshotcontents"},
         verbs = {"create", "patch", "delete"},
         allNamespaces = true)
+@RbacRule(apiGroups = "davit.io", resources = "backups", verbs = "patch")
 record ClusterBackupEngine(KubernetesClient client, ClusterClient api, Clock clock, DataMover mover)
         implements BackupEngine {
 
@@ -45,8 +48,13 @@ record ClusterBackupEngine(KubernetesClient client, ClusterClient api, Clock clo
     }
 
     @Override
-    public CaptureResult capture(Backup backup, RunWriter run, Consumer<String> progress) {
-        return new Capture(client, api, mover).copy(backup, run, progress);
+    public CaptureResult capture(Backup backup, RunWriter run, CaptureContext context) {
+        return new Capture(client, api, mover).capture(backup, run, context);
+    }
+
+    @Override
+    public void runPendingHooks(Backup backup, String runUid) {
+        new BackupHooks(client, api).runPending(backup, runUid);
     }
 
     @Override

@@ -1,5 +1,7 @@
 package io.davit.backup;
 
+import io.davit.backup.capture.UncommittedSnapshots;
+import io.davit.backup.hook.BackupHooks;
 import io.davit.copies.FailureCause;
 import io.davit.copies.command.ExecPods;
 import io.davit.crds.backup.BackupRun;
@@ -15,8 +17,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Deletes the pods of finished or deleted BackupRuns and Restores. The garbage collector cannot, because such a pod is
- * often in a different namespace from its resource. Safe to run on every replica at any time.
+ * Cleans up after finished or deleted BackupRuns and Restores: runs their pending post hooks, and deletes their pods,
+ * clones and temporary snapshots. The garbage collector cannot, because those are often in a different namespace from
+ * their resource. Safe to run on every replica at any time.
  */
 public final class OrphanedPodCleaner implements AutoCloseable {
 
@@ -32,7 +35,7 @@ public final class OrphanedPodCleaner implements AutoCloseable {
         this.api = api;
     }
 
-    /** Starts deleting leftover pods every minute until closed. */
+    /** Starts cleaning up every minute until closed. */
     public void start() {
         var _ = timer.scheduleWithFixedDelay(this::delete, 10, 60, TimeUnit.SECONDS);
     }
@@ -43,10 +46,19 @@ public final class OrphanedPodCleaner implements AutoCloseable {
     }
 
     void delete() {
+        attempt("pending hooks", () -> new BackupHooks(client, api).runAbandoned(run -> !RunStatus.hasEnded(run)));
+        attempt("leftover pods", () -> new ExecPods(client).allOwn().forEach(this::deleteIfLeftOver));
+        attempt(
+                "leftover snapshots",
+                () -> UncommittedSnapshots.deleteTemporary(
+                        api, (namespace, name) -> hasEnded(new ExecPods.Requester("BackupRun", namespace, name))));
+    }
+
+    private static void attempt(String what, Runnable work) {
         try {
-            new ExecPods(client).allOwn().forEach(this::deleteIfLeftOver);
+            work.run();
         } catch (RuntimeException e) {
-            LOG.warn("Could not list leftover pods: {}", FailureCause.describe(e));
+            LOG.warn("Could not list {}: {}", what, FailureCause.describe(e));
         }
     }
 

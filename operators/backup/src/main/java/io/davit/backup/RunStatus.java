@@ -1,10 +1,12 @@
 package io.davit.backup;
 
-import io.davit.backup.capture.Capture;
+import io.davit.backup.content.DataSummary;
 import io.davit.backup.content.MissingResources;
+import io.davit.backup.content.RunWarnings;
 import io.davit.crds.backup.BackupRun;
 import io.davit.crds.backup.BackupRun.Status;
 import io.davit.crds.backup.Failure;
+import io.davit.crds.backup.Transfer;
 import io.davit.repository.run.Run;
 import io.davit.repository.run.RunWriter;
 import io.davit.repository.run.Verification;
@@ -26,9 +28,27 @@ final class RunStatus {
     }
 
     /** Returns the status while the backup is being written. */
-    static Status of(String progress, Instant started, RunWriter writer) {
+    static Status of(String progress, Instant started, RunWriter writer, Transfer transfer) {
         return new Status(
-                progress, seconds(started), null, null, writer.bytes(), writer.storedBytes(), null, null, null, null);
+                progress,
+                seconds(started),
+                null,
+                null,
+                writer.bytes(),
+                writer.storedBytes(),
+                null,
+                null,
+                null,
+                null,
+                null,
+                null,
+                null,
+                null,
+                null,
+                null,
+                null,
+                null,
+                transfer.bytesDone() == 0 && transfer.totalBytes() == null ? null : transfer);
     }
 
     /** Returns the status while the backup is being verified. */
@@ -41,7 +61,7 @@ final class RunStatus {
         return of(
                 summary(copy)
                         + (copy.isPartial() ? ", " + MissingResources.summary(MissingResources.of(copy)) : "")
-                        + fileWarnings(copy),
+                        + omittedVolumes(copy),
                 copy,
                 copy.verification().map(Verification::time).orElse(copy.completed()));
     }
@@ -49,6 +69,8 @@ final class RunStatus {
     private static Status of(String progress, Run copy, @Nullable Instant ended) {
         String revision = RunMetadata.revision(copy);
         Optional<Verification> partial = copy.verification().filter(test -> test.unrestorable() > 0);
+        DataSummary data = DataSummary.of(copy);
+        List<String> warnings = RunWarnings.of(copy);
         return new Status(
                 progress,
                 seconds(copy.started()),
@@ -66,7 +88,16 @@ final class RunStatus {
                                 .toList())
                         .orElse(null),
                 null,
-                copy.isPartial() ? MissingResources.of(copy) : null);
+                copy.isPartial() ? MissingResources.of(copy) : null,
+                unlessZero(data.volumes()),
+                unlessZero(data.omittedVolumes()),
+                unlessZero(RunWarnings.count(copy)),
+                warnings.isEmpty() ? null : warnings,
+                null);
+    }
+
+    private static @Nullable Long unlessZero(long count) {
+        return count == 0 ? null : count;
     }
 
     private static BackupRun.Verification of(Verification test) {
@@ -87,9 +118,9 @@ final class RunStatus {
                 .orElse("exported to Git, not verified");
     }
 
-    private static String fileWarnings(Run copy) {
-        List<String> warnings = Capture.fileWarnings(copy);
-        return warnings.isEmpty() ? "" : "; " + String.join("; ", warnings.subList(0, Math.min(warnings.size(), 10)));
+    private static String omittedVolumes(Run copy) {
+        long count = DataSummary.of(copy).omittedVolumes();
+        return count == 0 ? "" : ", without the data of %d %s".formatted(count, count == 1 ? "PVC" : "PVCs");
     }
 
     /** Returns whether the run has finished. */

@@ -65,18 +65,36 @@ class AccessPolicyTest {
             subjects: [{apiGroup: rbac.authorization.k8s.io, kind: User, name: dora}]
             """;
 
+    /** May read everything and create Backups, but run nothing. */
+    private static final String READER = """
+            apiVersion: rbac.authorization.k8s.io/v1
+            kind: ClusterRole
+            metadata: {name: reader}
+            rules:
+            - {apiGroups: ['*'], resources: ['*'], verbs: [list]}
+            - {apiGroups: [davit.io], resources: [backups], verbs: [create]}
+            ---
+            apiVersion: rbac.authorization.k8s.io/v1
+            kind: ClusterRoleBinding
+            metadata: {name: reader}
+            roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: reader}
+            subjects: [{apiGroup: rbac.authorization.k8s.io, kind: User, name: erin}]
+            """;
+
     private static TestServer server;
     private static KubernetesClient alice;
     private static KubernetesClient carl;
 
     @BeforeAll
     static void start() throws InterruptedException {
-        server = new TestServer("alice", "bob", "carl", "dora");
+        server = new TestServer("alice", "bob", "carl", "dora", "erin");
         server.create(server.admin(), TEAM.formatted("a", "alice"));
         server.create(server.admin(), TEAM.formatted("b", "bob"));
         names(24).forEach(name -> server.create(server.admin(), TEAM.formatted(name, "alice")));
         server.create(server.admin(), APPRENTICE);
         server.create(server.admin(), KEEPER);
+        server.create(server.admin(), READER);
+        server.create(server.admin(), TEAM.formatted("e", "erin"));
         server.create(server.admin(), Manifests.ofAccess(BackupOperators.class));
         alice = server.client("alice");
         carl = server.client("carl");
@@ -131,6 +149,16 @@ class AccessPolicyTest {
             Backup         | {sources: [{volume: {claimName: data}}]}                                | -
             Backup         | {sources: [{volume: {claimName: data, namespace: b}}]}                  | create pods in its namespace
             Backup         | {sources: [{command: {name: db, image: db, namespace: b, dump: [env]}}]} | create pods and pods/exec
+            Backup         | {sources: [{volumes: {}}, {namespaces: [a], excludedNamespaces: ['*'], volumes: {}}]} | -
+            Backup         | {sources: [{namespaces: [a], namespaceSelector: {}}]}                   | -
+            Backup         | {sources: [{namespaces: [a, 'team-*']}]}                                | all namespaces for a pattern
+            Backup         | {sources: [{namespaces: ['?']}]}                                        | all namespaces for a pattern
+            Backup         | {sources: [{namespaceSelector: {matchLabels: {team: a}}}]}              | all namespaces for a pattern
+            Backup         | {sources: [{namespaces: [], namespaceSelector: {}}]}                    | all namespaces for a pattern
+            Backup         | {source: '*'}                                                           | permission to list its secrets
+            Backup         | {source: a, hooks: {pre: [{name: a, podSelector: {}, command: [a]}]}}   | -
+            Backup         | {source: a, hooks: {pre: [{name: a, namespace: b, podSelector: {}, command: [a]}]}} | running a hook
+            Backup         | {source: a, hooks: {post: [{name: a, podSelector: {}, command: [a]}, {name: a, namespace: b, podSelector: {}, command: [a]}]}} | running a hook
             Restore        | {backup: nightly, namespaces: [a]}                                      | -
             Restore        | {backup: nightly}                                                       | specify the namespaces
             Restore        | {backup: b/nightly, namespaces: [b], namespaceMapping: {b: a}}          | list its secrets
@@ -152,6 +180,28 @@ class AccessPolicyTest {
             assertThat(refusal(alice, kind, spec)).contains(refusal);
         }
         assertThat(refusal(server.admin(), kind, spec)).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', nullValues = "-", textBlock = """
+            {sources: [{namespaces: ['team-*']}, {namespaceSelector: {}}]}        | -
+            {sources: [{namespaces: [e], volumes: {}}]}                           | -
+            {sources: [{namespaces: [e, b], volumes: {}}]}                        | create pods
+            {sources: [{volumes: {}}]}                                            | create pods
+            {sources: [{namespaces: ['e*'], volumes: {}}]}                        | create pods
+            {sources: [{namespaceSelector: {}, volumes: {}}]}                     | create pods
+            {sources: [{cluster: true, volumes: {}}]}                             | create pods
+            {sources: [{cluster: true, namespaces: [e], volumes: {}}]}            | create pods
+            {source: e, hooks: {pre: [{name: a, podSelector: {}, command: [a]}]}} | pods/exec
+            """)
+    void readingEverythingAllowsPatternsButNeitherVolumesNorHooks(String spec, @Nullable String refusal) {
+        try (KubernetesClient erin = server.client("erin")) {
+            if (refusal == null) {
+                assertThat(refusal(erin, "Backup", spec)).isEmpty();
+            } else {
+                assertThat(refusal(erin, "Backup", spec)).contains(refusal);
+            }
+        }
     }
 
     private static List<String> names(int count) {

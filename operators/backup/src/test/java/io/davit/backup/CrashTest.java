@@ -3,6 +3,7 @@ package io.davit.backup;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.davit.await.Await;
+import io.davit.backup.capture.CaptureContext;
 import io.davit.backup.capture.CaptureResult;
 import io.davit.copies.location.DefaultLocation;
 import io.davit.crds.backup.Backup;
@@ -150,10 +151,10 @@ class CrashTest {
     /** Copies made-up objects. A test of a copy finds whether all of them are there. */
     private static class MadeUp implements BackupEngine {
         @Override
-        public CaptureResult capture(Backup backup, RunWriter run, Consumer<String> progress) {
+        public CaptureResult capture(Backup backup, RunWriter run, CaptureContext context) {
             for (int i = 0; i < ENTRIES; i++) {
                 run.add("objects/" + i, text(i));
-                progress.accept("copies " + i);
+                context.progress().accept("copies " + i);
             }
             return new CaptureResult(Optional.of("1"), 0, ENTRIES, JsonNodeFactory.instance.objectNode());
         }
@@ -185,6 +186,11 @@ class CrashTest {
         @Override
         public void deleteLeftoverPods(String owner) {
             // it starts none
+        }
+
+        @Override
+        public void runPendingHooks(Backup backup, String runUid) {
+            // it runs none
         }
     }
 
@@ -284,8 +290,8 @@ class CrashTest {
         List<String> cleaned = new CopyOnWriteArrayList<>();
         BackupEngine endless = new MadeUp() {
             @Override
-            public CaptureResult capture(Backup backup, RunWriter run, Consumer<String> progress) {
-                progress.accept("copies the volume data");
+            public CaptureResult capture(Backup backup, RunWriter run, CaptureContext context) {
+                context.progress().accept("copies the volume data");
                 while (!Thread.currentThread().isInterrupted()) {
                     LockSupport.park();
                 }

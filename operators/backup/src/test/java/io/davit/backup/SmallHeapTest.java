@@ -2,6 +2,7 @@ package io.davit.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.davit.backup.capture.CaptureContext;
 import io.davit.crds.backup.Restore;
 import io.davit.operator.client.ClusterClient;
 import io.davit.operator.runtime.api.KubernetesJson;
@@ -96,7 +97,10 @@ final class SmallHeapTest {
                         client, ClusterClient.of(client, Duration.ofMinutes(1)), Clock.systemUTC());
                 try (RunWriter writer = repository.begin(id)) {
                     writer.commit(backupEngine
-                            .capture(BackupFixtures.of(BackupFixtures.namespace("default")), writer, _ -> {})
+                            .capture(
+                                    BackupFixtures.of(BackupFixtures.namespace("default")),
+                                    writer,
+                                    CaptureContext.of(_ -> {}))
                             .facts());
                 }
                 try (RunReader reader = repository.read(id)) {

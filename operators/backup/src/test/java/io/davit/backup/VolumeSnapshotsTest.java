@@ -17,6 +17,7 @@ import io.davit.operator.runtime.api.KubernetesJson;
 import io.davit.operator.runtime.connection.Connections;
 import io.davit.repository.run.RunId;
 import io.davit.test.DavitExtension;
+import io.fabric8.kubernetes.api.model.LabelSelector;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
@@ -133,13 +134,18 @@ class VolumeSnapshotsTest {
                      "metadata":{"name":"fast"},"driver":"disks.example.com","deletionPolicy":"Delete"}""");
             Capture capture = new Capture(client, api);
             CompletableFuture<Void> first = CompletableFuture.runAsync(() -> serve(api));
-            Backup incomplete =
-                    BackupFixtures.of(BackupFixtures.volume("shop", "files"), BackupFixtures.volume("shop", "none"));
+            Backup incomplete = BackupFixtures.of(
+                    BackupFixtures.volume("shop", "files"),
+                    BackupFixtures.command(new Backup.Command(
+                            "none", "shop", new LabelSelector(), null, null, null, List.of("true"), null)));
             assertThatThrownBy(() -> capture.copy(incomplete, new InMemoryRun(), any -> {}))
-                    .hasMessageContaining("PersistentVolumeClaim shop/none does not exist");
+                    .hasMessageContaining("no pod in namespace shop");
             first.join();
             assertThat(read(api, GROUP + "/volumesnapshotcontents").path("items"))
                     .isEmpty();
+            assertThatThrownBy(() -> capture.copy(
+                            BackupFixtures.of(BackupFixtures.volume("shop", "none")), new InMemoryRun(), any -> {}))
+                    .hasMessageContaining("PersistentVolumeClaim shop/none does not exist");
             Backup backup = BackupFixtures.of(BackupFixtures.namespace("shop"), BackupFixtures.volume("shop", "files"));
             backup.getMetadata().setNamespace("shop");
             leaveAfterACrash(api, capture, backup);

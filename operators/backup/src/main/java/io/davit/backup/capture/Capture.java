@@ -1,5 +1,9 @@
 package io.davit.backup.capture;
 
+import io.davit.backup.content.DataPath;
+import io.davit.backup.content.DataSummary;
+import io.davit.backup.content.RunWarnings;
+import io.davit.backup.hook.BackupHooks;
 import io.davit.copies.BackupException;
 import io.davit.copies.command.DataMover;
 import io.davit.crds.backup.Backup;
@@ -9,10 +13,13 @@ import io.davit.operator.client.ClusterClient;
 import io.davit.repository.run.Run;
 import io.davit.repository.run.RunId;
 import io.davit.repository.run.RunWriter;
+import io.fabric8.kubernetes.api.model.Namespace;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -21,12 +28,12 @@ import tools.jackson.databind.JsonNode;
 /** Backs up API objects, volumes and the output of commands. */
 public final class Capture {
 
-    private static final String SNAPSHOTS = "snapshots";
-    private static final String FILE_WARNINGS = "fileWarnings";
+    /** The metadata key of the VolumeSnapshotContents that a run references. */
+    static final String SNAPSHOTS = "snapshots";
 
+    private final KubernetesClient client;
     private final ClusterClient api;
-    private final ObjectCapture objects;
-    private final DataCapture data;
+    private final DataMover mover;
 
     /**
      * @param api a client for the same cluster as {@code client}
@@ -36,55 +43,76 @@ public final class Capture {
     }
 
     public Capture(KubernetesClient client, ClusterClient api, DataMover mover) {
+        this.client = client;
         this.api = api;
-        this.objects = new ObjectCapture(api);
-        this.data = new DataCapture(client, api, mover);
+        this.mover = mover;
     }
 
     /**
-     * Writes the Backup's sources to the run.
+     * Writes the Backup's sources to a run that has no BackupRun.
      *
      * @param progress receives a description of the current step
-     * @throws BackupException if a source cannot be backed up, in which case the run must not be committed
      */
     public CaptureResult copy(Backup backup, RunWriter run, Consumer<String> progress) {
+        return capture(backup, run, CaptureContext.of(progress));
+    }
+
+    /**
+     * Writes the Backup's sources to the run: first the objects, then, between the hooks, everything that reads live
+     * data, and last the files of snapshots.
+     *
+     * @throws BackupException if a source cannot be backed up, in which case the run must not be committed
+     */
+    public CaptureResult capture(Backup backup, RunWriter run, CaptureContext context) {
         String home = backup.getMetadata().getNamespace();
         List<Source> sources = sources(backup.getSpec());
         refuseSameNames(sources, home);
-        CaptureResult captureResult = objects.copy(
-                sources.stream()
-                        .filter(source -> source.volume() == null && source.command() == null)
-                        .toList(),
-                home,
-                run,
-                progress);
-        try {
-            sources.forEach(source -> copyData(source, home, run, captureResult, progress));
-            return captureResult;
+        Map<Source, NamespaceScope> scopes = new LinkedHashMap<>();
+        sources.stream()
+                .filter(source -> source.volume() == null && source.command() == null)
+                .forEach(source ->
+                        scopes.put(source, NamespaceScope.of(source, home, () -> api.list(Namespace.class, null))));
+        VolumeSelector selector = new VolumeSelector(api, home);
+        CaptureResult result = new ObjectCapture(api).copy(scopes, run, context.progress(), selector::noteObject);
+        Consumer<String> warnings = warning -> RunWarnings.record(result.facts(), warning);
+        if (scopes.values().stream().anyMatch(NamespaceScope::isEmpty)) {
+            warnings.accept("an item of spec.sources matches no namespace");
+        }
+        DataCapture data = new DataCapture(client, api, mover, home, run, context.meter());
+        try (VolumeCapture volumes = new VolumeCapture(client, api, data, result.facts(), context.progress())) {
+            volumes.prepare(selector.select(sources, scopes));
+            data.expectStreams(volumes.streams()
+                    + sources.stream()
+                            .filter(source -> source.command() != null)
+                            .count());
+            new BackupHooks(client, api)
+                    .around(
+                            backup,
+                            context.runUid(),
+                            context.progress(),
+                            warnings,
+                            () -> sources.stream().distinct().forEach(source -> {
+                                volumes.captureLive(source);
+                                if (source.command() != null) {
+                                    context.progress()
+                                            .accept("running command "
+                                                    + source.command().name());
+                                    data.copy(source.command());
+                                }
+                            }));
+            volumes.finishSnapshots();
+            Map<DataPath, String> omitted = selector.omitted();
+            omitted.forEach((path, reason) -> warnings.accept(
+                    "the data of PVC %s/%s is not backed up: %s".formatted(path.namespace(), path.name(), reason)));
+            new DataSummary(
+                            volumes.copied(),
+                            omitted.size() + volumes.failed(),
+                            context.meter().current().bytesDone())
+                    .record(result.facts());
+            return result;
         } catch (RuntimeException e) {
-            giveUp(api, captureResult, home, e);
+            giveUp(api, result, home, e);
             throw e;
-        }
-    }
-
-    private void copyData(
-            Source source, String home, RunWriter run, CaptureResult captureResult, Consumer<String> progress) {
-        if (source.volume() != null) {
-            progress.accept("backing up volume " + source.volume().claimName());
-            data.copy(
-                            source.volume(),
-                            home,
-                            run,
-                            snapshot -> captureResult
-                                    .facts()
-                                    .withArray("/" + SNAPSHOTS)
-                                    .add(snapshot))
-                    .forEach(warning ->
-                            captureResult.facts().withArray("/" + FILE_WARNINGS).add(warning));
-        }
-        if (source.command() != null) {
-            progress.accept("running command " + source.command().name());
-            data.copy(source.command(), home, run);
         }
     }
 
@@ -107,13 +135,9 @@ public final class Capture {
         release(api, run.facts(), home(run.id()));
     }
 
-    /** Returns warnings about volume files that were not backed up exactly. */
+    /** Returns the run's warnings, including those about volume files that were not backed up exactly. */
     public static List<String> fileWarnings(Run run) {
-        return run.facts()
-                .path(FILE_WARNINGS)
-                .valueStream()
-                .map(JsonNode::asString)
-                .toList();
+        return RunWarnings.of(run);
     }
 
     /** Returns the namespace of the run's Backup. */

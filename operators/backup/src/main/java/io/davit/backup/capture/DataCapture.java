@@ -1,9 +1,11 @@
 package io.davit.backup.capture;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.davit.backup.content.DataPath;
 import io.davit.backup.content.ObjectJson;
 import io.davit.backup.content.VolumeArchive;
+import io.davit.backup.progress.TransferMeter;
 import io.davit.copies.BackupException;
 import io.davit.copies.command.DataMover;
 import io.davit.copies.command.ExecPods;
@@ -15,23 +17,23 @@ import io.davit.copies.command.RunningCommand;
 import io.davit.copies.command.Tar;
 import io.davit.copies.command.VolumeFiles;
 import io.davit.crds.backup.Backup.Command;
-import io.davit.crds.backup.Backup.Volume;
 import io.davit.operator.client.ClusterClient;
+import io.davit.repository.run.RunId;
 import io.davit.repository.run.RunWriter;
-import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PushbackInputStream;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.function.Consumer;
+import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
-/** Backs up the files of volumes and the output of commands. */
+/** Writes the files of volumes and the output of commands to one run. */
 final class DataCapture {
 
     private static final Duration PATIENCE = Duration.ofMinutes(5);
@@ -43,112 +45,132 @@ final class DataCapture {
     private final KubernetesClient client;
     private final ClusterClient api;
     private final DataMover mover;
-    private final CsiSnapshotter storage;
-
-    DataCapture(KubernetesClient client, ClusterClient api, DataMover mover) {
-        this.client = client;
-        this.api = api;
-        this.mover = mover;
-        this.storage = new CsiSnapshotter(client, api);
-    }
+    private final String home;
+    private final RunWriter run;
+    private final TransferMeter meter;
+    private final ExecPods pods;
+    private long streamsLeft;
+    private boolean writing;
 
     /**
      * @param home the Backup's namespace
      */
-    void copy(Command command, String home, RunWriter run) {
+    DataCapture(
+            KubernetesClient client,
+            ClusterClient api,
+            DataMover mover,
+            String home,
+            RunWriter run,
+            TransferMeter meter) {
+        this.client = client;
+        this.api = api;
+        this.mover = mover;
+        this.home = home;
+        this.run = run;
+        this.meter = meter;
+        this.pods = new ExecPods(
+                client, runId().toString(), new ExecPods.Requester("BackupRun", home, runId().name()), mover);
+    }
+
+    String home() {
+        return home;
+    }
+
+    RunId runId() {
+        return run.id().unqualified();
+    }
+
+    /** Sets the number of volumes and commands that will be copied. */
+    void expectStreams(long count) {
+        streamsLeft = count;
+    }
+
+    /** Returns whether a failure has left an incomplete entry in the run, which then must not be committed. */
+    boolean isIncomplete() {
+        return writing;
+    }
+
+    void copy(Command command) {
+        streamsLeft--;
         String namespace = Objects.requireNonNullElse(command.namespace(), home);
         DataPath path = new DataPath(DataPath.COMMANDS, namespace, command.name());
-        ExecPods pods = pods(home, run);
         String image = command.image();
         if (image == null) {
             Pod pod = pods.ready(namespace, Objects.requireNonNull(command.podSelector()), Duration.ZERO);
-            stream(ExecPods.container(pod, command.container()), command.dump(), path, run);
+            stream(ExecPods.container(pod, command.container()), command.dump(), path);
         } else {
             List<io.fabric8.kubernetes.api.model.EnvVar> environment =
                     Objects.requireNonNullElse(command.env(), List.of());
             try (HelperPod pod =
                     pods.start(HelperPodSpecs.withImage(namespace, image, environment), PodUser.NOBODY, PATIENCE)) {
-                stream(pod.container(), command.dump(), path, run);
+                stream(pod.container(), command.dump(), path);
             }
         }
-        run.add(path.description(), ObjectJson.write(api.toTree(command)));
+        describe(path, api.toTree(command));
     }
 
-    private ExecPods pods(String home, RunWriter run) {
-        return new ExecPods(
-                client,
-                run.id().unqualified().toString(),
-                new ExecPods.Requester("BackupRun", home, run.id().unqualified().name()),
-                mover);
+    /** Adds a volume whose data is in a snapshot. */
+    void addSnapshot(SelectedVolume volume, ObjectNode snapshot) {
+        describe(volume.path(), ((ObjectNode) api.toTree(volume.settings())).set("snapshot", snapshot));
+    }
+
+    /** Copies the files of the volume itself, and returns warnings about those that were not backed up exactly. */
+    List<String> copyFiles(SelectedVolume volume) {
+        streamsLeft--;
+        DataPath path = volume.path();
+        Optional<Pod> workload = pods.using(path.namespace(), path.name());
+        if (workload.isPresent() && volume.claim().getSpec().getAccessModes().contains("ReadWriteOncePod")) {
+            throw inUse(path, workload.get());
+        }
+        Pod wanted =
+                HelperPodSpecs.withVolume(path.namespace(), image(volume), path.name(), true, workload.orElse(null));
+        return copy(
+                volume,
+                wanted,
+                workload,
+                workload.filter(pod -> !ExecPods.isOwn(pod)).isPresent(),
+                PATIENCE);
+    }
+
+    /** Copies the files of a clone, and stores them as those of the original. */
+    List<String> copyFiles(SelectedVolume volume, VolumeClone clone) {
+        streamsLeft--;
+        DataPath path = volume.path();
+        Optional<Pod> workload = pods.using(path.namespace(), path.name());
+        return copy(
+                volume, clone.dataMover(image(volume), workload.orElse(null)), workload, false, VolumeClone.PATIENCE);
+    }
+
+    private String image(SelectedVolume volume) {
+        return mover.imageFor(volume.settings().image(), volume.settings().image());
     }
 
     /**
-     * Backs up a volume and returns warnings about files that were not backed up exactly.
-     *
-     * @param snapshots receives the volume snapshot as soon as it exists; not called if the files are copied
+     * @param workload the pod that mounts the original
+     * @param live whether the files are in use
      */
-    List<String> copy(Volume volume, String home, RunWriter run, Consumer<String> snapshots) {
-        String namespace = Objects.requireNonNullElse(volume.namespace(), home);
-        PersistentVolumeClaim claim = client.persistentVolumeClaims()
-                .inNamespace(namespace)
-                .withName(volume.claimName())
-                .get();
-        if (claim == null) {
-            throw new BackupException(
-                    "VolumeNotFound",
-                    "PersistentVolumeClaim %s/%s does not exist".formatted(namespace, volume.claimName()));
-        }
-        DataPath path = new DataPath(DataPath.VOLUMES, namespace, volume.claimName());
-        ObjectNode how = (ObjectNode) api.toTree(volume);
-        List<String> warnings = List.of();
-        Optional<String> snapshotClass = storage.classOf(claim);
-        if (snapshotClass.isPresent()) {
-            ObjectNode taken =
-                    storage.take(claim, snapshotClass.get(), home, run.id().unqualified());
-            snapshots.accept(taken.path("content").asText());
-            how.set("snapshot", taken);
-        } else {
-            try {
-                VolumeArchive archive =
-                        copyFiles(claim, mover.imageFor(volume.image(), volume.image()), path, pods(home, run), run);
-                how.set(VolumeArchive.FIELD, api.toTree(archive));
-                warnings = archive.warnings();
-            } catch (IOException e) {
-                throw new BackupException("CommandFailed", path + ": " + e.getMessage(), e);
-            }
-        }
-        run.add(path.description(), ObjectJson.write(how));
-        return warnings.stream().map(warning -> path + ": " + warning).toList();
-    }
-
-    private VolumeArchive copyFiles(
-            PersistentVolumeClaim claim, String image, DataPath path, ExecPods pods, RunWriter run) throws IOException {
-        if ("Block".equals(claim.getSpec().getVolumeMode())) {
-            throw new BackupException(
-                    "BlockVolume",
-                    "PVC %s/%s is a raw block volume: back up its data with a command"
-                            .formatted(path.namespace(), path.name()));
-        }
-        Optional<Pod> workload = pods.using(path.namespace(), path.name());
-        if (workload.isPresent() && claim.getSpec().getAccessModes().contains("ReadWriteOncePod")) {
-            throw inUse(path, workload.get());
-        }
-        Pod wanted = HelperPodSpecs.withVolume(path.namespace(), image, path.name(), true, workload.orElse(null));
+    private List<String> copy(
+            SelectedVolume volume, Pod wanted, Optional<Pod> workload, boolean live, Duration patience) {
+        DataPath path = volume.path();
         PodUser user = workload.flatMap(pod -> PodUser.of(pod, path.name())).orElse(null);
-        boolean live = workload.filter(pod -> !ExecPods.isOwn(pod)).isPresent();
-        try (VolumeFiles files = new VolumeFiles(
-                client, pods.start(wanted, Objects.requireNonNullElse(user, PodUser.NOBODY), PATIENCE))) {
-            if (user != null) {
-                return archive(files, image, user, live, path, run);
+        try {
+            HelperPod first = pods.start(wanted, Objects.requireNonNullElse(user, PodUser.NOBODY), patience);
+            try (VolumeFiles files = new VolumeFiles(client, first)) {
+                if (user != null) {
+                    return archive(files, first, volume, user, live);
+                }
+                user = files.owner().orElse(null);
+                if (files.isRoot() || user == null) {
+                    return archive(files, first, volume, files.isRoot() ? user : PodUser.NOBODY, live);
+                }
             }
-            user = files.owner().orElse(null);
-            if (files.isRoot() || user == null) {
-                return archive(files, image, files.isRoot() ? user : PodUser.NOBODY, live, path, run);
+            // Without root, only the files' owner is guaranteed to have read access.
+            HelperPod second = pods.start(wanted, user, patience);
+            try (VolumeFiles files = new VolumeFiles(client, second)) {
+                return archive(files, second, volume, user, live);
             }
-        }
-        // Without root, only the files' owner is guaranteed to have read access.
-        try (VolumeFiles files = new VolumeFiles(client, pods.start(wanted, user, PATIENCE))) {
-            return archive(files, image, user, live, path, run);
+        } catch (IOException e) {
+            throw new BackupException("CommandFailed", path + ": " + e.getMessage(), e);
         }
     }
 
@@ -166,14 +188,31 @@ final class DataCapture {
                                 + ": create a VolumeSnapshotClass for its driver, back it up with a command in that pod, or stop the pod");
     }
 
-    private static VolumeArchive archive(
-            VolumeFiles files, String image, @Nullable PodUser user, boolean live, DataPath path, RunWriter run)
+    private List<String> archive(
+            VolumeFiles files, HelperPod pod, SelectedVolume volume, @Nullable PodUser user, boolean live)
             throws IOException {
+        DataPath path = volume.path();
         if (live) {
             refuseDatabase(files, path);
         }
+        if (streamsLeft == 0 && meter.current().totalBytes() == null) {
+            size(pod).ifPresent(bytes -> meter.expect(meter.current().bytesDone() + bytes));
+        }
         Tar tar = files.tar();
-        return new VolumeArchive(tar, image, user, files.archive(tar, archive -> add(archive, path, run)));
+        VolumeArchive archive =
+                new VolumeArchive(tar, image(volume), user, files.archive(tar, data -> add(data, path)));
+        describe(path, ((ObjectNode) api.toTree(volume.settings())).set(VolumeArchive.FIELD, api.toTree(archive)));
+        return archive.warnings().stream().map(warning -> path + ": " + warning).toList();
+    }
+
+    /** Returns the approximate size of the files; empty if the image has no {@code du}, or it takes too long. */
+    private OptionalLong size(HelperPod pod) throws IOException {
+        List<String> command =
+                List.of("sh", "-c", "timeout 10 du -sk %s 2> /dev/null; true".formatted(HelperPodSpecs.FILES));
+        try (RunningCommand running = RunningCommand.start(client, pod.container(), command, false)) {
+            String size = new String(running.output().readNBytes(64), StandardCharsets.UTF_8).split("\\s", -1)[0];
+            return size.matches("[0-9]{1,15}") ? OptionalLong.of(Long.parseLong(size) * 1024) : OptionalLong.empty();
+        }
     }
 
     /** Rejects the volume of a running database, because a copy of its files would be inconsistent. */
@@ -182,20 +221,20 @@ final class DataCapture {
         if (found.isPresent()) {
             throw new BackupException(
                     "DatabaseInUse",
-                    "PVC %s/%s contains the files of a running database (%s): back it up with a dump command"
+                    "PVC %s/%s contains the files of a running database (%s): back it up with a dump command or from a snapshot"
                             .formatted(path.namespace(), path.name(), found.get()));
         }
     }
 
-    private void stream(PodContainer place, List<String> command, DataPath path, RunWriter run) {
+    private void stream(PodContainer place, List<String> command, DataPath path) {
         try (RunningCommand running = RunningCommand.start(client, place, command, false)) {
-            add(running.output(), path, run);
+            add(running.output(), path);
         } catch (IOException e) {
             throw new BackupException("CommandFailed", path + ": " + e.getMessage(), e);
         }
     }
 
-    private static void add(InputStream data, DataPath path, RunWriter run) throws IOException {
+    private void add(InputStream data, DataPath path) throws IOException {
         PushbackInputStream output = new PushbackInputStream(data);
         int first = output.read();
         if (first < 0) {
@@ -203,6 +242,13 @@ final class DataCapture {
                     "Empty", path + ": the command produced no output, and empty backups are rejected");
         }
         output.unread(first);
-        run.add(path.data(), output);
+        writing = true;
+        run.add(path.data(), meter.counting(output));
+    }
+
+    private void describe(DataPath path, JsonNode how) {
+        writing = true;
+        run.add(path.description(), ObjectJson.write(how));
+        writing = false;
     }
 }

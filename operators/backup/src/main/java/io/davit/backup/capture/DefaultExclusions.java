@@ -32,6 +32,8 @@ final class DefaultExclusions {
     private static final Map<String, String> LABELS = Map.of(
             "pods",
             "!" + ExecPods.OWN,
+            "persistentvolumeclaims",
+            "!" + VolumeSnapshots.LABEL,
             "endpoints",
             "endpoints.kubernetes.io/managed-by!=endpoint-controller",
             "endpointslices.discovery.k8s.io",

@@ -15,13 +15,26 @@ import org.jspecify.annotations.Nullable;
  * @param labels a label selector in query syntax; empty for all objects
  * @param name the name of a single object; null for all
  * @param whole whether the user requested this resource by name, which disables the default exclusions
+ * @param scope the namespaces whose objects are kept from the response; null for all
  */
 record ListRequest(
         ApiResource resource,
         @Nullable String namespace,
         String labels,
         @Nullable String name,
-        boolean whole) {
+        boolean whole,
+        @Nullable NamespaceScope scope) {
+
+    ListRequest(ApiResource resource, @Nullable String namespace, String labels, @Nullable String name, boolean whole) {
+        this(resource, namespace, labels, name, whole, null);
+    }
+
+    /** Returns whether an object of the response belongs in the backup. */
+    boolean includes(ObjectPath object) {
+        String owner = object.resource().equals(SourceSelector.NAMESPACES) ? object.name() : object.namespace();
+        return (whole || !DefaultExclusions.isObject(object))
+                && (scope == null || owner == null || scope.contains(owner));
+    }
 
     /**
      * @param more additional query parameters

@@ -54,24 +54,31 @@ final class ObjectCapture {
             Set<String> extensions,
             List<MissingResource> missing) {}
 
-    CaptureResult copy(List<Source> sources, String home, RunWriter run, Consumer<String> progress) {
+    /**
+     * @param scopes the sources of objects, with their namespaces
+     * @param written receives the path of each object in the backup
+     */
+    CaptureResult copy(
+            Map<Source, NamespaceScope> scopes,
+            RunWriter run,
+            Consumer<String> progress,
+            Consumer<ObjectPath> written) {
+        List<Source> sources = List.copyOf(scopes.keySet());
         if (sources.isEmpty()) {
             return CaptureResult.withoutObjects();
         }
         for (int attempt = 1; ; attempt++) {
             try (Spool spool = new Spool()) {
-                Optional<Moment> moment =
-                        read(new ConsistentLister(api, spool), sources, home, attempt == TRIES, progress);
+                Optional<Moment> moment = read(new ConsistentLister(api, spool), scopes, attempt == TRIES, progress);
                 if (moment.isPresent()) {
-                    return copy(moment.get(), sources, run, progress);
+                    return result(moment.get(), sources, write(moment.get(), run, progress, written));
                 }
             }
             pause();
         }
     }
 
-    private static CaptureResult copy(Moment moment, List<Source> sources, RunWriter run, Consumer<String> progress) {
-        Map<String, Long> counts = write(moment, run, progress);
+    private static CaptureResult result(Moment moment, List<Source> sources, Map<String, Long> counts) {
         if (counts.isEmpty() && !moment.missing().isEmpty()) {
             MissingResource first = moment.missing().getFirst();
             throw new BackupException(
@@ -93,17 +100,17 @@ final class ObjectCapture {
     /** Reads all lists. Returns empty if the revision expired, except on the last attempt. */
     private Optional<Moment> read(
             ConsistentLister consistentLister,
-            List<Source> sources,
-            String home,
+            Map<Source, NamespaceScope> scopes,
             boolean last,
             Consumer<String> progress) {
+        List<Source> sources = List.copyOf(scopes.keySet());
         // Get the revision first, so that discovery includes everything that existed at that revision.
         String revision = consistentLister.present();
         ApiResources discovery = api.discover();
         List<ApiResource> served = discovery.resources();
         sources.forEach(source -> SourceSelector.refuseUnknown(source, discovery));
-        List<ListRequest> parts = sources.stream()
-                .flatMap(source -> SourceSelector.of(source, home, served).stream())
+        List<ListRequest> parts = scopes.entrySet().stream()
+                .flatMap(each -> SourceSelector.of(each.getKey(), each.getValue(), served).stream())
                 .distinct()
                 .toList();
         progress.accept("reading %d lists at revision %s".formatted(parts.size(), revision));
@@ -175,9 +182,7 @@ final class ObjectCapture {
                     }
                 });
                 if (found.isEmpty()) {
-                    throw new BackupException(
-                            "NamespaceNotFound",
-                            "cannot back up namespace " + namespace + ": it does not exist or is being deleted");
+                    throw NamespaceScope.notFound(namespace);
                 }
             }
         }
@@ -210,12 +215,14 @@ final class ObjectCapture {
     /**
      * @return the object count per resource
      */
-    private static Map<String, Long> write(Moment moment, RunWriter run, Consumer<String> progress) {
+    private static Map<String, Long> write(
+            Moment moment, RunWriter run, Consumer<String> progress, Consumer<ObjectPath> listener) {
         Map<String, Long> counts = new TreeMap<>();
         Set<String> written = new HashSet<>();
         for (ListResult list : moment.lists()) {
             list.objects((path, json) -> {
-                if ((list.part().whole() || !DefaultExclusions.isObject(path)) && written.add(path.path())) {
+                if (list.part().includes(path) && written.add(path.path())) {
+                    listener.accept(path);
                     run.add(path.path(), json);
                     counts.merge(path.resource(), 1L, Long::sum);
                     if (written.size() % TOLD_EACH == 0) {

@@ -24,10 +24,9 @@ final class SourceSelector {
     private SourceSelector() {}
 
     /**
-     * @param home the Backup's namespace
      * @param served all resources that the cluster serves
      */
-    static List<ListRequest> of(Source source, String home, List<ApiResource> served) {
+    static List<ListRequest> of(Source source, NamespaceScope scope, List<ApiResource> served) {
         ResourceFilter names = ResourceFilter.of(source.resources(), source.excludedResources());
         String labels = labels(source.selector());
         List<ListRequest> parts = new ArrayList<>();
@@ -39,28 +38,25 @@ final class SourceSelector {
                 continue;
             }
             if (!source.cluster() && name.equals(NAMESPACES)) {
-                namespaces(source, home)
-                        .forEach(namespace -> parts.add(new ListRequest(resource, null, "", namespace, false)));
+                if (scope.isClusterWide()) {
+                    parts.add(new ListRequest(resource, null, "", null, false, scope));
+                } else {
+                    scope.named()
+                            .forEach(namespace -> parts.add(new ListRequest(resource, null, "", namespace, false)));
+                }
             } else if (named
                     || (names.only().isEmpty() && resource.supports("create") && !DefaultExclusions.isResource(name))) {
                 String chosen = named ? labels : both(labels, DefaultExclusions.labels(name));
-                if (source.cluster()) {
-                    parts.add(new ListRequest(resource, null, chosen, null, named));
+                if (source.cluster() || (scope.isClusterWide() && resource.namespaced())) {
+                    parts.add(
+                            new ListRequest(resource, null, chosen, null, named, scope.isEverything() ? null : scope));
                 } else if (resource.namespaced()) {
-                    namespaces(source, home)
+                    scope.named()
                             .forEach(namespace -> parts.add(new ListRequest(resource, namespace, chosen, null, named)));
                 }
             }
         }
         return parts;
-    }
-
-    /** Returns the namespaces of a source; empty for the whole cluster. */
-    static List<String> namespaces(Source source, String home) {
-        if (source.cluster()) {
-            return List.of();
-        }
-        return source.namespaces() == null || source.namespaces().isEmpty() ? List.of(home) : source.namespaces();
     }
 
     /** Returns the source's API groups that cannot be discovered because their extension API server is unavailable. */

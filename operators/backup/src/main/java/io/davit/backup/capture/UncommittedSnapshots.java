@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.davit.backup.content.ObjectJson;
 import io.davit.backup.content.ObjectPath;
 import io.davit.backup.content.VolumeSnapshots;
+import io.davit.copies.FailureCause;
 import io.davit.operator.client.ClusterClient;
 import io.davit.repository.run.Run;
 import io.davit.repository.run.RunId;
@@ -11,9 +12,12 @@ import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiPredicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Tracks the volume snapshots of uncommitted runs. An annotation records the run, because nothing else references the
@@ -21,6 +25,7 @@ import java.util.stream.StreamSupport;
  */
 public final class UncommittedSnapshots {
 
+    private static final Logger LOG = LoggerFactory.getLogger(UncommittedSnapshots.class);
     private static final String MERGE = "application/merge-patch+json";
     private static final String LABELLED = "?labelSelector=" + VolumeSnapshots.LABEL.replace("/", "%2F");
 
@@ -29,7 +34,7 @@ public final class UncommittedSnapshots {
     /**
      * @param run the value of the annotation
      */
-    private record Unsettled(ObjectPath path, String run, Instant made) {
+    private record Unsettled(ObjectPath path, String uid, String run, Instant made) {
 
         boolean isContent() {
             return path.namespace() == null;
@@ -46,11 +51,30 @@ public final class UncommittedSnapshots {
         Set<String> needed = copy.map(Capture::snapshots).orElse(Set.of());
         all(api).filter(each -> each.run().equals(id.toString())).forEach(each -> {
             if (!each.isContent()) {
-                CsiSnapshotter.delete(api, each.path());
+                CsiSnapshotter.deleteWithClone(api, each.path(), each.uid());
             } else if (needed.contains(each.path().name())) {
                 api.send("PATCH", each.path().url(), MERGE, withoutMark(), JsonNode.class);
             } else {
                 CsiSnapshotter.release(api, each.path().name(), Capture.home(id));
+            }
+        });
+    }
+
+    /**
+     * Deletes the VolumeSnapshots and clones of runs that have ended. They are always temporary: a run references only
+     * retained VolumeSnapshotContents.
+     *
+     * @param hasEnded tests the namespace and the name of a BackupRun
+     */
+    public static void deleteTemporary(ClusterClient api, BiPredicate<String, String> hasEnded) {
+        list(api, VolumeSnapshots.snapshots()).forEach(each -> {
+            String[] run = each.run().split("/", -1);
+            try {
+                if (run.length == 3 && hasEnded.test(run[0], run[2])) {
+                    CsiSnapshotter.deleteWithClone(api, each.path(), each.uid());
+                }
+            } catch (KubernetesClientException e) {
+                LOG.warn("Could not delete leftover {}: {}", each.path(), FailureCause.describe(e));
             }
         });
     }
@@ -87,6 +111,7 @@ public final class UncommittedSnapshots {
                 String namespace = metadata.path("namespace").asText();
                 return new Unsettled(
                         kind.named(metadata.path("name").asText()).in(namespace.isEmpty() ? null : namespace),
+                        metadata.path("uid").asText(),
                         metadata.path("annotations")
                                 .path(VolumeSnapshots.UNSETTLED)
                                 .asText(),

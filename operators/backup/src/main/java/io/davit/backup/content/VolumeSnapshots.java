@@ -13,7 +13,7 @@ public final class VolumeSnapshots {
     public static final String API_VERSION = GROUP + "/v1";
 
     /**
-     * Marks snapshots that belong to a run, which excludes them from object backups. On a VolumeSnapshotContent, the
+     * Marks snapshots and clones that belong to a run, which excludes them from object backups. On a VolumeSnapshotContent, the
      * value is the Backup's namespace.
      */
     public static final String LABEL = "davit.io/backup-snapshot";

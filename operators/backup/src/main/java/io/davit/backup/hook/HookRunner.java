@@ -13,17 +13,31 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Runs a {@link Hook} in the pods that it selects. Messages never contain the command's arguments. */
 public final class HookRunner {
 
     /** The reason of a hook's failure, which is permanent. */
     public static final String FAILED = "HookFailed";
+
+    /**
+     * @param unreachable whether the connection to the container failed, so that the command may not have run
+     */
+    record Failure(String message, boolean unreachable) {
+
+        Failure(Hook hook, @Nullable String cause, boolean unreachable) {
+            this("hook %s: %s".formatted(hook.name(), cause), unreachable);
+        }
+    }
 
     private final KubernetesClient client;
 
@@ -35,39 +49,29 @@ public final class HookRunner {
      * Runs the hook in each running pod that it selects.
      *
      * @param home the namespace of the object that defines the hook
-     * @param patience how long to wait for a first pod to become ready; zero to not wait
      * @return the failures, if the hook's policy is to continue
-     * @throws BackupException at the first failure otherwise, or if the operator may not run commands there
+     * @throws BackupException at the first failure otherwise
      */
-    public List<String> run(Hook hook, String home, Duration patience) {
-        String namespace = hook.namespaceOr(home);
-        new AccessChecker(client).requireCommands(namespace);
+    List<String> runInAll(Hook hook, String home) {
         List<String> warnings = new ArrayList<>();
-        if (patience.isPositive()) {
-            try {
-                new ExecPods(client).ready(namespace, hook.podSelector(), patience);
-            } catch (BackupException e) {
-                if (!e.reason().equals("NoReadyPod")) {
-                    throw e;
-                }
-                return List.of(tolerate(hook, "hook %s: %s".formatted(hook.name(), e.getMessage())));
-            }
-        }
-        List<Pod> pods = pods(hook, home);
+        List<Pod> pods = pods(hook, home).stream()
+                .filter(pod -> !pod.isMarkedForDeletion())
+                .toList();
         if (pods.isEmpty()) {
-            warnings.add(tolerate(
-                    hook,
-                    "hook %s: no pod in namespace %s with the labels %s is running"
-                            .formatted(hook.name(), namespace, LabelSelectors.format(hook.podSelector()))));
+            warnings.add(tolerate(hook, noPod(hook, home)));
         }
         for (Pod pod : pods) {
-            run(hook, ExecPods.container(pod, hook.container()))
-                    .ifPresent(failure -> warnings.add(tolerate(hook, failure)));
+            run(hook, pod).ifPresent(failure -> warnings.add(tolerate(hook, failure.message())));
         }
         return warnings;
     }
 
-    private static String tolerate(Hook hook, String failure) {
+    static String noPod(Hook hook, String home) {
+        return "hook %s: no pod in namespace %s with the labels %s is running"
+                .formatted(hook.name(), hook.namespaceOr(home), LabelSelectors.format(hook.podSelector()));
+    }
+
+    static String tolerate(Hook hook, String failure) {
         if (hook.onError() != Hook.OnError.Continue) {
             throw new BackupException(FAILED, failure);
         }
@@ -90,24 +94,44 @@ public final class HookRunner {
                 .toList();
     }
 
+    /** Runs the command in the hook's container of a pod. */
+    Optional<Failure> run(Hook hook, Pod pod) {
+        PodContainer container = ExecPods.container(pod, hook.container());
+        if (Stream.concat(pod.getSpec().getContainers().stream(), pod.getSpec().getInitContainers().stream())
+                .noneMatch(each -> each.getName().equals(container.container()))) {
+            return Optional.of(new Failure(hook, container + " has no container " + container.container(), false));
+        }
+        return attempt(hook, container);
+    }
+
     /** Runs the command in one container, and returns why it failed, if it did. */
-    Optional<String> run(Hook hook, PodContainer container) {
+    public Optional<String> run(Hook hook, PodContainer container) {
+        return attempt(hook, container).map(Failure::message);
+    }
+
+    private Optional<Failure> attempt(Hook hook, PodContainer container) {
+        AtomicBoolean started = new AtomicBoolean();
         FutureTask<Boolean> command = new FutureTask<>(() -> {
             try (RunningCommand running = RunningCommand.start(client, container, hook.command(), false)) {
+                started.set(true);
                 running.await();
                 return true;
             }
         });
+        String name = hook.command().getFirst() + " in " + container;
         Thread.ofVirtual().name("hook").start(command);
         try {
             command.get(hook.timeoutSeconds(), TimeUnit.SECONDS);
             return Optional.empty();
         } catch (ExecutionException e) {
-            Throwable cause = e.getCause() == null ? e : e.getCause();
-            return Optional.of("hook %s: %s".formatted(hook.name(), cause.getMessage()));
+            String cause =
+                    String.valueOf(Objects.requireNonNullElse(e.getCause(), e).getMessage());
+            return Optional.of(new Failure(hook, cause, !started.get() || cause.startsWith(name + ": the connection")));
         } catch (TimeoutException e) {
-            return Optional.of("hook %s: %s in %s did not finish within %d seconds (timeoutSeconds)"
-                    .formatted(hook.name(), hook.command().getFirst(), container, hook.timeoutSeconds()));
+            return Optional.of(new Failure(
+                    hook,
+                    "%s did not finish within %d seconds (timeoutSeconds)".formatted(name, hook.timeoutSeconds()),
+                    !started.get()));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new BackupException("Interrupted", "interrupted while running hook " + hook.name(), e);

@@ -93,6 +93,8 @@ public final class TransferMeter {
         if (time.toHours() > 0) {
             return "%dh%dm".formatted(time.toHours(), time.toMinutesPart());
         }
-        return time.toMinutes() > 0 ? "%dm%ds".formatted(time.toMinutes(), time.toSecondsPart()) : time.toSeconds() + "s";
+        return time.toMinutes() > 0
+                ? "%dm%ds".formatted(time.toMinutes(), time.toSecondsPart())
+                : time.toSeconds() + "s";
     }
 }

@@ -11,6 +11,7 @@ import io.fabric8.kubernetes.api.model.LabelSelector;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
@@ -39,7 +40,7 @@ class SourceSelectorTest {
     }
 
     private static List<String> urls(Source source) {
-        return SourceSelector.of(source, "home", SERVED).stream()
+        return SourceSelector.of(source, NamespaceScope.of(source, "home", Stream::empty), SERVED).stream()
                 .map(part -> part.url("limit=1"))
                 .toList();
     }

@@ -1,0 +1,126 @@
+package io.davit.backup.capture;
+
+import com.google.re2j.Pattern;
+import io.davit.copies.BackupException;
+import io.davit.crds.backup.Backup.Source;
+import io.davit.operator.client.LabelSelectors;
+import io.fabric8.kubernetes.api.model.Namespace;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The namespaces that a source selects by name, pattern, label and exclusion.
+ *
+ * <p>The admission policy depends on this class: a source without patterns never selects a namespace that it does not
+ * name, unless it has only a label selector or covers the cluster.
+ */
+final class NamespaceScope {
+
+    private final List<String> named;
+    private final boolean clusterWide;
+    private final @Nullable Set<String> selected;
+    private final @Nullable Predicate<String> excluded;
+
+    /**
+     * @param selected null for all namespaces that are not excluded
+     */
+    private NamespaceScope(
+            List<String> named,
+            boolean clusterWide,
+            @Nullable Set<String> selected,
+            @Nullable Predicate<String> excluded) {
+        this.named = named;
+        this.clusterWide = clusterWide;
+        this.selected = selected;
+        this.excluded = excluded;
+    }
+
+    /**
+     * @param home the Backup's namespace
+     * @param existing lists the cluster's namespaces; called only for patterns and label selectors
+     */
+    static NamespaceScope of(Source source, String home, Supplier<Stream<Namespace>> existing) {
+        List<String> exclusions = Objects.requireNonNullElse(source.excludedNamespaces(), List.of());
+        Predicate<String> excluded = matcher(exclusions);
+        if (source.cluster()) {
+            return new NamespaceScope(List.of(), true, null, exclusions.isEmpty() ? null : excluded);
+        }
+        List<String> items = source.namespaces() != null && !source.namespaces().isEmpty()
+                ? source.namespaces()
+                : List.of(source.namespaceSelector() == null ? home : "*");
+        List<String> names = items.stream()
+                .filter(item -> !isPattern(item) && !excluded.test(item))
+                .toList();
+        boolean hasPattern = items.stream().anyMatch(NamespaceScope::isPattern);
+        if (!hasPattern && source.namespaceSelector() == null) {
+            return new NamespaceScope(names, false, Set.copyOf(names), null);
+        }
+        Predicate<String> included = matcher(items).and(excluded.negate());
+        Set<String> found = new HashSet<>();
+        Set<String> selected = new HashSet<>();
+        existing.get()
+                .filter(each -> !each.isMarkedForDeletion())
+                .map(Namespace::getMetadata)
+                .forEach(each -> {
+                    found.add(each.getName());
+                    if (included.test(each.getName())
+                            && (source.namespaceSelector() == null
+                                    || LabelSelectors.matches(source.namespaceSelector(), each.getLabels()))) {
+                        selected.add(each.getName());
+                    }
+                });
+        for (String name : names) {
+            if (!found.contains(name)) {
+                throw notFound(name);
+            }
+        }
+        return new NamespaceScope(
+                names.stream().filter(selected::contains).toList(), hasPattern && !selected.isEmpty(), selected, null);
+    }
+
+    static BackupException notFound(String namespace) {
+        return new BackupException(
+                "NamespaceNotFound",
+                "cannot back up namespace " + namespace + ": it does not exist or is being deleted");
+    }
+
+    private static boolean isPattern(String item) {
+        return item.contains("*") || item.contains("?");
+    }
+
+    private static Predicate<String> matcher(List<String> globs) {
+        Pattern pattern = Pattern.compile(globs.stream()
+                .map(glob -> Pattern.quote(glob).replace("\\*", ".*").replace("\\?", "."))
+                .collect(Collectors.joining("|")));
+        return pattern::matches;
+    }
+
+    /** Returns the selected namespaces that the source names without a pattern. */
+    List<String> named() {
+        return named;
+    }
+
+    /** Returns whether objects are listed in all namespaces and then filtered, instead of in each named one. */
+    boolean isClusterWide() {
+        return clusterWide;
+    }
+
+    boolean isEverything() {
+        return selected == null && excluded == null;
+    }
+
+    boolean isEmpty() {
+        return selected != null && selected.isEmpty();
+    }
+
+    boolean contains(String namespace) {
+        return (selected == null || selected.contains(namespace)) && (excluded == null || !excluded.test(namespace));
+    }
+}

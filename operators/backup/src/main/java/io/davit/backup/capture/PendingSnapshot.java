@@ -1,0 +1,164 @@
+package io.davit.backup.capture;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.davit.backup.content.ObjectJson;
+import io.davit.backup.content.ObjectPath;
+import io.davit.backup.content.VolumeSnapshots;
+import io.davit.copies.BackupException;
+import io.davit.operator.client.ClusterClient;
+import io.davit.repository.run.RunId;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
+import java.time.Duration;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A CSI volume snapshot of a run in progress. Closing it deletes the VolumeSnapshot and its clone, and also the
+ * snapshot in the storage system unless it was {@linkplain #retain retained}.
+ */
+final class PendingSnapshot implements AutoCloseable {
+
+    /** Shorter than the time to become ready, because applications may be frozen until the snapshot is taken. */
+    private static final Duration UNTIL_TAKEN = Duration.ofMinutes(10);
+
+    private static final Duration UNTIL_READY = Duration.ofMinutes(30);
+
+    private final ClusterClient api;
+    private final ObjectPath path;
+    private final String uid;
+    private final String snapshotClass;
+    private final String home;
+    private final RunId run;
+    private final long created = System.nanoTime();
+    private @Nullable String content;
+    private boolean retained;
+
+    /**
+     * Creates the VolumeSnapshot.
+     *
+     * @param home the namespace of the Backup; only runs of that namespace may release the snapshot
+     * @param run the run that owns the snapshot, which must be {@linkplain UncommittedSnapshots#settle settled} when the
+     *     run completes
+     */
+    PendingSnapshot(ClusterClient api, PersistentVolumeClaim claim, String snapshotClass, String home, RunId run) {
+        this.api = api;
+        this.snapshotClass = snapshotClass;
+        this.home = home;
+        this.run = run;
+        this.path = VolumeSnapshots.snapshot(claim.getMetadata().getNamespace(), "davit-" + UUID.randomUUID());
+        ObjectNode wanted = marked("true", run);
+        wanted.put("apiVersion", VolumeSnapshots.API_VERSION).put("kind", "VolumeSnapshot");
+        wanted.withObject("/metadata").put("name", path.name());
+        wanted.withObject("/spec")
+                .put("volumeSnapshotClassName", snapshotClass)
+                .putObject("source")
+                .put("persistentVolumeClaimName", claim.getMetadata().getName());
+        this.uid = api.send("POST", path.listUrl(), CsiSnapshotter.JSON, wanted, JsonNode.class)
+                .at("/metadata/uid")
+                .asText();
+    }
+
+    private static ObjectNode marked(String label, RunId run) {
+        ObjectNode object = ObjectJson.object();
+        object.withObject("/metadata/labels").put(VolumeSnapshots.LABEL, label);
+        object.withObject("/metadata/annotations").put(VolumeSnapshots.UNSETTLED, run.toString());
+        return object;
+    }
+
+    String name() {
+        return path.name();
+    }
+
+    String uid() {
+        return uid;
+    }
+
+    /** Waits until later writes no longer affect the snapshot. The driver may still be uploading it. */
+    void awaitTaken() {
+        await(
+                "taken",
+                created,
+                UNTIL_TAKEN,
+                status -> status.hasNonNull("creationTime")
+                        || status.path("readyToUse").asBoolean());
+    }
+
+    /** Waits until volumes can be created from the snapshot, and returns its status. */
+    JsonNode awaitReady() {
+        return await(
+                "ready",
+                System.nanoTime(),
+                UNTIL_READY,
+                status -> status.path("readyToUse").asBoolean());
+    }
+
+    private JsonNode await(String state, long since, Duration patience, Predicate<JsonNode> condition) {
+        while (true) {
+            JsonNode snapshot = api.read(path.url(), JsonNode.class);
+            if (!snapshot.at("/metadata/uid").asText().equals(uid)) {
+                throw new BackupException("SnapshotFailed", path + " was replaced");
+            }
+            JsonNode status = snapshot.path("status");
+            String bound = status.path("boundVolumeSnapshotContentName").asText("");
+            if (content == null && !bound.isEmpty()) {
+                // Whatever the class says, the snapshot must not outlive a run that does not retain it.
+                setDeletionPolicy(bound, "Delete");
+                content = bound;
+            }
+            if (content != null && condition.test(status)) {
+                return status;
+            }
+            if (System.nanoTime() - since > patience.toNanos()) {
+                throw new BackupException(
+                        "SnapshotFailed",
+                        "%s is not %s after %d minutes: %s"
+                                .formatted(
+                                        path,
+                                        state,
+                                        patience.toMinutes(),
+                                        status.at("/error/message").asText("see the CSI driver's log")));
+            }
+            try {
+                TimeUnit.MILLISECONDS.sleep(250);
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+                throw new BackupException("Interrupted", "interrupted while taking a volume snapshot", e);
+            }
+        }
+    }
+
+    private JsonNode setDeletionPolicy(String name, String policy) {
+        ObjectNode patch = marked(home, run);
+        patch.withObject("/spec").put("deletionPolicy", policy);
+        return api.send("PATCH", VolumeSnapshots.content(name).url(), CsiSnapshotter.MERGE, patch, JsonNode.class);
+    }
+
+    /** Keeps the VolumeSnapshotContent once it is ready, and returns the record needed to restore and release it. */
+    ObjectNode retain() {
+        awaitReady();
+        String name = Objects.requireNonNull(content);
+        JsonNode kept = setDeletionPolicy(name, "Retain");
+        retained = true;
+        ObjectNode record = ObjectJson.object();
+        record.put("content", name);
+        record.put("class", snapshotClass);
+        record.put("driver", kept.at("/spec/driver").asText());
+        record.put("handle", kept.at("/status/snapshotHandle").asText());
+        if (kept.path("spec").has("sourceVolumeMode")) {
+            record.put("mode", kept.at("/spec/sourceVolumeMode").asText());
+        }
+        return record;
+    }
+
+    @Override
+    public void close() {
+        CsiSnapshotter.deleteWithClone(api, path, uid);
+        if (content != null && !retained) {
+            CsiSnapshotter.release(api, content, home);
+        }
+    }
+}

@@ -1,0 +1,233 @@
+package io.davit.backup.capture;
+
+import io.davit.backup.content.MissingResources;
+import io.davit.backup.content.RunWarnings;
+import io.davit.copies.AccessChecker;
+import io.davit.copies.BackupException;
+import io.davit.copies.FailureCause;
+import io.davit.crds.backup.Backup.Source;
+import io.davit.crds.backup.Backup.VolumeMethod;
+import io.davit.crds.backup.BackupRun.MissingResource;
+import io.davit.operator.client.ClusterClient;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * Backs up the volumes of one run in three steps, of which only the second needs to run between the hooks. Closing it
+ * deletes the temporary snapshots and clones.
+ *
+ * <p>A named volume that fails also fails the run. A discovered one makes the run partial, unless some of its data has
+ * already been written.
+ */
+final class VolumeCapture implements AutoCloseable {
+
+    private static final Logger LOG = LoggerFactory.getLogger(VolumeCapture.class);
+    private static final int MAX_MISSING = 100;
+
+    /** A volume that has been neither backed up nor given up. */
+    private static final class Task {
+        final SelectedVolume volume;
+        VolumeMethod method = VolumeMethod.Files;
+        String snapshotClass = "";
+
+        @Nullable
+        PendingSnapshot snapshot;
+
+        Task(SelectedVolume volume) {
+            this.volume = volume;
+        }
+    }
+
+    private final ClusterClient api;
+    private final CsiSnapshotter snapshotter;
+    private final AccessChecker accessChecker;
+    private final DataCapture data;
+    private final ObjectNode facts;
+    private final Consumer<String> progress;
+    private final List<Task> tasks = new ArrayList<>();
+    private final Set<String> permitted = new HashSet<>();
+    private @Nullable Set<String> classesWithUnclaimedVolumes;
+    private long copied;
+    private long failed;
+
+    /**
+     * @param facts the run's metadata
+     */
+    VolumeCapture(
+            KubernetesClient client, ClusterClient api, DataCapture data, ObjectNode facts, Consumer<String> progress) {
+        this.api = api;
+        this.snapshotter = new CsiSnapshotter(client, api);
+        this.accessChecker = new AccessChecker(client);
+        this.data = data;
+        this.facts = facts;
+        this.progress = progress;
+    }
+
+    /** Chooses the method of each volume and checks its prerequisites, without changing anything. */
+    void prepare(List<SelectedVolume> volumes) {
+        volumes.forEach(volume -> tasks.add(new Task(volume)));
+        attempt(tasks, this::prepare);
+    }
+
+    private void prepare(Task task) {
+        SelectedVolume volume = task.volume;
+        VolumeMethod requested = volume.settings().method();
+        Optional<String> snapshotClass =
+                requested == VolumeMethod.Files ? Optional.empty() : snapshotter.classOf(volume.claim());
+        if (snapshotClass.isPresent()) {
+            task.snapshotClass = snapshotClass.get();
+            task.method = Objects.requireNonNullElse(requested, VolumeMethod.Snapshot);
+        }
+        boolean block = "Block".equals(volume.claim().getSpec().getVolumeMode());
+        if (block && task.method == VolumeMethod.SnapshotCopy && volume.isDiscovered()) {
+            task.method = VolumeMethod.Snapshot;
+        }
+        if (task.method == VolumeMethod.Snapshot) {
+            if (requested != VolumeMethod.Snapshot) {
+                warn("the data of %s is only in a snapshot, which is lost with the storage system: %s"
+                        .formatted(
+                                volume,
+                                block
+                                        ? "a raw block volume has no files to copy"
+                                        : "set method: SnapshotCopy to copy it to the location"));
+            }
+            return;
+        }
+        if (block) {
+            throw new BackupException(
+                    "BlockVolume",
+                    volume
+                            + " is a raw block volume: back up its data with a command, or with a VolumeSnapshotClass and method: Snapshot");
+        }
+        if (!permitted.contains(volume.path().namespace())) {
+            accessChecker.requireCommands(volume.path().namespace());
+            permitted.add(volume.path().namespace());
+        }
+        if (task.method == VolumeMethod.SnapshotCopy) {
+            if (classesWithUnclaimedVolumes == null) {
+                classesWithUnclaimedVolumes = VolumeClone.classesWithUnclaimedVolumes(api);
+            }
+            VolumeClone.requirePossible(api, volume, classesWithUnclaimedVolumes);
+        }
+    }
+
+    /** Returns the number of volumes whose files remain to be copied. */
+    long streams() {
+        return tasks.stream()
+                .filter(task -> task.method != VolumeMethod.Snapshot)
+                .count();
+    }
+
+    /** Takes the snapshots of a source's volumes, all at once, and copies the files of its other volumes. */
+    void captureLive(Source source) {
+        List<Task> own = tasks.stream()
+                .filter(task -> task.volume.source().equals(source))
+                .toList();
+        List<Task> withSnapshot =
+                own.stream().filter(task -> task.method != VolumeMethod.Files).toList();
+        attempt(
+                withSnapshot,
+                task -> task.snapshot =
+                        new PendingSnapshot(api, task.volume.claim(), task.snapshotClass, data.home(), data.runId()));
+        attempt(withSnapshot, task -> {
+            progress.accept("taking a snapshot of " + task.volume);
+            Objects.requireNonNull(task.snapshot).awaitTaken();
+        });
+        attempt(own.stream().filter(task -> task.method == VolumeMethod.Files).toList(), task -> {
+            progress.accept("backing up volume " + task.volume.path().name());
+            data.copyFiles(task.volume).forEach(this::warn);
+            copied++;
+            end(task);
+        });
+    }
+
+    /** Retains the snapshots or copies their files, with one clone at a time. */
+    void finishSnapshots() {
+        attempt(tasks, task -> {
+            PendingSnapshot snapshot = Objects.requireNonNull(task.snapshot);
+            progress.accept("waiting for the snapshot of " + task.volume);
+            if (task.method == VolumeMethod.Snapshot) {
+                var record = snapshot.retain();
+                facts.withArrayProperty(Capture.SNAPSHOTS)
+                        .add(record.path("content").asText());
+                data.addSnapshot(task.volume, record);
+            } else {
+                VolumeClone clone = new VolumeClone(api, task.volume, snapshot);
+                progress.accept("backing up a clone of " + task.volume);
+                data.copyFiles(task.volume, clone).forEach(this::warn);
+            }
+            copied++;
+            end(task);
+        });
+    }
+
+    long copied() {
+        return copied;
+    }
+
+    long failed() {
+        return failed;
+    }
+
+    private void attempt(List<Task> candidates, Consumer<Task> step) {
+        for (Task task : candidates.stream().filter(tasks::contains).toList()) {
+            try {
+                step.accept(task);
+            } catch (BackupException | KubernetesClientException e) {
+                if (failsRun(task.volume, e)) {
+                    throw e;
+                }
+                failed++;
+                MissingResources.record(
+                        facts,
+                        failed <= MAX_MISSING
+                                ? new MissingResource(task.volume.path().toString(), FailureCause.describe(e))
+                                : new MissingResource("volumes/*", "more volumes failed than can be listed"));
+                end(task);
+            }
+        }
+    }
+
+    private boolean failsRun(SelectedVolume volume, RuntimeException failure) {
+        FailureCause cause = FailureCause.of(failure);
+        // A retry is better than a partial run if the API server is unavailable, or if a permission will be granted.
+        boolean retry = failure instanceof KubernetesClientException
+                ? cause.passes()
+                : cause.reason().equals("NotAllowed") && volume.namespaceNamed();
+        return retry
+                || !volume.isDiscovered()
+                || data.isIncomplete()
+                || Thread.currentThread().isInterrupted();
+    }
+
+    private void warn(String warning) {
+        RunWarnings.record(facts, warning);
+    }
+
+    private void end(Task task) {
+        tasks.remove(task);
+        try {
+            if (task.snapshot != null) {
+                task.snapshot.close();
+            }
+        } catch (KubernetesClientException e) {
+            LOG.warn("Could not delete the snapshot of {} yet: {}", task.volume, FailureCause.describe(e));
+        }
+    }
+
+    @Override
+    public void close() {
+        List.copyOf(tasks).forEach(this::end);
+    }
+}

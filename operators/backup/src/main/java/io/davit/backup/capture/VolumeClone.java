@@ -1,0 +1,158 @@
+package io.davit.backup.capture;
+
+import io.davit.backup.content.ObjectPath;
+import io.davit.backup.content.VolumeSnapshots;
+import io.davit.copies.BackupException;
+import io.davit.copies.command.HelperPodSpecs;
+import io.davit.operator.client.ClusterClient;
+import io.fabric8.kubernetes.api.model.AffinityBuilder;
+import io.fabric8.kubernetes.api.model.PersistentVolume;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaimBuilder;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaimStatus;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.Quantity;
+import io.fabric8.kubernetes.api.model.VolumeNodeAffinity;
+import io.fabric8.kubernetes.api.model.storage.StorageClass;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A temporary PVC that is provisioned from a snapshot, so that a data mover can read the snapshot's files. It has the
+ * name of the VolumeSnapshot, which owns it.
+ */
+final class VolumeClone {
+
+    /** How long the data mover may take to start. Some drivers copy all the data first. */
+    static final Duration PATIENCE = Duration.ofMinutes(30);
+
+    private static final String STORAGE = "storage";
+
+    private final ClusterClient api;
+    private final SelectedVolume original;
+    private final String name;
+
+    /** Waits until the snapshot is ready, and creates the PVC. */
+    VolumeClone(ClusterClient api, SelectedVolume original, PendingSnapshot snapshot) {
+        this.api = api;
+        this.original = original;
+        this.name = snapshot.name();
+        Quantity size =
+                size(original.claim(), snapshot.awaitReady().path("restoreSize").asText("0"));
+        api.create(new PersistentVolumeClaimBuilder()
+                .withNewMetadata()
+                .withNamespace(original.path().namespace())
+                .withName(name)
+                .addToLabels(VolumeSnapshots.LABEL, "true")
+                .addNewOwnerReference()
+                .withApiVersion(VolumeSnapshots.API_VERSION)
+                .withKind("VolumeSnapshot")
+                .withName(name)
+                .withUid(snapshot.uid())
+                .endOwnerReference()
+                .endMetadata()
+                .withNewSpec()
+                .withStorageClassName(storageClass(original))
+                // One data mover may still be terminating when the next one starts.
+                .withAccessModes(original.claim().getSpec().getAccessModes().stream()
+                        .map(mode -> mode.equals("ReadWriteOncePod") ? "ReadWriteOnce" : mode)
+                        .toList())
+                .withNewDataSource(VolumeSnapshots.GROUP, "VolumeSnapshot", name)
+                .withNewResources()
+                .addToRequests(STORAGE, size)
+                .endResources()
+                .endSpec()
+                .build());
+    }
+
+    private static String storageClass(SelectedVolume volume) {
+        return Objects.requireNonNullElse(
+                volume.settings().cloneStorageClassName(),
+                volume.claim().getSpec().getStorageClassName());
+    }
+
+    /** Returns the largest known size, because drivers reject a volume that is smaller than its snapshot. */
+    private static Quantity size(PersistentVolumeClaim claim, String restoreSize) {
+        return Stream.of(
+                        claim.getSpec().getResources().getRequests(),
+                        Optional.ofNullable(claim.getStatus())
+                                .map(PersistentVolumeClaimStatus::getCapacity)
+                                .orElse(Map.of()),
+                        Map.of(STORAGE, new Quantity(restoreSize)))
+                .flatMap(sizes -> Stream.ofNullable(sizes.get(STORAGE)))
+                .max(Comparator.comparing(Quantity::getNumericalAmount))
+                .orElseThrow();
+    }
+
+    /** Returns the names of the StorageClasses that have an unclaimed PV. */
+    static Set<String> classesWithUnclaimedVolumes(ClusterClient api) {
+        return api.list(PersistentVolume.class, null)
+                .filter(volume -> volume.getSpec().getClaimRef() == null && !volume.isMarkedForDeletion())
+                .flatMap(volume -> Stream.ofNullable(volume.getSpec().getStorageClassName()))
+                .collect(Collectors.toSet());
+    }
+
+    /**
+     * Checks that a clone would get a new volume, and that this volume would be deleted with it.
+     *
+     * @param withUnclaimed see {@link #classesWithUnclaimedVolumes}
+     */
+    static void requirePossible(ClusterClient api, SelectedVolume volume, Set<String> withUnclaimed) {
+        String name = storageClass(volume);
+        Optional<StorageClass> storageClass = api.get(StorageClass.class, null, name);
+        String obstacle;
+        if (storageClass.isEmpty()) {
+            obstacle = "does not exist";
+        } else if ("Retain".equals(storageClass.get().getReclaimPolicy())) {
+            obstacle = "has the reclaim policy Retain, so each run would leave a volume behind";
+        } else if (withUnclaimed.contains(name)) {
+            // Kubernetes binds a PVC to a matching PV regardless of its data source.
+            obstacle = "has an unclaimed PV, which could be bound instead of a clone";
+        } else {
+            return;
+        }
+        throw new BackupException(
+                "CloneNotPossible",
+                "%s cannot be cloned: StorageClass %s %s. Set cloneStorageClassName, or use another method"
+                        .formatted(volume, name, obstacle));
+    }
+
+    /**
+     * Returns a pod that mounts the clone.
+     *
+     * @param workload the pod that mounts the original, if any
+     */
+    Pod dataMover(String image, @Nullable Pod workload) {
+        Pod pod = HelperPodSpecs.withVolume(original.path().namespace(), image, name, true, workload);
+        // With WaitForFirstConsumer, only the scheduler starts provisioning.
+        pod.getSpec().setNodeName(null);
+        // The file system must replay its journal. The container's mount stays read-only.
+        pod.getSpec().getVolumes().getFirst().getPersistentVolumeClaim().setReadOnly(false);
+        // The snapshot of a node-local volume exists only on that node.
+        Optional.ofNullable(original.claim().getSpec().getVolumeName())
+                .flatMap(volume -> api.get(PersistentVolume.class, null, volume))
+                .map(volume -> volume.getSpec().getNodeAffinity())
+                .map(VolumeNodeAffinity::getRequired)
+                .ifPresent(nodes -> pod.getSpec()
+                        .setAffinity(new AffinityBuilder()
+                                .withNewNodeAffinity()
+                                .withRequiredDuringSchedulingIgnoredDuringExecution(nodes)
+                                .endNodeAffinity()
+                                .build()));
+        return pod;
+    }
+
+    /** Deletes the clone of a VolumeSnapshot, if it has one. */
+    static void delete(ClusterClient api, ObjectPath snapshot, String snapshotUid) {
+        api.get(PersistentVolumeClaim.class, snapshot.namespace(), snapshot.name())
+                .filter(claim -> claim.hasOwnerReferenceFor(snapshotUid))
+                .ifPresent(api::delete);
+    }
+}

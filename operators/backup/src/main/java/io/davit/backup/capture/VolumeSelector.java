@@ -1,0 +1,130 @@
+package io.davit.backup.capture;
+
+import io.davit.backup.content.DataPath;
+import io.davit.backup.content.ObjectPath;
+import io.davit.backup.content.VolumeSnapshots;
+import io.davit.copies.BackupException;
+import io.davit.crds.backup.Backup.Source;
+import io.davit.crds.backup.Backup.Volume;
+import io.davit.crds.backup.Backup.VolumeMethod;
+import io.davit.crds.backup.Backup.Volumes;
+import io.davit.operator.client.ClusterClient;
+import io.davit.operator.client.LabelSelectors;
+import io.fabric8.kubernetes.api.model.LabelSelector;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Selects the PVCs whose data one run backs up, and records why it omits the others. */
+final class VolumeSelector {
+
+    /** The annotation that excludes a PVC from discovery. */
+    static final String EXCLUDE = "davit.io/exclude-volume-data";
+
+    private final ClusterClient api;
+    private final String home;
+    private final Map<DataPath, SelectedVolume> selected = new LinkedHashMap<>();
+    private final Map<DataPath, String> omitted = new LinkedHashMap<>();
+
+    /**
+     * @param home the Backup's namespace
+     */
+    VolumeSelector(ClusterClient api, String home) {
+        this.api = api;
+        this.home = home;
+    }
+
+    /** Notes an object of the backup. A PVC counts as omitted until it is selected. */
+    void noteObject(ObjectPath object) {
+        if (object.resource().equals("persistentvolumeclaims")) {
+            omitted.put(
+                    new DataPath(DataPath.VOLUMES, String.valueOf(object.namespace()), object.name()),
+                    "no source selects it; see kubectl explain backup.spec.sources.volumes");
+        }
+    }
+
+    /** Returns each selected PVC once. A source that names a PVC takes precedence over one that discovers it. */
+    List<SelectedVolume> select(List<Source> sources, Map<Source, NamespaceScope> scopes) {
+        for (Source source : sources) {
+            if (source.volume() != null) {
+                add(new SelectedVolume(source, named(source.volume()), source.volume(), true));
+            }
+        }
+        scopes.forEach((source, scope) -> {
+            if (source.volumes() != null) {
+                discover(source, source.volumes(), scope);
+            }
+        });
+        omitted.keySet().removeAll(selected.keySet());
+        return List.copyOf(selected.values());
+    }
+
+    /** Returns the PVCs that were not selected, with the reasons. */
+    Map<DataPath, String> omitted() {
+        return omitted;
+    }
+
+    private void add(SelectedVolume volume) {
+        selected.putIfAbsent(volume.path(), volume);
+    }
+
+    private PersistentVolumeClaim named(Volume volume) {
+        String namespace = Objects.requireNonNullElse(volume.namespace(), home);
+        return api.get(PersistentVolumeClaim.class, namespace, volume.claimName())
+                .orElseThrow(() -> new BackupException(
+                        "VolumeNotFound",
+                        "PersistentVolumeClaim %s/%s does not exist".formatted(namespace, volume.claimName())));
+    }
+
+    private void discover(Source source, Volumes volumes, NamespaceScope scope) {
+        Stream<PersistentVolumeClaim> claims = scope.isClusterWide()
+                ? api.list(PersistentVolumeClaim.class, null)
+                : scope.named().stream().flatMap(namespace -> api.list(PersistentVolumeClaim.class, namespace));
+        claims.filter(claim -> scope.contains(claim.getMetadata().getNamespace())
+                        && matches(source.selector(), claim)
+                        && !claim.getMetadata().getLabels().containsKey(VolumeSnapshots.LABEL))
+                .forEach(claim -> {
+                    DataPath path = SelectedVolume.path(claim);
+                    Volume settings = new Volume(
+                            path.namespace(),
+                            path.name(),
+                            volumes.image(),
+                            Objects.requireNonNullElse(volumes.method(), VolumeMethod.SnapshotCopy),
+                            volumes.cloneStorageClassName());
+                    reasonToOmit(claim, volumes)
+                            .ifPresentOrElse(
+                                    reason -> omitted.put(path, reason),
+                                    () -> add(new SelectedVolume(
+                                            source,
+                                            claim,
+                                            settings,
+                                            scope.named().contains(path.namespace()))));
+                });
+    }
+
+    private static Optional<String> reasonToOmit(PersistentVolumeClaim claim, Volumes volumes) {
+        if ("true".equals(claim.getMetadata().getAnnotations().get(EXCLUDE))) {
+            return Optional.of("it has the annotation " + EXCLUDE);
+        }
+        if (!matches(volumes.selector(), claim)) {
+            return Optional.of("it does not match volumes.selector");
+        }
+        if (claim.isMarkedForDeletion()) {
+            return Optional.of("it is being deleted");
+        }
+        // Mounting it would provision an empty volume.
+        return claim.getStatus() != null && "Bound".equals(claim.getStatus().getPhase())
+                ? Optional.empty()
+                : Optional.of("it is not bound to a volume");
+    }
+
+    private static boolean matches(@Nullable LabelSelector selector, PersistentVolumeClaim claim) {
+        return selector == null
+                || LabelSelectors.matches(selector, claim.getMetadata().getLabels());
+    }
+}

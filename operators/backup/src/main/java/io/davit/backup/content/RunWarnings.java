@@ -1,0 +1,45 @@
+package io.davit.backup.content;
+
+import io.davit.repository.run.Run;
+import java.util.List;
+import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/** Records a run's warnings in its metadata. All are counted, and the first 100 are kept. */
+public final class RunWarnings {
+
+    private static final String WARNINGS = "warnings";
+    private static final String COUNT = "warningCount";
+
+    /** The key that earlier releases wrote. */
+    private static final String FILE_WARNINGS = "fileWarnings";
+
+    private static final int MAX_KEPT = 100;
+    private static final int MAX_LENGTH = 1_000;
+
+    private RunWarnings() {}
+
+    public static void record(ObjectNode facts, String warning) {
+        facts.put(COUNT, facts.path(COUNT).asLong(0) + 1);
+        ArrayNode kept = facts.withArrayProperty(WARNINGS);
+        if (kept.size() < MAX_KEPT) {
+            kept.add(warning.length() > MAX_LENGTH ? warning.substring(0, MAX_LENGTH) + "…" : warning);
+        }
+    }
+
+    /** Returns the first 100 warnings. */
+    public static List<String> of(Run run) {
+        return Stream.of(WARNINGS, FILE_WARNINGS)
+                .flatMap(key -> run.facts().path(key).valueStream())
+                .map(JsonNode::asString)
+                .limit(MAX_KEPT)
+                .toList();
+    }
+
+    public static long count(Run run) {
+        return run.facts().path(COUNT).asLong(0)
+                + run.facts().path(FILE_WARNINGS).size();
+    }
+}
