@@ -1,0 +1,230 @@
+package io.davit.backup.application;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.InstanceOfAssertFactories.STRING;
+
+import io.davit.await.Await;
+import io.davit.backup.capture.UncommittedSnapshots;
+import io.davit.crds.backup.BackupRun;
+import io.davit.crds.backup.Restore;
+import io.davit.operator.client.ClusterClient;
+import io.davit.test.OperatorTest;
+import io.davit.test.TestCluster;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.NamespaceBuilder;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.Quantity;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.springframework.test.context.DynamicPropertyRegistry;
+import org.springframework.test.context.DynamicPropertySource;
+
+/** The discovery of PVCs and the copying of their snapshots, on simulated nodes. */
+@OperatorTest
+class VolumeBackupTest {
+
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
+    private static final String ONCE = "accessModes: [ReadWriteOnce]";
+    private static final String ON_DISKS = "storageClassName: disks, accessModes: [ReadWriteOncePod]";
+
+    @TempDir
+    private static Path folder;
+
+    private TestCluster home;
+    private TestCluster cluster;
+    private KubernetesClient client;
+    private Workload shop;
+    private SimulatedCsiDriver driver;
+
+    @DynamicPropertySource
+    static void location(DynamicPropertyRegistry properties) {
+        properties.add("davit.backup.directory", () -> folder.resolve("backups"));
+        properties.add("davit.backup.key-file", () -> folder.resolve("key"));
+    }
+
+    @BeforeEach
+    void start(TestCluster home, KubernetesClient client) {
+        String namespace = client.resource(new NamespaceBuilder()
+                        .withNewMetadata()
+                        .withGenerateName("volumes-")
+                        .endMetadata()
+                        .build())
+                .create()
+                .getMetadata()
+                .getName();
+        this.home = home;
+        this.cluster = home.in(namespace);
+        this.client = client;
+        shop = new Workload(cluster, client);
+        shop.allow("edit");
+        driver = new SimulatedCsiDriver(shop);
+        driver.install();
+    }
+
+    /** Starts a run in the namespace that the operator watches. SHOP stands for the namespace of the volumes. */
+    private BackupRun backUp(String name, String spec) {
+        return new Workload(home, client).backUp(name, spec.replace("SHOP", cluster.namespace()));
+    }
+
+    private String claim(String name) {
+        return "PVC " + cluster.namespace() + "/" + name;
+    }
+
+    private void addBound(String name, String spec) {
+        driver.provision(name, spec);
+        cluster.apply("""
+                apiVersion: v1
+                kind: PersistentVolumeClaim
+                metadata: {name: %2$s}
+                spec: {resources: {requests: {storage: 1Mi}}, volumeName: %1$s-%2$s, %3$s}
+                """.formatted(cluster.namespace(), name, spec));
+        cluster.await(PersistentVolumeClaim.class, name, each -> "Bound".equals(each.getStatus().getPhase()));
+    }
+
+    private void awaitNoLeftovers(String... claims) {
+        Await.atMost(TIMEOUT).untilAsserted(() -> {
+            assertThat(driver.list("VolumeSnapshot")).isEmpty();
+            assertThat(cluster.list(PersistentVolumeClaim.class))
+                    .extracting(each -> each.getMetadata().getName())
+                    .containsExactly(claims);
+        });
+    }
+
+    @Test
+    void aRunBacksUpTheDiscoveredVolumesAndReportsEachThatItOmits() {
+        shop.start("files", "", ONCE);
+        shop.start("cache", "annotations: {davit.io/exclude-volume-data: 'true'}", ONCE);
+        shop.start("logs", "labels: {kind: logs}", ONCE);
+        shop.start("db", "", ONCE);
+        shop.run("db", "touch /data/PG_VERSION");
+        driver.addClass("retained", "Retain");
+        addBound("kept", "storageClassName: retained, " + ONCE);
+        addBound("raw", "storageClassName: '', volumeMode: Block, " + ONCE);
+        cluster.apply("""
+                apiVersion: v1
+                kind: PersistentVolumeClaim
+                metadata: {name: unused}
+                spec: {resources: {requests: {storage: 1Mi}}, %s}
+                """.formatted(ON_DISKS));
+
+        BackupRun.Status status = shop.awaitEnd(backUp(
+                "all", "sources: [{namespaces: [SHOP], volumes: {selector: {matchExpressions: [{key: kind, operator: NotIn, values: [logs]}]}}}]"));
+
+        assertThat(status.progress()).startsWith("verified, partial").endsWith("without the data of 6 PVCs");
+        assertThat(status.volumes()).isOne();
+        assertThat(status.warnings())
+                .anyMatch(each -> each.contains(claim("cache")) && each.contains("annotation"))
+                .anyMatch(each -> each.contains(claim("logs")) && each.contains("volumes.selector"))
+                .anyMatch(each -> each.contains(claim("unused")) && each.contains("not bound"));
+        assertThat(status.missing())
+                .extracting(BackupRun.MissingResource::cause)
+                .satisfiesExactlyInAnyOrder(
+                        cause -> assertThat(cause).contains(claim("db"), "running database"),
+                        cause -> assertThat(cause).contains(claim("kept"), "reclaim policy Retain"),
+                        cause -> assertThat(cause).contains(claim("raw"), "raw block volume"));
+
+        BackupRun.Status objects = shop.awaitEnd(backUp("objects", "source: SHOP"));
+
+        assertThat(objects.progress()).isEqualTo("verified, without the data of 7 PVCs");
+        assertThat(objects.omittedVolumes()).isEqualTo(7);
+        assertThat(objects.warnings()).hasSize(7).allMatch(each -> each.contains("no source selects it"));
+    }
+
+    @Test
+    void aSnapshotIsCopiedAfterThePostHooksAndRestoredWithoutItsStorage() {
+        addBound("files", ON_DISKS);
+        shop.mount("files");
+        shop.run("files", "echo live > /data/file; touch /data/PG_VERSION");
+        BackupRun run = backUp("offsite", """
+                sources: [{namespaces: [SHOP], resources: [persistentvolumeclaims], volumes: {}}], hooks: {
+                  pre: [{name: freeze, namespace: SHOP, podSelector: {matchLabels: {app: shop}}, command: [sh, -c, 'echo frozen > /data/state']}],
+                  post: [{name: thaw, namespace: SHOP, podSelector: {matchLabels: {app: shop}}, command: [sh, -c, 'echo thawed > /data/state']}]}""");
+
+        String snapshot = driver.awaitSnapshot();
+        assertThat(shop.run("files", "cat /data/state")).isEqualTo("frozen");
+        driver.take(snapshot);
+        Await.atMost(TIMEOUT).until(() -> shop.run("files", "cat /data/state").equals("thawed"));
+        driver.makeReady(snapshot);
+        PersistentVolumeClaim clone = driver.awaitConsumer(snapshot);
+        assertThat(clone.getSpec().getDataSource().getName()).isEqualTo(snapshot);
+        assertThat(clone.getSpec().getResources().getRequests()).containsEntry("storage", new Quantity("2Mi"));
+        driver.provisionClone(clone, "snapshot");
+
+        BackupRun.Status status = shop.awaitEnd(run);
+        assertThat(status.progress()).isEqualTo("verified");
+        assertThat(status.volumes()).isOne();
+        awaitNoLeftovers("files");
+        assertThat(driver.list("VolumeSnapshotContent")).noneMatch(each -> each.getMetadata().getName().equals(snapshot));
+
+        for (HasMetadata lost : List.of(cluster.get(Pod.class, "files"), cluster.get(PersistentVolumeClaim.class, "files"))) {
+            cluster.delete(lost);
+            cluster.awaitGone(lost);
+        }
+        shop.start("files", "", ONCE);
+        Pod pod = cluster.get(Pod.class, "files");
+        cluster.delete(pod);
+        cluster.awaitGone(pod);
+        shop.allow("cluster-admin");
+        Restore restore = home.apply("""
+                apiVersion: davit.io/v1
+                kind: Restore
+                metadata: {name: back}
+                spec: {backup: offsite, namespaces: [%s], conflictPolicy: Skip, conflictPolicies: {volumes: Recreate}}
+                """.formatted(cluster.namespace()));
+        home.awaitReady(restore);
+        shop.mount("files");
+        assertThat(shop.run("files", "cat /data/file")).isEqualTo("snapshot");
+    }
+
+    @Test
+    void aDiscoveredBlockVolumeKeepsItsSnapshotAndSaysSo() {
+        addBound("raw", "volumeMode: Block, " + ON_DISKS);
+        BackupRun run = backUp("block", "sources: [{namespaces: [SHOP], volumes: {}}]");
+
+        String snapshot = driver.awaitSnapshot();
+        driver.take(snapshot);
+        driver.makeReady(snapshot);
+
+        assertThat(shop.awaitEnd(run).warnings()).singleElement(STRING).contains(claim("raw"), "only in a snapshot");
+        assertThat(driver.list("VolumeSnapshotContent"))
+                .filteredOn(each -> each.getMetadata().getName().equals(snapshot))
+                .extracting(each -> each.<String>get("spec", "deletionPolicy"))
+                .containsExactly("Retain");
+        awaitNoLeftovers("raw");
+    }
+
+    @Test
+    void cleanupDeletesTheCloneOfAnEndedRunButNoOtherClaim() {
+        addBound("files", ON_DISKS);
+        BackupRun run = backUp("killed", "sources: [{volume: {namespace: SHOP, claimName: files, method: SnapshotCopy}}]");
+        String snapshot = driver.awaitSnapshot();
+        driver.take(snapshot);
+        driver.makeReady(snapshot);
+        PersistentVolumeClaim clone = driver.awaitConsumer(snapshot);
+        ClusterClient api = ClusterClient.of(client);
+
+        UncommittedSnapshots.deleteTemporary(api, (_, _) -> false);
+        assertThat(cluster.get(PersistentVolumeClaim.class, snapshot).isMarkedForDeletion()).isFalse();
+
+        cluster.apply("""
+                apiVersion: snapshot.storage.k8s.io/v1
+                kind: VolumeSnapshot
+                metadata:
+                  name: files
+                  labels: {davit.io/backup-snapshot: 'true'}
+                  annotations: {davit.io/incomplete-backup-run: other/gone/gone}
+                """);
+        UncommittedSnapshots.deleteTemporary(api, (_, _) -> true);
+
+        cluster.awaitGone(clone);
+        awaitNoLeftovers("files");
+        home.delete(run);
+        Await.atMost(TIMEOUT).until(() -> cluster.list(Pod.class).isEmpty());
+    }
+}
