@@ -25,6 +25,21 @@ spec:
       name: Progress
       priority: 0
       type: string
+    - description: The estimated remaining time in human-readable form, such as 3m20s.
+      jsonPath: .status.transfer.timeLeft
+      name: Time Left
+      priority: 0
+      type: string
+    - description: The number of PersistentVolumeClaims whose data was backed up.
+      jsonPath: .status.volumes
+      name: VOLUMES
+      priority: 0
+      type: integer
+    - description: The number of warnings.
+      jsonPath: .status.warningCount
+      name: Warnings
+      priority: 0
+      type: integer
     - jsonPath: .metadata.creationTimestamp
       name: Age
       type: date
@@ -124,14 +139,14 @@ spec:
                     type: string
                 type: object
               missing:
-                description: Resources that were unavailable during the run. Such a run is partial and never causes a complete run to expire.
+                description: Resources and discovered volumes that were unavailable during the run. Such a run is partial and never causes a complete run to expire.
                 items:
                   properties:
                     cause:
                       description: The reason the resource could not be read.
                       type: string
                     resource:
-                      description: 'The resource, such as certificates.example.com, or *.example.com for a whole API group.'
+                      description: 'The resource, such as certificates.example.com, *.example.com for a whole API group, or volumes/shop/uploads for the data of a PersistentVolumeClaim.'
                       type: string
                   type: object
                 type: array
@@ -141,6 +156,10 @@ spec:
                 type: integer
               observedGeneration:
                 description: The metadata.generation that this status reflects.
+                format: int64
+                type: integer
+              omittedVolumes:
+                description: The number of PersistentVolumeClaims whose data was not backed up. The reasons are in warnings and missing.
                 format: int64
                 type: integer
               progress:
@@ -167,6 +186,25 @@ spec:
                 description: The number of bytes that this run added to the location.
                 format: int64
                 type: integer
+              transfer:
+                description: The progress of copying volumes and the output of commands. Set only while the backup is being written.
+                properties:
+                  bytesDone:
+                    description: The number of bytes transferred so far, before deduplication and compression.
+                    format: int64
+                    type: integer
+                  estimatedCompletionTime:
+                    description: The estimated time at which the transfer ends. Unset if there is no estimate.
+                    format: date-time
+                    type: string
+                  timeLeft:
+                    description: The estimated remaining time in human-readable form, such as 3m20s.
+                    type: string
+                  totalBytes:
+                    description: The expected number of bytes. Unset if it is unknown or has been exceeded.
+                    format: int64
+                    type: integer
+                type: object
               unrestorable:
                 description: The number of objects that could not be recreated during verification. All other objects can be restored.
                 format: int64
@@ -201,6 +239,19 @@ spec:
                     format: date-time
                     type: string
                 type: object
+              volumes:
+                description: The number of PersistentVolumeClaims whose data was backed up.
+                format: int64
+                type: integer
+              warningCount:
+                description: The number of warnings.
+                format: int64
+                type: integer
+              warnings:
+                description: The first 100 warnings. They are also stored with the backup.
+                items:
+                  type: string
+                type: array
             type: object
         required:
         - spec

@@ -27,7 +27,7 @@ spec:
       name: SCHEDULE
       priority: 0
       type: string
-    - description: The namespace to back up. Shorthand for an entry in sources with that namespace.
+    - description: The namespace whose objects to back up. Shorthand for an entry in sources with that namespace.
       jsonPath: .spec.source
       name: SOURCE
       priority: 0
@@ -91,6 +91,140 @@ spec:
                 x-kubernetes-validations:
                 - message: at least one of daily, weekly, monthly and yearly must be positive
                   rule: 'self.daily + self.weekly + self.monthly + self.yearly > 0'
+              hooks:
+                description: Commands that run in pods before and after the application data is captured.
+                properties:
+                  post:
+                    description: The hooks that run, in order, as soon as the snapshots are taken and the other data is copied. They also run if the run fails, is deleted or is interrupted, and may run more than once.
+                    items:
+                      properties:
+                        command:
+                          description: 'The command and its arguments, such as [fsfreeze, --freeze, /data]. It does not run in a shell.'
+                          items:
+                            type: string
+                          minItems: 1
+                          type: array
+                        container:
+                          description: The container in each pod. Defaults to the first container.
+                          type: string
+                        name:
+                          description: The name of the hook in messages.
+                          maxLength: 63
+                          pattern: '\S'
+                          type: string
+                        namespace:
+                          description: The namespace of the pods. Defaults to the namespace of this object.
+                          maxLength: 63
+                          pattern: '^[a-z0-9]([-a-z0-9]*[a-z0-9])?$'
+                          type: string
+                        onError:
+                          default: Fail
+                          description: 'What happens if the command fails or times out, or if no pod is running: Fail fails the backup or restore, and Continue reports a warning.'
+                          enum:
+                          - Continue
+                          - Fail
+                          type: string
+                        podSelector:
+                          description: Selects the pods. The command runs in each running pod, in name order.
+                          properties:
+                            matchExpressions:
+                              items:
+                                properties:
+                                  key:
+                                    type: string
+                                  operator:
+                                    type: string
+                                  values:
+                                    items:
+                                      type: string
+                                    type: array
+                                type: object
+                              type: array
+                            matchLabels:
+                              additionalProperties:
+                                type: string
+                              type: object
+                          type: object
+                        timeoutSeconds:
+                          default: 30
+                          description: How long to wait for the command in each pod. After that, the hook has failed. Kubernetes does not stop the command.
+                          format: int32
+                          maximum: 86400
+                          minimum: 1
+                          type: integer
+                      required:
+                      - command
+                      - name
+                      - podSelector
+                      type: object
+                    maxItems: 20
+                    type: array
+                  pre:
+                    description: The hooks that run, in order, before volumes and commands are backed up.
+                    items:
+                      properties:
+                        command:
+                          description: 'The command and its arguments, such as [fsfreeze, --freeze, /data]. It does not run in a shell.'
+                          items:
+                            type: string
+                          minItems: 1
+                          type: array
+                        container:
+                          description: The container in each pod. Defaults to the first container.
+                          type: string
+                        name:
+                          description: The name of the hook in messages.
+                          maxLength: 63
+                          pattern: '\S'
+                          type: string
+                        namespace:
+                          description: The namespace of the pods. Defaults to the namespace of this object.
+                          maxLength: 63
+                          pattern: '^[a-z0-9]([-a-z0-9]*[a-z0-9])?$'
+                          type: string
+                        onError:
+                          default: Fail
+                          description: 'What happens if the command fails or times out, or if no pod is running: Fail fails the backup or restore, and Continue reports a warning.'
+                          enum:
+                          - Continue
+                          - Fail
+                          type: string
+                        podSelector:
+                          description: Selects the pods. The command runs in each running pod, in name order.
+                          properties:
+                            matchExpressions:
+                              items:
+                                properties:
+                                  key:
+                                    type: string
+                                  operator:
+                                    type: string
+                                  values:
+                                    items:
+                                      type: string
+                                    type: array
+                                type: object
+                              type: array
+                            matchLabels:
+                              additionalProperties:
+                                type: string
+                              type: object
+                          type: object
+                        timeoutSeconds:
+                          default: 30
+                          description: How long to wait for the command in each pod. After that, the hook has failed. Kubernetes does not stop the command.
+                          format: int32
+                          maximum: 86400
+                          minimum: 1
+                          type: integer
+                      required:
+                      - command
+                      - name
+                      - podSelector
+                      type: object
+                    maxItems: 20
+                    type: array
+                type: object
               locationRef:
                 description: 'The BackupLocation in this namespace that stores the backups. Defaults to the operator''s default location.'
                 properties:
@@ -107,7 +241,7 @@ spec:
                 description: 'The schedule in cron format, such as "0 3 * * *". If omitted, create BackupRuns manually.'
                 type: string
               source:
-                description: The namespace to back up. Shorthand for an entry in sources with that namespace.
+                description: The namespace whose objects to back up. Shorthand for an entry in sources with that namespace.
                 type: string
               sources:
                 description: 'What to back up: namespaces, selected objects, the whole cluster, volumes or the output of commands.'
@@ -236,14 +370,42 @@ spec:
                       x-kubernetes-validations:
                       - message: specify exactly one of podSelector and image
                         rule: 'has(self.podSelector) != has(self.image)'
+                    excludedNamespaces:
+                      description: The namespaces to exclude, in the same format as namespaces.
+                      items:
+                        pattern: '\S'
+                        type: string
+                      maxItems: 100
+                      type: array
                     excludedResources:
                       description: The resources to exclude, in the same format as resources.
                       items:
                         pattern: '\S'
                         type: string
                       type: array
+                    namespaceSelector:
+                      description: Selects namespaces by their labels. If namespaces is also set, a namespace must match both.
+                      properties:
+                        matchExpressions:
+                          items:
+                            properties:
+                              key:
+                                type: string
+                              operator:
+                                type: string
+                              values:
+                                items:
+                                  type: string
+                                type: array
+                            type: object
+                          type: array
+                        matchLabels:
+                          additionalProperties:
+                            type: string
+                          type: object
+                      type: object
                     namespaces:
-                      description: 'The namespaces to back up, including the Namespace objects. Defaults to the Backup''s namespace, unless cluster is true.'
+                      description: 'The namespaces to back up, including the Namespace objects: names, or patterns with * and ?, such as team-*. Defaults to the Backup''s namespace, unless cluster or namespaceSelector is set.'
                       items:
                         pattern: '\S'
                         type: string
@@ -282,9 +444,19 @@ spec:
                           description: The name of the PersistentVolumeClaim.
                           pattern: '\S'
                           type: string
+                        cloneStorageClassName:
+                          description: The StorageClass of the temporary PersistentVolumeClaim that SnapshotCopy reads. Its reclaim policy must be Delete. Defaults to the class of the original.
+                          type: string
                         image:
                           default: 'docker.io/library/busybox:1.37'
                           description: 'The image of the data mover pod, which reads and writes the files. It must provide sh, sleep and tar. The default value selects the operator''s data mover image, if one is configured.'
+                          type: string
+                        method:
+                          description: How to back up the data. SnapshotCopy copies the files of a temporary snapshot to the location, Snapshot keeps a snapshot in the storage system, and Files copies the files of the volume itself. A volume without a VolumeSnapshotClass always uses Files. Defaults to Snapshot.
+                          enum:
+                          - Files
+                          - Snapshot
+                          - SnapshotCopy
                           type: string
                         namespace:
                           description: 'The namespace of the PersistentVolumeClaim. Defaults to the Backup''s namespace.'
@@ -292,10 +464,54 @@ spec:
                       required:
                       - claimName
                       type: object
+                    volumes:
+                      description: 'If set, even to {}, also backs up the data of the PersistentVolumeClaims in these namespaces, except those with the annotation davit.io/exclude-volume-data: "true".'
+                      properties:
+                        cloneStorageClassName:
+                          description: The StorageClass of the temporary PersistentVolumeClaim that SnapshotCopy reads. Its reclaim policy must be Delete. Defaults to the class of the original.
+                          type: string
+                        image:
+                          default: 'docker.io/library/busybox:1.37'
+                          description: 'The image of the data mover pod, which reads and writes the files. It must provide sh, sleep and tar. The default value selects the operator''s data mover image, if one is configured.'
+                          type: string
+                        method:
+                          default: SnapshotCopy
+                          description: How to back up the data. SnapshotCopy copies the files of a temporary snapshot to the location, Snapshot keeps a snapshot in the storage system, and Files copies the files of the volume itself. A volume without a VolumeSnapshotClass always uses Files.
+                          enum:
+                          - Files
+                          - Snapshot
+                          - SnapshotCopy
+                          type: string
+                        selector:
+                          description: 'A label selector that restricts the PersistentVolumeClaims whose data is backed up, in addition to the source''s selector.'
+                          properties:
+                            matchExpressions:
+                              items:
+                                properties:
+                                  key:
+                                    type: string
+                                  operator:
+                                    type: string
+                                  values:
+                                    items:
+                                      type: string
+                                    type: array
+                                type: object
+                              type: array
+                            matchLabels:
+                              additionalProperties:
+                                type: string
+                              type: object
+                          type: object
+                      type: object
                   type: object
                   x-kubernetes-validations:
                   - message: 'must select either objects, a volume or a command: use a separate list item for each'
                     rule: '!(has(self.volume) && has(self.command)) && (!has(self.volume) && !has(self.command) || !has(self.namespaces) && !self.cluster)'
+                  - message: 'volumes, namespaceSelector and excludedNamespaces cannot be combined with volume or command: use a separate list item'
+                    rule: '!has(self.volume) && !has(self.command) || !has(self.volumes) && !has(self.namespaceSelector) && !has(self.excludedNamespaces)'
+                  - message: cluster and namespaceSelector are mutually exclusive
+                    rule: '!self.cluster || !has(self.namespaceSelector)'
                 maxItems: 100
                 minItems: 1
                 type: array

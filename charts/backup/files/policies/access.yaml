@@ -25,10 +25,27 @@ spec:
     expression: authorizer.group('*').resource('*').check('list').allowed()
   - name: creates
     expression: authorizer.group('*').resource('*').check('create').allowed()
+  # The namespaces of each source of objects. Patterns and labels can match any namespace later, so they need the permission in all: ''.
   # Joined and split again, since Kubernetes before 1.34 has no flatten().
-  - name: namespaces
+  - name: scopes
     expression: >-
-      variables.sources.filter(s, has(s.namespaces) && size(s.namespaces) > 0).map(s, s.namespaces.map(n, string(n)).join(','))
+      variables.sources.filter(s, !has(s.volume) && !has(s.command)).map(s,
+      has(s.namespaces) && size(s.namespaces) > 0
+      ? {'objects': dyn(true), 'volumes': dyn(has(s.volumes)), 'namespaces': dyn(has(s.cluster) && s.cluster && has(s.volumes)
+      || s.namespaces.exists(n, n.contains('*') || n.contains('?')) ? '' : s.namespaces.map(n, string(n)).join(','))}
+      : {'objects': dyn(has(s.namespaceSelector)), 'volumes': dyn(has(s.volumes)),
+      'namespaces': dyn(has(s.namespaceSelector) || has(s.cluster) && s.cluster ? '' : string(variables.home))})
+  - name: namespaces
+    expression: variables.scopes.filter(s, s.objects == true).map(s, string(s.namespaces))
+  - name: discovered
+    expression: variables.scopes.filter(s, s.volumes == true).map(s, string(s.namespaces))
+  - name: hooks
+    expression: >-
+      !has(object.spec.hooks) ? [] :
+      (has(object.spec.hooks.pre) ? object.spec.hooks.pre : [])
+      .map(h, [string(has(h.namespace) ? h.namespace : variables.home), 'pre ' + string(h.name)])
+      + (has(object.spec.hooks.post) ? object.spec.hooks.post : [])
+      .map(h, [string(has(h.namespace) ? h.namespace : variables.home), 'post ' + string(h.name)])
   - name: volumes
     expression: >-
       variables.sources.filter(s, has(s.volume))
@@ -37,17 +54,23 @@ spec:
     expression: >-
       variables.sources.filter(s, has(s.command))
       .map(s, [string(has(s.command.namespace) ? s.command.namespace : variables.home), string(s.command.name)])
-  # Only the first volume or command in each namespace needs to be checked.
+  # Only the first volume, command or hook in each namespace needs to be checked.
   - name: volumeNamespaces
     expression: variables.volumes.filter(v, variables.volumes.filter(w, w[0] == v[0])[0] == v).map(v, v[0])
   - name: commandNamespaces
     expression: variables.commands.filter(v, variables.commands.filter(w, w[0] == v[0])[0] == v).map(v, v[0])
+  - name: hookNamespaces
+    expression: variables.hooks.filter(v, variables.hooks.filter(w, w[0] == v[0])[0] == v).map(v, v[0])
   - name: checks
     expression: >-
       (size(variables.namespaces) == 0 || variables.lists ? [] : variables.namespaces.join(',').split(',')
       .map(n, {'rule': 'objects', 'verb': 'list', 'resource': 'secrets', 'subresource': '', 'ns': string(n)}))
       + (variables.creates ? [] : variables.volumeNamespaces
       .map(n, {'rule': 'volumes', 'verb': 'create', 'resource': 'pods', 'subresource': '', 'ns': string(n)})
+      + (size(variables.discovered) == 0 ? [] : variables.discovered.join(',').split(',')
+      .map(n, {'rule': 'volumes', 'verb': 'create', 'resource': 'pods', 'subresource': '', 'ns': string(n)}))
+      + variables.hookNamespaces
+      .map(n, {'rule': 'hooks', 'verb': 'create', 'resource': 'pods', 'subresource': 'exec', 'ns': string(n)})
       + variables.commandNamespaces
       .map(n, {'rule': 'commands', 'verb': 'create', 'resource': 'pods', 'subresource': '', 'ns': string(n)})
       + variables.commandNamespaces
@@ -109,21 +132,24 @@ spec:
   validations:
   - expression: size(variables.checks) <= 24
     message: >-
-      spec.sources: at most 24 permissions can be checked (for each namespace, one for its objects, one for its volumes and
-      two for its commands); split the Backup
+      spec.sources: at most 24 permissions can be checked (for each namespace, one for its objects, one for its volumes, one for
+      its hooks and two for its commands); split the Backup
     reason: Forbidden
   - expression: >-
       !has(object.spec.source)
-      || authorizer.group('').resource('secrets').namespace(object.spec.source).check('list').allowed()
+      || authorizer.group('').resource('secrets')
+      .namespace(object.spec.source.contains('*') || object.spec.source.contains('?') ? '' : object.spec.source).check('list').allowed()
     messageExpression: >-
       'spec.source: backing up a namespace requires permission to list its secrets: ' + object.spec.source
     reason: Forbidden
   - expression: "!('objects' in variables.denied)"
-    message: 'spec.sources: backing up namespaces requires permission to list the secrets of each'
+    message: >-
+      spec.sources: backing up namespaces requires permission to list the secrets of each, or of all namespaces for a pattern
+      or a namespaceSelector
     reason: Forbidden
   - expression: >-
       variables.sources.all(s, has(s.namespaces) && size(s.namespaces) > 0 || has(s.volume) || has(s.command)
-      || has(s.cluster) && s.cluster)
+      || has(s.cluster) && s.cluster || has(s.namespaceSelector))
       || authorizer.group('').resource('secrets').namespace(variables.home).check('list').allowed()
     message: 'spec.sources: backing up this namespace requires permission to list its secrets'
     reason: Forbidden
@@ -132,10 +158,15 @@ spec:
     message: 'spec.sources: backing up the cluster requires permission to list everything in it'
     reason: Forbidden
   - expression: "!('volumes' in variables.denied)"
-    message: 'spec.sources: backing up a volume requires permission to create pods in its namespace'
+    message: >-
+      spec.sources: backing up a volume requires permission to create pods in its namespace, or in all namespaces for a pattern,
+      a namespaceSelector or the cluster
     reason: Forbidden
   - expression: "!('commands' in variables.denied)"
     message: 'spec.sources: running a command requires permission to create pods and pods/exec in its namespace'
+    reason: Forbidden
+  - expression: "!('hooks' in variables.denied)"
+    message: 'spec.hooks: running a hook requires permission to create pods/exec in its namespace'
     reason: Forbidden
 ---
 apiVersion: admissionregistration.k8s.io/v1

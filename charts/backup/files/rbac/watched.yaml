@@ -18,10 +18,10 @@
 - apiGroups: [davit.io]
   resources: [backupruns/status]
   verbs: [patch]
-# BackupController
+# BackupController; ClusterBackupEngine, @RbacRule
 - apiGroups: [davit.io]
   resources: [backups]
-  verbs: [list, watch]
+  verbs: [list, watch, patch]
 # BackupController
 - apiGroups: [davit.io]
   resources: [backups/status]
