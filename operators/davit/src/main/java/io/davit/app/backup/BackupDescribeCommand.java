@@ -2,7 +2,7 @@ package io.davit.app.backup;
 
 import io.davit.app.cli.Logging;
 import io.davit.app.cli.TextTable;
-import io.davit.backup.capture.Capture;
+import io.davit.backup.content.RunWarnings;
 import io.davit.backup.inspection.RunSummary;
 import io.davit.repository.Repository;
 import io.davit.repository.run.Run;
@@ -46,10 +46,10 @@ final class BackupDescribeCommand implements Runnable {
                     + found.verification()
                             .map(each -> (each.passed() ? "yes, " : "no, ") + each.time() + ": " + each.message())
                             .orElse("not verified"));
-            List<String> warnings = Capture.fileWarnings(found);
+            List<String> warnings = RunWarnings.of(found);
             if (!warnings.isEmpty()) {
                 out.println("Warnings:");
-                RunReporter.warningLines(warnings, warnings.size()).forEach(line -> out.println("  " + line));
+                RunReporter.warningLines(warnings, RunWarnings.count(found)).forEach(line -> out.println("  " + line));
             }
             out.println("Contents:");
             try (RunReader reader = repository.read(found.id())) {
