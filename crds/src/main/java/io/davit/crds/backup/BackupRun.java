@@ -15,7 +15,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 @JsonClassDescription("One run of a Backup. Its Verified condition reports whether a test restore succeeded. Deleting"
-        + " a BackupRun or its Backup does not delete the stored backup; only retention does.")
+        + " a BackupRun or its Backup does not delete the stored backup; retention and BackupRunDeletions do.")
 @Group("davit.io")
 @Version("v1")
 public class BackupRun extends CustomResource<BackupRun.Spec, BackupRun.Status> implements Namespaced {
