@@ -46,7 +46,7 @@ spec:
     name: v1
     schema:
       openAPIV3Schema:
-        description: One run of a Backup. Its Verified condition reports whether a test restore succeeded. Deleting a BackupRun or its Backup does not delete the stored backup; only retention does.
+        description: One run of a Backup. Its Verified condition reports whether a test restore succeeded. Deleting a BackupRun or its Backup does not delete the stored backup; retention and BackupRunDeletions do.
         properties:
           spec:
             description: The desired state.
