@@ -1,4 +1,4 @@
-# BackupController; BackupLocationController; BackupRunController; RestoreController
+# BackupController; BackupLocationController; BackupRunController; BackupRunDeletionController; RestoreController
 - apiGroups: ['']
   resources: [events]
   verbs: [create, patch]
@@ -10,6 +10,14 @@
 - apiGroups: [davit.io]
   resources: [backuplocations/status]
   verbs: [patch]
+# BackupRunDeletionController
+- apiGroups: [davit.io]
+  resources: [backuprundeletions]
+  verbs: [list, watch]
+# BackupRunDeletionController
+- apiGroups: [davit.io]
+  resources: [backuprundeletions/status]
+  verbs: [patch]
 # BackupController, @RbacRule; BackupController.next; BackupController.runs; BackupRunController
 - apiGroups: [davit.io]
   resources: [backupruns]
@@ -18,10 +26,10 @@
 - apiGroups: [davit.io]
   resources: [backupruns/status]
   verbs: [patch]
-# BackupController
+# BackupController; ClusterBackupEngine, @RbacRule
 - apiGroups: [davit.io]
   resources: [backups]
-  verbs: [list, watch]
+  verbs: [list, watch, patch]
 # BackupController
 - apiGroups: [davit.io]
   resources: [backups/status]
@@ -34,3 +42,7 @@
 - apiGroups: [davit.io]
   resources: [restores/status]
   verbs: [patch]
+# StoredRunSynchronizer, @RbacRule
+- apiGroups: [davit.io]
+  resources: [storedruns]
+  verbs: [list, create, update, delete]
