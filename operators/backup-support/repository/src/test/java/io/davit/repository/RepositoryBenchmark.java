@@ -20,7 +20,6 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.HexFormat;
 import java.util.Random;
-import java.util.SplittableRandom;
 import java.util.function.Supplier;
 import java.util.zip.GZIPOutputStream;
 
@@ -28,7 +27,7 @@ import java.util.zip.GZIPOutputStream;
  * Measures a repository in a new temporary directory: how fast it is, and how it grows with a run a day while one object in a hundred changes, beside gzip
  * of the same objects.
  *
- * <p>Arguments: how many objects (5000), how many runs (30), MB of a stream (256).
+ * <p>Arguments: how many objects (5000), how many runs (30).
  */
 final class RepositoryBenchmark {
 
@@ -47,14 +46,12 @@ final class RepositoryBenchmark {
     public static void main(String[] arguments) throws IOException {
         int count = arguments.length > 0 ? Integer.parseInt(arguments[0]) : 5000;
         int runs = arguments.length > 1 ? Integer.parseInt(arguments[1]) : 30;
-        int megabytes = arguments.length > 2 ? Integer.parseInt(arguments[2]) : 256;
         Path directory = Files.createTempDirectory("davit-repository");
         BlobStore blobStore = new FileBlobStore(directory);
         try (Repository repository =
                 Repository.open(blobStore, KeyEncryptionKey.of(KeyEncryptionKey.random()), Instant::now)) {
             RepositoryBenchmark benchmark = new RepositoryBenchmark(count);
             benchmark.days(repository, runs);
-            stream(repository, megabytes);
         } finally {
             blobStore.list("").forEach(file -> blobStore.delete(file.name()));
         }
@@ -93,24 +90,6 @@ final class RepositoryBenchmark {
         System.out.printf(
                 "%d runs: %,d bytes stored, %,d with gzip (%.1f times as much)%n",
                 runs, before, gzip, (double) gzip / before);
-    }
-
-    private static void stream(Repository repository, int megabytes) {
-        long size = (long) megabytes << 20;
-        RunId id = new RunId("shop/data", "stream");
-        Timed<Run> written = Timed.of(() -> {
-            try (RunWriter writer = repository.begin(id);
-                    InputStream data = new Noise(size)) {
-                writer.add("volumes/data", data);
-                return writer.commit(Json.object());
-            } catch (IOException e) {
-                throw new UncheckedIOException(e);
-            }
-        });
-        Timed<Long> read = Timed.of(() -> read(repository, id));
-        System.out.printf(
-                "stream of %d MB: written with %.0f MB/s, read with %.0f MB/s%n",
-                megabytes, written.perSecond(megabytes), read.perSecond(megabytes));
     }
 
     private Run write(Repository repository, RunId id) {
@@ -189,40 +168,6 @@ final class RepositoryBenchmark {
 
         double perSecond(double amount) {
             return amount * 1000 / millis;
-        }
-    }
-
-    /** Bytes that compress to about a half, and do not repeat. */
-    private static final class Noise extends InputStream {
-
-        private final SplittableRandom random = new SplittableRandom(7);
-        private long left;
-
-        Noise(long size) {
-            left = size;
-        }
-
-        @Override
-        public int read() {
-            byte[] one = new byte[1];
-            return read(one, 0, 1) < 0 ? -1 : one[0];
-        }
-
-        @Override
-        public int read(byte[] bytes, int from, int length) {
-            if (left == 0) {
-                return -1;
-            }
-            int count = (int) Math.min(left, length);
-            for (int i = 0; i < count; i += Long.BYTES) {
-                long next = random.nextLong();
-                for (int j = i; j < Math.min(count, i + Long.BYTES); j++) {
-                    bytes[from + j] = (byte) (next & 0xf);
-                    next >>>= Byte.SIZE;
-                }
-            }
-            left -= count;
-            return count;
         }
     }
 }
