@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
+import java.util.OptionalInt;
 
 /**
  * Splits a stream by content-defined chunking, so that an insertion or deletion changes only the neighboring chunks.
@@ -20,6 +21,9 @@ public final class Chunker {
     public static final int SMALLEST = 256 << 10;
     static final int AVERAGE = 1 << 20;
     public static final int LARGEST = 4 << 20;
+
+    /** Reading in small steps lets the producer work during the search. All sizes above are multiples of this. */
+    private static final int STEP = 64 << 10;
 
     private static final long BEFORE_AVERAGE = -1L << (64 - 22);
     private static final long AFTER_AVERAGE = -1L << (64 - 18);
@@ -46,45 +50,48 @@ public final class Chunker {
     /** Splits the content into chunks. There is at least one, which may be empty. */
     public void split(InputStream content, ChunkConsumer chunks) throws IOException {
         // Allocate no more than the content needs: most entries are single objects.
-        byte[] buffer = content.readNBytes(2 * LARGEST);
-        int from = 0;
-        int to = buffer.length;
+        byte[] buffer = content.readNBytes(SMALLEST + 1);
+        if (buffer.length <= SMALLEST) {
+            chunks.next(buffer, true);
+            return;
+        }
+        int filled = buffer.length;
+        int from = SMALLEST;
         boolean first = true;
-        do {
-            int end = end(buffer, from, to);
-            chunks.next(Arrays.copyOfRange(buffer, from, end), first && end == to);
-            first = false;
-            from = end;
-            if (to - from < LARGEST && to == 2 * LARGEST) {
-                System.arraycopy(buffer, from, buffer, 0, to - from);
-                to -= from;
-                from = 0;
-                to += content.readNBytes(buffer, to, buffer.length - to);
+        while (filled > 0) {
+            // The extra byte shows whether anything follows.
+            int wanted = from + STEP + 1;
+            if (buffer.length < wanted) {
+                buffer = Arrays.copyOf(buffer, Math.min(2 * wanted, LARGEST + 1));
             }
-        } while (from < to);
+            filled += content.readNBytes(buffer, filled, wanted - filled);
+            int to = Math.min(filled, from + STEP);
+            int end = boundary(buffer, from, to).orElse(to == filled || to == LARGEST ? to : 0);
+            if (end == 0) {
+                from = to;
+                continue;
+            }
+            chunks.next(Arrays.copyOf(buffer, end), first && end == filled);
+            first = false;
+            filled -= end;
+            System.arraycopy(buffer, end, buffer, 0, filled);
+            from = SMALLEST;
+        }
     }
 
-    /** Returns the end of the chunk that starts at {@code from}. */
-    int end(byte[] bytes, int from, int to) {
-        if (to - from <= SMALLEST) {
-            return to;
-        }
-        int last = Math.min(to, from + LARGEST);
-        int average = Math.min(last, from + AVERAGE);
+    /** Searches one step of a chunk for its end. Changing the result would defeat deduplication against older runs. */
+    private OptionalInt boundary(byte[] chunk, int from, int to) {
         long hash = 0;
-        int at = from + SMALLEST;
-        for (; at < average; at++) {
-            hash = (hash << 1) + numbers[bytes[at] & 0xff];
-            if ((hash & BEFORE_AVERAGE) == 0) {
-                return at + 1;
+        for (int at = Math.max(SMALLEST, from - Long.SIZE); at < from; at++) {
+            hash = (hash << 1) + numbers[chunk[at] & 0xff];
+        }
+        long mask = from < AVERAGE ? BEFORE_AVERAGE : AFTER_AVERAGE;
+        for (int at = from; at < to; at++) {
+            hash = (hash << 1) + numbers[chunk[at] & 0xff];
+            if ((hash & mask) == 0) {
+                return OptionalInt.of(at + 1);
             }
         }
-        for (; at < last; at++) {
-            hash = (hash << 1) + numbers[bytes[at] & 0xff];
-            if ((hash & AFTER_AVERAGE) == 0) {
-                return at + 1;
-            }
-        }
-        return last;
+        return OptionalInt.empty();
     }
 }

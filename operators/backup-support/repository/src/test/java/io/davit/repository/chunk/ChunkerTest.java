@@ -8,6 +8,7 @@ import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Random;
@@ -39,6 +40,19 @@ class ChunkerTest {
         ByteArrayOutputStream together = new ByteArrayOutputStream();
         cut(content).forEach(together::writeBytes);
         assertThat(together.toByteArray()).isEqualTo(content);
+    }
+
+    /** Other boundaries would defeat deduplication against the runs that earlier releases wrote. */
+    @Test
+    void cutsWhereEarlierReleasesDid() throws IOException {
+        byte[] content = random(24 << 20);
+        Arrays.fill(content, 12 << 20, 18 << 20, (byte) 0);
+
+        assertThat(cut(content))
+                .extracting(chunk -> chunk.length)
+                .containsExactly(
+                        1190925, 264010, 1377005, 1192674, 1483321, 1253922, 1171290, 1283067, 1190323, 1644142,
+                        4194304, 2659459, 1119373, 2028204, 1299630, 1057450, 756725);
     }
 
     @Test
