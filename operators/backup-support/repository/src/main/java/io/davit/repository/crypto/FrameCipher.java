@@ -1,49 +1,78 @@
 package io.davit.repository.crypto;
 
-import io.davit.storage.encryption.provider.AesGcm;
-import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.security.GeneralSecurityException;
-import java.util.Arrays;
+import java.security.SecureRandom;
+import javax.crypto.Cipher;
 import javax.crypto.SecretKey;
+import javax.crypto.spec.GCMParameterSpec;
 
 /**
- * Encrypts blocks in small frames, each bound to its offset in the pack.
+ * Encrypts blocks in small frames, each bound to its offset in the pack. A frame is a random nonce, then the AES-GCM
+ * ciphertext and its tag.
  *
  * <p>The JVM uses AES hardware instructions only after several thousand calls. With one call per megabyte, the first
  * gigabytes would take fifty times as long.
  */
 public final class FrameCipher {
 
+    private static final String ALGORITHM = "AES/GCM/NoPadding";
+    private static final int NONCE = 12;
+    private static final int TAG = 16;
     private static final int PLAIN = 16 << 10;
-    private static final int SEALED = PLAIN + 28;
-    private static final byte[] NOTHING = {};
+    private static final int SEALED = NONCE + PLAIN + TAG;
+    private static final SecureRandom RANDOM = new SecureRandom();
 
     private FrameCipher() {}
+
+    public static int sealedLength(int plainLength) {
+        return plainLength + Math.ceilDiv(plainLength, PLAIN) * (NONCE + TAG);
+    }
 
     /**
      * @param offset the block's offset in the pack
      */
     public static byte[] seal(SecretKey packKey, int offset, byte[] content) {
-        ByteArrayOutputStream sealed = new ByteArrayOutputStream(content.length + (content.length / PLAIN + 1) * 28);
+        byte[] sealed = new byte[sealedLength(content.length)];
+        seal(packKey, offset, content, content.length, sealed, 0);
+        return sealed;
+    }
+
+    /** Encrypts the first {@code length} bytes of the content into {@code sealed}, starting at index {@code start}. */
+    public static void seal(SecretKey packKey, int offset, byte[] content, int length, byte[] sealed, int start) {
+        int frames = Math.ceilDiv(length, PLAIN);
+        byte[] nonces = new byte[frames * NONCE];
+        RANDOM.nextBytes(nonces);
         try {
-            for (int from = 0; from < content.length; from += PLAIN) {
-                byte[] frame = Arrays.copyOfRange(content, from, Math.min(content.length, from + PLAIN));
-                sealed.writeBytes(AesGcm.encrypt(packKey, NOTHING, place(offset, from / PLAIN), frame));
+            Cipher cipher = Cipher.getInstance(ALGORITHM);
+            for (int frame = 0; frame < frames; frame++) {
+                int from = frame * PLAIN;
+                int to = start + frame * SEALED;
+                System.arraycopy(nonces, frame * NONCE, sealed, to, NONCE);
+                cipher.init(Cipher.ENCRYPT_MODE, packKey, new GCMParameterSpec(TAG * Byte.SIZE, sealed, to, NONCE));
+                cipher.updateAAD(place(offset, frame));
+                cipher.doFinal(content, from, Math.min(PLAIN, length - from), sealed, to + NONCE);
             }
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException(e);
         }
-        return sealed.toByteArray();
     }
 
     public static byte[] open(SecretKey packKey, int offset, byte[] sealed) throws GeneralSecurityException {
-        ByteArrayOutputStream content = new ByteArrayOutputStream(sealed.length);
-        for (int from = 0; from < sealed.length; from += SEALED) {
-            byte[] frame = Arrays.copyOfRange(sealed, from, Math.min(sealed.length, from + SEALED));
-            content.writeBytes(AesGcm.decrypt(packKey, 0, place(offset, from / SEALED), frame));
+        int frames = Math.ceilDiv(sealed.length, SEALED);
+        if (sealed.length - (frames - 1) * SEALED < NONCE + TAG) {
+            throw new GeneralSecurityException("the stored data is too short");
         }
-        return content.toByteArray();
+        byte[] content = new byte[sealed.length - frames * (NONCE + TAG)];
+        Cipher cipher = Cipher.getInstance(ALGORITHM);
+        for (int frame = 0; frame < frames; frame++) {
+            int from = frame * SEALED;
+            cipher.init(Cipher.DECRYPT_MODE, packKey, new GCMParameterSpec(TAG * Byte.SIZE, sealed, from, NONCE));
+            cipher.updateAAD(place(offset, frame));
+            cipher.doFinal(
+                    sealed, from + NONCE, Math.min(SEALED, sealed.length - from) - NONCE, content, frame * PLAIN);
+        }
+        return content;
     }
 
     private static byte[] place(int offset, int frame) {

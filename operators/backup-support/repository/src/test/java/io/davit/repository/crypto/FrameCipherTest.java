@@ -1,0 +1,65 @@
+package io.davit.repository.crypto;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.davit.storage.encryption.provider.AesGcm;
+import java.io.ByteArrayOutputStream;
+import java.nio.ByteBuffer;
+import java.security.GeneralSecurityException;
+import java.util.Arrays;
+import java.util.HashSet;
+import java.util.Random;
+import java.util.Set;
+import javax.crypto.SecretKey;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class FrameCipherTest {
+
+    private static final int FRAME = 16 << 10;
+    private static final int SEALED_FRAME = FRAME + 28;
+    private static final int OFFSET = 77;
+
+    private final SecretKey key = new DerivedKeys(new byte[KeyEncryptionKey.LENGTH]).keyOf("pack");
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1, FRAME - 1, FRAME, FRAME + 1, 3 * FRAME})
+    void writesTheFramesThatReleasesRead(int size) throws GeneralSecurityException {
+        byte[] content = new byte[size];
+        new Random(size).nextBytes(content);
+
+        byte[] sealed = FrameCipher.seal(key, OFFSET, content);
+
+        ByteArrayOutputStream opened = new ByteArrayOutputStream();
+        Set<ByteBuffer> nonces = new HashSet<>();
+        for (int from = 0; from < sealed.length; from += SEALED_FRAME) {
+            byte[] frame = Arrays.copyOfRange(sealed, from, Math.min(sealed.length, from + SEALED_FRAME));
+            byte[] place = ByteBuffer.allocate(8)
+                    .putInt(OFFSET)
+                    .putInt(from / SEALED_FRAME)
+                    .array();
+            opened.writeBytes(AesGcm.decrypt(key, 0, place, frame));
+            assertThat(nonces.add(ByteBuffer.wrap(frame, 0, 12))).isTrue();
+        }
+        assertThat(opened.toByteArray()).isEqualTo(content);
+        assertThat(FrameCipher.open(key, OFFSET, sealed)).isEqualTo(content);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 27, 28, SEALED_FRAME - 1, SEALED_FRAME + 5})
+    void rejectsATruncatedFrame(int length) {
+        byte[] truncated = Arrays.copyOf(FrameCipher.seal(key, OFFSET, new byte[2 * FRAME]), length);
+
+        assertThatThrownBy(() -> FrameCipher.open(key, OFFSET, truncated)).isInstanceOf(GeneralSecurityException.class);
+    }
+
+    @Test
+    void rejectsABlockFromAnotherOffset() {
+        byte[] sealed = FrameCipher.seal(key, OFFSET, new byte[10]);
+
+        assertThatThrownBy(() -> FrameCipher.open(key, OFFSET + 1, sealed))
+                .isInstanceOf(GeneralSecurityException.class);
+    }
+}
