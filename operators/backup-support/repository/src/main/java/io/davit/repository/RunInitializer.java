@@ -25,10 +25,12 @@ import io.davit.repository.run.RunSlot;
 import io.davit.repository.run.RunSlotNames;
 import io.davit.repository.run.RunWriter;
 import io.davit.repository.run.WriterMarker;
-import io.davit.repository.transfer.HeapBudget;
 import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -38,11 +40,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Begins a run: finds out what is known already, in the order that {@code Collection} relies on. */
 final class RunInitializer {
-
-    /**
-     * The size limit of the deduplication index, at about 64 bytes per chunk. Chunks beyond the limit are stored again.
-     */
-    private static final int MOST_KNOWN = HeapBudget.items(6, 64, 4_000_000);
 
     private final BlobStore blobStore;
     private final DerivedKeys derivedKeys;
@@ -144,8 +141,12 @@ final class RunInitializer {
         Map<String, Long> good = goodPacks();
         Map<PackId, PackUsage> packs = new HashMap<>();
         Set<String> series = new HashSet<>();
-        for (Run run : catalog.list(names.ofOwner(id.series())).runs()) {
-            if (known.size() < MOST_KNOWN && series.add(run.id().series())) {
+        List<Run> runs =
+                new ArrayList<>(catalog.list(names.ofOwner(id.series())).runs());
+        // The run's own series is the most similar, so the others must not fill the index first.
+        runs.sort(Comparator.comparing(run -> !run.id().series().equals(id.series())));
+        for (Run run : runs) {
+            if (!known.isFull() && series.add(run.id().series())) {
                 learn(run.id(), good, known, packs);
             }
         }
@@ -181,7 +182,7 @@ final class RunInitializer {
                                         each.getValue().stored()));
                 packs.putAll(fit);
                 new IndexReader(new BlockReader(blobStore, derivedKeys), manifest.list()).visit((hash, location) -> {
-                    if (fit.containsKey(location.pack()) && known.size() < MOST_KNOWN) {
+                    if (fit.containsKey(location.pack())) {
                         known.add(hash, location);
                     }
                 });

@@ -15,12 +15,16 @@ public record ContentHash(long first, long second, long third, long fourth) {
     private static final int PART = 16 << 10;
 
     public static ContentHash of(byte[] content, int length) {
+        return of(content, 0, length);
+    }
+
+    public static ContentHash of(byte[] content, int from, int length) {
         MessageDigest digest = digest();
-        update(digest, content, 0, length);
+        update(digest, content, from, length);
         return of(digest);
     }
 
-    /** In small parts, for the same reason as {@code Frames}. */
+    /** In small parts, for the same reason as {@code FrameCipher}. */
     public static void update(MessageDigest digest, byte[] content, int from, int length) {
         for (int done = 0; done < length; done += PART) {
             digest.update(content, from + done, Math.min(PART, length - done));

@@ -3,11 +3,11 @@ package io.davit.repository.pack;
 import com.github.luben.zstd.Zstd;
 import com.github.luben.zstd.ZstdException;
 import io.davit.repository.blobstore.BlobStore;
-import io.davit.repository.chunk.Chunker;
 import io.davit.repository.crypto.DerivedKeys;
 import io.davit.repository.crypto.FrameCipher;
 import io.davit.repository.error.RepositoryException;
 import io.davit.repository.error.RepositoryException.Reason;
+import io.davit.repository.pack.ChunkLocation.Block;
 import io.davit.repository.transfer.HeapBudget;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
@@ -26,11 +26,9 @@ public final class BlockReader {
     public static final String DAMAGED = "damaged/";
 
     /** Larger blocks are not cached: they belong to large entries and are read once. */
-    private static final int LARGEST_KEPT = 1 << 20;
+    public static final int LARGEST_KEPT = 1 << 20;
 
     private static final long MOST_KEPT = HeapBudget.items(24, 1, 32 << 20);
-
-    private static final int MOST_AHEAD = HeapBudget.items(8, 3 * Chunker.LARGEST, 4);
 
     private final BlobStore blobStore;
     private final DerivedKeys derivedKeys;
@@ -45,8 +43,6 @@ public final class BlockReader {
     };
     private long bytesKept;
 
-    private record Block(PackId pack, int offset) {}
-
     public BlockReader(BlobStore blobStore, DerivedKeys derivedKeys) {
         this.blobStore = blobStore;
         this.derivedKeys = derivedKeys;
@@ -57,30 +53,33 @@ public final class BlockReader {
     }
 
     public byte[] read(ChunkLocation chunk) {
-        Block block = new Block(chunk.pack(), chunk.offset());
-        byte[] content = kept(block);
-        if (content == null) {
-            content = load(chunk);
-            if (content.length <= LARGEST_KEPT) {
-                keep(block, content);
-            }
-        }
+        byte[] content = block(chunk);
         return chunk.size() == content.length
                 ? content
                 : Arrays.copyOfRange(content, chunk.position(), chunk.position() + chunk.size());
     }
 
-    /** Returns how many chunks of a large entry to read ahead. */
-    public int ahead() {
-        return Math.min(blobStore.requests(), MOST_AHEAD);
+    /** Returns how many blocks to read concurrently. */
+    public int requests() {
+        return blobStore.requests();
     }
 
-    /** Starts reading a chunk asynchronously. */
-    public CompletableFuture<byte[]> start(ChunkLocation chunk) {
-        return ahead() == 1
-                ? CompletableFuture.completedFuture(read(chunk))
-                : CompletableFuture.supplyAsync(
-                        () -> read(chunk), task -> Thread.ofVirtual().start(task));
+    /** Starts reading the entire block that holds a chunk. The caller must not modify the result. */
+    public CompletableFuture<byte[]> startBlock(ChunkLocation chunk) {
+        return requests() == 1
+                ? CompletableFuture.completedFuture(block(chunk))
+                : CompletableFuture.supplyAsync(() -> block(chunk), Thread::startVirtualThread);
+    }
+
+    private byte[] block(ChunkLocation chunk) {
+        byte[] content = kept(chunk.block());
+        if (content == null) {
+            content = load(chunk);
+            if (content.length <= LARGEST_KEPT) {
+                keep(chunk.block(), content);
+            }
+        }
+        return content;
     }
 
     private byte[] load(ChunkLocation chunk) {

@@ -1,6 +1,7 @@
 package io.davit.repository.pack;
 
 import io.davit.repository.chunk.ContentHash;
+import io.davit.repository.transfer.HeapBudget;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -9,9 +10,11 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The deduplication index, which maps hashes to chunk locations. It is an open-addressing table of primitives, so a
- * million chunks take 60 MB.
+ * million chunks take 60 MB. Chunks beyond its capacity are not recorded, and so are stored again.
  */
 public final class ChunkIndex {
+
+    public static final int CAPACITY = HeapBudget.items(6, 64, 4_000_000);
 
     private static final int HASH = 3;
     private static final int PLACE = 5;
@@ -37,6 +40,9 @@ public final class ChunkIndex {
     }
 
     public void add(ContentHash hash, ChunkLocation location) {
+        if (isFull()) {
+            return;
+        }
         if (size * 5L >= places.length / PLACE * 4L) {
             grow();
         }
@@ -57,8 +63,8 @@ public final class ChunkIndex {
         places[at + 4] = location.size();
     }
 
-    public int size() {
-        return size;
+    public boolean isFull() {
+        return size >= CAPACITY;
     }
 
     private void set(int slot, long first, long second, long third) {

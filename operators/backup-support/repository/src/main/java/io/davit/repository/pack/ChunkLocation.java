@@ -10,6 +10,13 @@ package io.davit.repository.pack;
  */
 public record ChunkLocation(PackId pack, int offset, int length, int position, int size) {
 
+    /** Identifies a block. */
+    public record Block(PackId pack, int offset) {}
+
+    public Block block() {
+        return new Block(pack, offset);
+    }
+
     public boolean sharesBlock(ChunkLocation other) {
         return offset == other.offset && pack.equals(other.pack);
     }

@@ -1,6 +1,5 @@
 package io.davit.repository.pack;
 
-import com.github.luben.zstd.Zstd;
 import io.davit.repository.blobstore.BlobStore;
 import io.davit.repository.chunk.ContentHash;
 import io.davit.repository.crypto.DerivedKeys;
@@ -9,13 +8,14 @@ import io.davit.repository.error.RepositoryException;
 import io.davit.repository.error.RepositoryException.Reason;
 import io.davit.repository.transfer.UploadQueue;
 import java.io.ByteArrayOutputStream;
-import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import javax.crypto.SecretKey;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Deduplicates chunks and writes them into packs. Small chunks are compressed together, because API objects compressed
@@ -25,8 +25,6 @@ public final class PackWriter implements AutoCloseable {
 
     private static final int BLOCK = 512 << 10;
     private static final int PACK = 8 << 20;
-    private static final int FAST = 3;
-    private static final int THOROUGH = 9;
 
     private final BlobStore blobStore;
     private final DerivedKeys derivedKeys;
@@ -40,16 +38,14 @@ public final class PackWriter implements AutoCloseable {
     private final Map<PackId, PackUsage> facts;
 
     private final ByteArrayOutputStream block = new ByteArrayOutputStream();
-    private final List<Waiting> waiting = new ArrayList<>();
+    private final List<CompressedBlock.Member> waiting = new ArrayList<>();
 
-    private final List<byte[]> pack = new ArrayList<>();
+    private byte[] pack = new byte[0];
     private int packSize;
     private PackId id;
     private SecretKey key;
     private long plain;
     private long stored;
-
-    private record Waiting(ContentHash hash, PendingChunk placed, int position, int size) {}
 
     /**
      * @param others the packs that hold the known chunks
@@ -76,14 +72,14 @@ public final class PackWriter implements AutoCloseable {
     public synchronized PendingChunk store(ContentHash hash, byte[] chunk, boolean alone) {
         ChunkLocation there = known.find(hash);
         if (there != null) {
-            used.merge(there.pack(), (long) there.size(), Long::sum);
+            countUse(there);
             return new PendingChunk(there);
         }
         PendingChunk pendingChunk = new PendingChunk();
         if (alone || chunk.length >= BLOCK) {
-            write(chunk, List.of(new Waiting(hash, pendingChunk, 0, chunk.length)));
+            write(chunk, List.of(new CompressedBlock.Member(hash, pendingChunk, 0, chunk.length)));
         } else {
-            waiting.add(new Waiting(hash, pendingChunk, block.size(), chunk.length));
+            waiting.add(new CompressedBlock.Member(hash, pendingChunk, block.size(), chunk.length));
             block.writeBytes(chunk);
             if (block.size() >= BLOCK) {
                 flush();
@@ -92,11 +88,34 @@ public final class PackWriter implements AutoCloseable {
         return pendingChunk;
     }
 
+    /**
+     * Hashes, deduplicates and compresses a chunk of a stream, without changing the repository. Threads do not block
+     * each other here.
+     *
+     * @param cuts the ascending positions at which to split the chunk, unless all of it is already stored
+     */
+    public PreparedChunk prepare(byte[] chunk, int[] cuts) {
+        return PreparedChunk.of(chunk, cuts, this::find);
+    }
+
+    /** Stores a prepared chunk, and returns its parts in order. */
+    public synchronized List<StoredChunk> store(PreparedChunk chunk) {
+        // An equal chunk may have been stored since this one was prepared.
+        ChunkLocation there = known.find(chunk.hash());
+        if (there != null) {
+            countUse(there);
+            return List.of(new StoredChunk(chunk.hash(), there));
+        }
+        chunk.reused().forEach(this::countUse);
+        chunk.blocks().forEach(this::write);
+        return chunk.parts();
+    }
+
     /** Assigns a location to every pending chunk. */
     public synchronized void flush() {
         if (!waiting.isEmpty()) {
             byte[] content = block.toByteArray();
-            List<Waiting> chunks = List.copyOf(waiting);
+            List<CompressedBlock.Member> chunks = List.copyOf(waiting);
             block.reset();
             waiting.clear();
             write(content, chunks);
@@ -138,19 +157,34 @@ public final class PackWriter implements AutoCloseable {
         uploads.close();
     }
 
-    private void write(byte[] content, List<Waiting> chunks) {
+    private synchronized @Nullable ChunkLocation find(ContentHash hash) {
+        return known.find(hash);
+    }
+
+    private void countUse(ChunkLocation chunk) {
+        used.merge(chunk.pack(), (long) chunk.size(), Long::sum);
+    }
+
+    private void write(byte[] content, List<CompressedBlock.Member> chunks) {
+        write(CompressedBlock.of(
+                content, content.length > BLOCK ? CompressedBlock.FAST : CompressedBlock.THOROUGH, chunks));
+    }
+
+    private void write(CompressedBlock compressed) {
         int offset = packSize;
-        int compression = content.length > BLOCK ? FAST : THOROUGH;
-        byte[] sealed = FrameCipher.seal(key, offset, Zstd.compress(content, compression));
-        pack.add(sealed);
-        packSize += sealed.length;
-        plain += content.length;
-        for (Waiting chunk : chunks) {
-            ChunkLocation location = new ChunkLocation(id, offset, sealed.length, chunk.position(), chunk.size());
+        int length = FrameCipher.sealedLength(compressed.length());
+        if (offset + length > pack.length) {
+            pack = Arrays.copyOf(pack, Math.max(offset + length, Math.min(2 * pack.length, PACK)));
+        }
+        FrameCipher.seal(key, offset, compressed.bytes(), compressed.length(), pack, offset);
+        packSize += length;
+        for (CompressedBlock.Member chunk : compressed.members()) {
+            ChunkLocation location = new ChunkLocation(id, offset, length, chunk.position(), chunk.size());
             chunk.placed().at(location);
             known.add(chunk.hash(), location);
+            plain += chunk.size();
+            countUse(location);
         }
-        used.merge(id, (long) content.length, Long::sum);
         if (packSize >= PACK) {
             endPack();
         }
@@ -160,12 +194,10 @@ public final class PackWriter implements AutoCloseable {
         if (packSize == 0) {
             return;
         }
-        byte[] content = new byte[packSize];
-        pack.forEach(ByteBuffer.wrap(content)::put);
+        byte[] content = Arrays.copyOf(pack, packSize);
         String file = id.file();
         facts.put(id, new PackUsage(content.length, plain, plain));
         stored += content.length;
-        pack.clear();
         packSize = 0;
         plain = 0;
         id = new PackId(writer, id.number() + 1);

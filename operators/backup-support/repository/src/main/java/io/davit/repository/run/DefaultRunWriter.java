@@ -9,21 +9,17 @@ import io.davit.repository.error.RepositoryException.Reason;
 import io.davit.repository.index.IndexEntry;
 import io.davit.repository.index.IndexEntrySorter;
 import io.davit.repository.index.IndexWriter;
-import io.davit.repository.index.ListWriter;
+import io.davit.repository.pack.ChunkIndex;
 import io.davit.repository.pack.PackWriter;
-import io.davit.repository.pack.PendingChunk;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
-import java.security.MessageDigest;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Iterator;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
-import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Writes a run whose marker already exists. Thread-safe. */
@@ -41,6 +37,10 @@ public final class DefaultRunWriter implements RunWriter {
     private final IndexEntrySorter items;
     private final Instant started;
     private final AtomicLong added = new AtomicLong();
+
+    /** Splitting archives by file may take a third of the next run's index. Later files are stored in whole chunks. */
+    private final AtomicLong cutsLeft = new AtomicLong(ChunkIndex.CAPACITY / 3);
+
     private boolean decided;
 
     public DefaultRunWriter(
@@ -88,54 +88,12 @@ public final class DefaultRunWriter implements RunWriter {
 
     @Override
     public void add(String path, InputStream content) throws IOException {
-        Chunked whole = cut(content);
-        Chunked chunked = whole;
-        int depth = 0;
-        while (chunked.single == null) {
-            depth++;
-            chunked = cut(new ByteArrayInputStream(chunked.list.take()));
-        }
-        add(new IndexEntry(path, whole.size, whole.hash(), depth, chunked.single));
-    }
-
-    private Chunked cut(InputStream content) throws IOException {
-        Chunked chunked = new Chunked();
-        chunker.split(content, chunked);
-        return chunked;
-    }
-
-    /** Stores an entry chunk by chunk. While a chunk is stored, another thread adds it to the entry's hash. */
-    private final class Chunked implements Chunker.ChunkConsumer {
-
-        private final ListWriter list = new ListWriter();
-        private final MessageDigest digest = ContentHash.digest();
-        private CompletableFuture<Void> digested = CompletableFuture.completedFuture(null);
-        private long size;
-        private @Nullable ContentHash onlyHash;
-        private @Nullable PendingChunk single;
-
-        @Override
-        public void next(byte[] chunk, boolean only) {
+        StreamWriter stream = new StreamWriter(packWriter, cutsLeft);
+        chunker.split(content, (chunk, only) -> {
             mark.renew();
-            size += chunk.length;
-            if (!only) {
-                digested = digested.thenRunAsync(
-                        () -> ContentHash.update(digest, chunk, 0, chunk.length), Thread::startVirtualThread);
-            }
-            ContentHash hash = ContentHash.of(chunk, chunk.length);
-            PendingChunk pendingChunk = packWriter.store(hash, chunk, !only);
-            if (only) {
-                onlyHash = hash;
-                single = pendingChunk;
-            } else {
-                list.hash(hash).location(pendingChunk.location());
-            }
-            digested.join();
-        }
-
-        ContentHash hash() {
-            return onlyHash == null ? ContentHash.of(digest) : onlyHash;
-        }
+            stream.next(chunk, only);
+        });
+        add(stream.finish(path));
     }
 
     private void add(IndexEntry indexEntry) {

@@ -1,0 +1,92 @@
+package io.davit.repository.index;
+
+import io.davit.repository.chunk.ContentHash;
+import io.davit.repository.pack.PackWriter;
+import io.davit.repository.pack.PendingChunk;
+import io.davit.repository.pack.StoredChunk;
+import java.io.ByteArrayOutputStream;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Writes the list of an entry's chunks with bounded memory. The list is stored as small pages, which are listed in turn
+ * until one page remains. Page boundaries depend on the chunks' hashes, so a changed chunk changes few pages.
+ */
+public final class ChunkListWriter {
+
+    private static final int SHORTEST = 4;
+    private static final int AVERAGE_EXTRA = 12;
+    private static final int LONGEST = 128;
+
+    /** The size of the pages that are stored together. */
+    private static final int BATCH = 256 << 10;
+
+    private final PackWriter packWriter;
+    private final ListWriter page = new ListWriter();
+    private final ByteArrayOutputStream batch = new ByteArrayOutputStream();
+    private final List<Integer> cuts = new ArrayList<>();
+    private int pageLength;
+    private long length;
+    private @Nullable StoredChunk last;
+    private @Nullable ChunkListWriter pages;
+
+    public ChunkListWriter(PackWriter packWriter) {
+        this.packWriter = packWriter;
+    }
+
+    public void add(StoredChunk chunk) {
+        page.hash(chunk.hash()).location(chunk.location());
+        last = chunk;
+        length++;
+        pageLength++;
+        if (pageLength >= LONGEST || (pageLength >= SHORTEST && chunk.hash().fourth() % AVERAGE_EXTRA == 0)) {
+            endPage();
+        }
+        if (batch.size() >= BATCH) {
+            storeBatch();
+        }
+    }
+
+    /** Stores the rest of the list, which must not be empty, and returns the entry that consists of its chunks. */
+    public IndexEntry finish(String path, long size, ContentHash hash) {
+        ChunkListWriter level = this;
+        int depth = 0;
+        while (level.length > 1) {
+            level.endPage();
+            level.storeBatch();
+            level = Objects.requireNonNull(level.pages);
+            depth++;
+        }
+        return new IndexEntry(
+                path,
+                size,
+                hash,
+                depth,
+                new PendingChunk(Objects.requireNonNull(level.last).location()));
+    }
+
+    private void endPage() {
+        if (pageLength > 0) {
+            if (batch.size() > 0) {
+                cuts.add(batch.size());
+            }
+            batch.writeBytes(page.take());
+            pageLength = 0;
+        }
+    }
+
+    private void storeBatch() {
+        if (batch.size() == 0) {
+            return;
+        }
+        if (pages == null) {
+            pages = new ChunkListWriter(packWriter);
+        }
+        int[] positions = cuts.stream().mapToInt(Integer::intValue).toArray();
+        packWriter.store(packWriter.prepare(batch.toByteArray(), positions)).forEach(pages::add);
+        batch.reset();
+        cuts.clear();
+    }
+}

@@ -1,0 +1,50 @@
+package io.davit.repository.pack;
+
+import com.github.luben.zstd.Zstd;
+import com.github.luben.zstd.ZstdCompressCtx;
+import io.davit.repository.chunk.ContentHash;
+import java.util.List;
+
+/** A block that is ready to be encrypted into a pack. */
+final class CompressedBlock {
+
+    static final int FAST = 3;
+    static final int THOROUGH = 9;
+
+    private final byte[] bytes;
+    private final int length;
+    private final List<Member> members;
+
+    /**
+     * A chunk in a block.
+     *
+     * @param position its offset in the block's plaintext
+     */
+    record Member(ContentHash hash, PendingChunk placed, int position, int size) {}
+
+    private CompressedBlock(byte[] bytes, int length, List<Member> members) {
+        this.bytes = bytes;
+        this.length = length;
+        this.members = members;
+    }
+
+    static CompressedBlock of(byte[] content, int level, List<Member> members) {
+        byte[] bytes = new byte[Math.toIntExact(Zstd.compressBound(content.length))];
+        try (ZstdCompressCtx zstd = new ZstdCompressCtx()) {
+            return new CompressedBlock(bytes, zstd.setLevel(level).compress(bytes, content), members);
+        }
+    }
+
+    /** Returns an array that starts with the {@link #length} compressed bytes. */
+    byte[] bytes() {
+        return bytes;
+    }
+
+    int length() {
+        return length;
+    }
+
+    List<Member> members() {
+        return members;
+    }
+}

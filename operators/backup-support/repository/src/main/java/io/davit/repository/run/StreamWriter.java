@@ -1,0 +1,96 @@
+package io.davit.repository.run;
+
+import io.davit.repository.chunk.Chunker;
+import io.davit.repository.chunk.ContentHash;
+import io.davit.repository.chunk.TarMembers;
+import io.davit.repository.index.ChunkListWriter;
+import io.davit.repository.index.IndexEntry;
+import io.davit.repository.pack.ChunkIndex;
+import io.davit.repository.pack.PackWriter;
+import io.davit.repository.pack.PendingChunk;
+import io.davit.repository.pack.PreparedChunk;
+import io.davit.repository.transfer.HeapBudget;
+import java.security.MessageDigest;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Stores one entry chunk by chunk. Other threads hash and compress several chunks at a time. Only the caller's thread
+ * changes the repository, so those tasks can be abandoned after a failure.
+ */
+final class StreamWriter implements Chunker.ChunkConsumer {
+
+    /** Limits the chunks in progress. Each takes up to three times its size. */
+    private static final int MOST_BYTES = HeapBudget.items(12, 3, 16 << 20);
+
+    private static final int[] NO_CUTS = {};
+
+    private final PackWriter packWriter;
+    private final AtomicLong cutsLeft;
+    private final ChunkListWriter list;
+    private final MessageDigest digest = ContentHash.digest();
+    private final Deque<Task> tasks = new ArrayDeque<>();
+    private CompletableFuture<Void> digested = CompletableFuture.completedFuture(null);
+    private int bytesInProgress;
+    private long size;
+    private @Nullable Single single;
+
+    private record Task(int size, CompletableFuture<PreparedChunk> prepared, CompletableFuture<Void> digested) {}
+
+    private record Single(ContentHash hash, PendingChunk chunk) {}
+
+    /**
+     * @param cutsLeft how many more files of tar archives the run may add to the {@link ChunkIndex}
+     */
+    StreamWriter(PackWriter packWriter, AtomicLong cutsLeft) {
+        this.packWriter = packWriter;
+        this.cutsLeft = cutsLeft;
+        this.list = new ChunkListWriter(packWriter);
+    }
+
+    @Override
+    public void next(byte[] chunk, boolean only) {
+        if (only) {
+            ContentHash hash = ContentHash.of(chunk, chunk.length);
+            single = new Single(hash, packWriter.store(hash, chunk, false));
+        } else {
+            start(chunk);
+        }
+        size += chunk.length;
+        while (bytesInProgress > MOST_BYTES) {
+            storeOldest();
+        }
+    }
+
+    IndexEntry finish(String path) {
+        if (single != null) {
+            return new IndexEntry(path, size, single.hash(), 0, single.chunk());
+        }
+        while (!tasks.isEmpty()) {
+            storeOldest();
+        }
+        return list.finish(path, size, ContentHash.of(digest));
+    }
+
+    private void start(byte[] chunk) {
+        int[] cuts = cutsLeft.get() > 0 ? TarMembers.starts(chunk, size) : NO_CUTS;
+        cutsLeft.addAndGet(-cuts.length);
+        digested = digested.thenRunAsync(
+                () -> ContentHash.update(digest, chunk, 0, chunk.length), Thread::startVirtualThread);
+        tasks.add(new Task(
+                chunk.length,
+                CompletableFuture.supplyAsync(() -> packWriter.prepare(chunk, cuts), Thread::startVirtualThread),
+                digested));
+        bytesInProgress += chunk.length;
+    }
+
+    private void storeOldest() {
+        Task task = tasks.remove();
+        task.digested().join();
+        packWriter.store(task.prepared().join()).forEach(list::add);
+        bytesInProgress -= task.size();
+    }
+}
