@@ -34,9 +34,11 @@ public enum Tar {
     }
 
     List<String> extract(String directory) {
+        // The default record size of 10 KiB takes twice the CPU time. Only with a multiple of it does tar read all of
+        // an archive's padding before it exits.
         return command(
                 directory,
-                List.of("--same-owner", "--same-permissions", "--warning=no-timestamp"),
+                List.of("--same-owner", "--same-permissions", "--warning=no-timestamp", "--record-size=61440"),
                 List.of("-xf", "-"));
     }
 

@@ -55,6 +55,15 @@ class TarTest {
         assertThat(run("cd to; " + LIST)).isEqualTo(run("cd from; " + LIST));
     }
 
+    /** Unread input would fail the restore. */
+    @Test
+    void readsArchivesOfAnySizeToTheirEnd() throws Exception {
+        String unread = run("mkdir one; for size in $(seq 0 2048 131072); do head -c $size /dev/zero > one/file; "
+                + line(Tar.GNU.create("one")) + " | { " + line(Tar.GNU.extract("to")) + "; wc -c; }; done");
+
+        assertThat(unread.lines()).hasSize(65).containsOnly("0");
+    }
+
     @Test
     void recognizesBothImplementations() throws Exception {
         assertThat(Tar.of(run("tar --version"))).isEqualTo(Tar.GNU);
