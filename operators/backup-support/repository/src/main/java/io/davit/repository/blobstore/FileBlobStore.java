@@ -4,7 +4,6 @@ import io.davit.repository.error.RepositoryException;
 import io.davit.repository.error.RepositoryException.Reason;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.DirectoryNotEmptyException;
@@ -25,6 +24,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
@@ -92,8 +92,15 @@ public final class FileBlobStore implements BlobStore {
     public byte[] read(String name, long from, int length) {
         Path file = root.resolve(name);
         try (FileChannel channel = FileChannel.open(file, StandardOpenOption.READ)) {
-            channel.position(from);
-            return Channels.newInputStream(channel).readNBytes(length);
+            byte[] content = new byte[Math.clamp(channel.size() - from, 0, length)];
+            for (int at = 0; at < content.length; ) {
+                int read = channel.read(ByteBuffer.wrap(content, at, Math.min(SLICE, content.length - at)), from + at);
+                if (read < 0) {
+                    return Arrays.copyOf(content, at);
+                }
+                at += read;
+            }
+            return content;
         } catch (IOException e) {
             throw failure("read", file, e);
         }
