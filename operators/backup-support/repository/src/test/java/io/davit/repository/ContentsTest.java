@@ -32,7 +32,9 @@ class ContentsTest {
 
     private ChunkLocation store(byte[] chunk) {
         ContentHash hash = ContentHash.of(chunk, chunk.length);
-        ChunkLocation location = packWriter.store(hash, chunk, true).location();
+        PendingChunk pending = packWriter.store(hash, chunk);
+        packWriter.flush();
+        ChunkLocation location = pending.location();
         written.put(hash, location);
         return location;
     }

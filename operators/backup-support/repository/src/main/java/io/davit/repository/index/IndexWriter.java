@@ -81,7 +81,7 @@ public final class IndexWriter {
 
     private Page page(String first, ListWriter list) {
         byte[] chunk = list.take();
-        return new Page(first, packWriter.store(ContentHash.of(chunk, chunk.length), chunk, false));
+        return new Page(first, packWriter.store(ContentHash.of(chunk, chunk.length), chunk));
     }
 
     private static boolean endsPage(String path, int height, int length) {

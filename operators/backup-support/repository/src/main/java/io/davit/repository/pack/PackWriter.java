@@ -66,17 +66,15 @@ public final class PackWriter implements AutoCloseable {
         this.key = derivedKeys.keyOf(id.file());
     }
 
-    /**
-     * @param alone whether the chunk needs its location immediately, instead of sharing a block with others
-     */
-    public synchronized PendingChunk store(ContentHash hash, byte[] chunk, boolean alone) {
+    /** Stores a chunk. A small one gets its location when its block is full or {@linkplain #flush flushed}. */
+    public synchronized PendingChunk store(ContentHash hash, byte[] chunk) {
         ChunkLocation there = known.find(hash);
         if (there != null) {
             countUse(there);
             return new PendingChunk(there);
         }
         PendingChunk pendingChunk = new PendingChunk();
-        if (alone || chunk.length >= BLOCK) {
+        if (chunk.length >= BLOCK) {
             write(chunk, List.of(new CompressedBlock.Member(hash, pendingChunk, 0, chunk.length)));
         } else {
             waiting.add(new CompressedBlock.Member(hash, pendingChunk, block.size(), chunk.length));
@@ -89,8 +87,8 @@ public final class PackWriter implements AutoCloseable {
     }
 
     /**
-     * Hashes, deduplicates and compresses a chunk of a stream, without changing the repository. Threads do not block
-     * each other here.
+     * Hashes, deduplicates and compresses a chunk of a stream, without changing the repository. Several threads can
+     * do that in parallel.
      *
      * @param cuts the ascending positions at which to split the chunk, unless all of it is already stored
      */

@@ -82,7 +82,7 @@ public final class DefaultRunWriter implements RunWriter {
         } else {
             mark.renew();
             ContentHash hash = ContentHash.of(content, content.length);
-            add(new IndexEntry(path, content.length, hash, 0, packWriter.store(hash, content, false)));
+            add(new IndexEntry(path, content.length, hash, 0, packWriter.store(hash, content)));
         }
     }
 

@@ -55,7 +55,7 @@ final class StreamWriter implements Chunker.ChunkConsumer {
     public void next(byte[] chunk, boolean only) {
         if (only) {
             ContentHash hash = ContentHash.of(chunk, chunk.length);
-            single = new Single(hash, packWriter.store(hash, chunk, false));
+            single = new Single(hash, packWriter.store(hash, chunk));
         } else {
             start(chunk);
         }
