@@ -24,6 +24,7 @@ public final class TransferMeter {
     private final InstantSource clock;
     private final Consumer<Transfer> listener;
     private long done;
+    private long doneBefore;
     private long total;
     private @Nullable Instant started;
     private Instant nextReport = Instant.MIN;
@@ -33,9 +34,11 @@ public final class TransferMeter {
         this.listener = listener;
     }
 
-    /** Sets the expected number of bytes in total; zero if it is unknown. */
+    /** Sets the expected number of bytes in total; zero if it is unknown. The rate is measured from the next byte. */
     public synchronized void expect(long bytes) {
         total = bytes;
+        started = null;
+        doneBefore = done;
     }
 
     /** Counts transferred bytes, and calls the listener if a report is due. */
@@ -81,10 +84,10 @@ public final class TransferMeter {
         }
         Instant now = clock.instant();
         Duration elapsed = started == null ? Duration.ZERO : Duration.between(started, now);
-        if (done == 0 || elapsed.compareTo(INTERVAL) < 0) {
+        if (done == doneBefore || elapsed.compareTo(INTERVAL) < 0) {
             return new Transfer(done, total, null, null);
         }
-        double seconds = Math.ceil(elapsed.toMillis() / 1000.0 * (total - done) / done);
+        double seconds = Math.ceil(elapsed.toMillis() / 1000.0 * (total - done) / (done - doneBefore));
         Duration left = Duration.ofSeconds((long) Math.min(seconds, (double) LONGEST_ESTIMATE.toSeconds()));
         return new Transfer(done, total, now.plus(left).truncatedTo(ChronoUnit.SECONDS), format(left));
     }
