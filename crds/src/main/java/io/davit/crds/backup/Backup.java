@@ -39,7 +39,8 @@ public class Backup extends CustomResource<Backup.Spec, Backup.Status> implement
             message = "specify what to back up in source or sources")
     public record Spec(
             @PrinterColumn
-            @JsonPropertyDescription("The namespace whose objects to back up. Shorthand for an entry in sources with that namespace.")
+            @JsonPropertyDescription(
+                    "The namespace whose objects to back up. Shorthand for an entry in sources with that namespace.")
             @Nullable
             String source,
 

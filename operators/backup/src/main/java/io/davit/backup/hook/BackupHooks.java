@@ -10,7 +10,6 @@ import io.davit.operator.client.ClusterClient;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -128,7 +127,8 @@ public final class BackupHooks {
     /** Runs the post hooks in another thread, so that canceling the run does not interrupt them. */
     private List<Failed> runPost(Backup backup, String runUid) {
         try {
-            return CompletableFuture.supplyAsync(() -> runAllPost(backup, runUid), Thread::startVirtualThread).join();
+            return CompletableFuture.supplyAsync(() -> runAllPost(backup, runUid), Thread::startVirtualThread)
+                    .join();
         } catch (CompletionException e) {
             throw e.getCause() instanceof RuntimeException cause ? cause : e;
         }

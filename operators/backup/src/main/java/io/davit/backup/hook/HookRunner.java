@@ -1,6 +1,5 @@
 package io.davit.backup.hook;
 
-import io.davit.copies.AccessChecker;
 import io.davit.copies.BackupException;
 import io.davit.copies.command.ExecPods;
 import io.davit.copies.command.PodContainer;
@@ -9,7 +8,6 @@ import io.davit.crds.backup.Hook;
 import io.davit.operator.client.LabelSelectors;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

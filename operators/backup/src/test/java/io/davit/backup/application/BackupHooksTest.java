@@ -66,7 +66,8 @@ class BackupHooksTest {
     }
 
     private void awaitLog(String pod, String expected) {
-        Await.atMost(Duration.ofMinutes(1)).untilAsserted(() -> assertThat(log(pod)).isEqualTo(expected));
+        Await.atMost(Duration.ofMinutes(1))
+                .untilAsserted(() -> assertThat(log(pod)).isEqualTo(expected));
     }
 
     @Test
@@ -75,13 +76,20 @@ class BackupHooksTest {
         BackupRun.Status status = shop.awaitEnd(shop.backUp(
                 "good",
                 "sources: [%s], hooks: {pre: [%s, %s], post: [%s]}"
-                        .formatted(dump, hook("flush", "echo busy >&2; exit 3 # password", "onError: Continue"), hook("freeze"), hook("thaw"))));
+                        .formatted(
+                                dump,
+                                hook("flush", "echo busy >&2; exit 3 # password", "onError: Continue"),
+                                hook("freeze"),
+                                hook("thaw"))));
 
         assertThat(status.progress()).isEqualTo("verified");
         assertThat(log("a")).isEqualTo("start flush freeze dump thaw");
         assertThat(log("b")).isEqualTo("start flush freeze thaw");
         assertThat(status.warningCount()).isEqualTo(2);
-        assertThat(status.warnings()).first(STRING).contains("hook flush", "exit code 3: busy").doesNotContain("password");
+        assertThat(status.warnings())
+                .first(STRING)
+                .contains("hook flush", "exit code 3: busy")
+                .doesNotContain("password");
         assertThat(cluster.get(Backup.class, "good").getFinalizers()).isEmpty();
     }
 
@@ -89,7 +97,8 @@ class BackupHooksTest {
     void allPostHooksRunAfterAPreHookTimesOut() {
         BackupRun.Status status = shop.awaitEnd(shop.backUp(
                 "slow",
-                OBJECTS + "hooks: {pre: [{name: hang, podSelector: {}, command: [sleep, '600'], timeoutSeconds: 1}, %s], post: [%s, %s]}"
+                OBJECTS
+                        + "hooks: {pre: [{name: hang, podSelector: {}, command: [sleep, '600'], timeoutSeconds: 1}, %s], post: [%s, %s]}"
                                 .formatted(hook("never"), hook("broken", "exit 1", ""), hook("thaw"))));
 
         assertThat(status.progress()).contains("failed: hook hang", "did not finish within 1 seconds");
@@ -101,7 +110,8 @@ class BackupHooksTest {
     @Test
     void aPostHookThatFailsOrFindsNoPodFailsTheRun() {
         BackupRun.Status status = shop.awaitEnd(shop.backUp(
-                "typo", OBJECTS + "hooks: {post: [{name: thaw, podSelector: {matchLabels: {app: shpo}}, command: [sync]}]}"));
+                "typo",
+                OBJECTS + "hooks: {post: [{name: thaw, podSelector: {matchLabels: {app: shpo}}, command: [sync]}]}"));
 
         assertThat(status.progress()).contains("failed: hook thaw: no pod", "app=shpo");
     }
@@ -110,10 +120,13 @@ class BackupHooksTest {
     void postHooksRunWhenTheRunAndItsBackupAreDeleted() {
         BackupRun run = shop.backUp(
                 "canceled",
-                OBJECTS + "hooks: {pre: [%s], post: [%s]}".formatted(hook("freeze", "sleep 600", "timeoutSeconds: 600"), hook("thaw")));
+                OBJECTS
+                        + "hooks: {pre: [%s], post: [%s]}"
+                                .formatted(hook("freeze", "sleep 600", "timeoutSeconds: 600"), hook("thaw")));
         awaitLog("a", "start freeze");
         Backup backup = cluster.get(Backup.class, "canceled");
-        assertThat(backup.getFinalizers()).containsExactly("post-hooks.davit.io/" + run.getMetadata().getUid());
+        assertThat(backup.getFinalizers())
+                .containsExactly("post-hooks.davit.io/" + run.getMetadata().getUid());
 
         client.resource(backup).delete();
         client.resource(run).delete();

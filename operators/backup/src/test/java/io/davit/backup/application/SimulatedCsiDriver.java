@@ -46,7 +46,9 @@ record SimulatedCsiDriver(Workload workload) {
                           names: {plural: %1$s, kind: %2$s}
                           versions:
                           - {name: v1, served: true, storage: true, schema: {openAPIV3Schema: {type: object, x-kubernetes-preserve-unknown-fields: true}}}
-                        """.formatted(kind.toLowerCase(Locale.ROOT) + (kind.endsWith("s") ? "es" : "s"), kind, scope)).serverSideApply());
+                        """.formatted(
+                                        kind.toLowerCase(Locale.ROOT) + (kind.endsWith("s") ? "es" : "s"), kind, scope))
+                        .serverSideApply());
         Await.atMost(TIMEOUT).ignoreExceptions().untilAsserted(() -> {
             list("VolumeSnapshot");
             list("VolumeSnapshotContent");
@@ -56,8 +58,7 @@ record SimulatedCsiDriver(Workload workload) {
                     metadata: {name: disks}
                     driver: disks.example.com
                     deletionPolicy: Retain
-                    """
-                            .formatted(VERSION));
+                    """.formatted(VERSION));
         });
         addClass(CLASS, "Delete");
     }
@@ -85,12 +86,19 @@ record SimulatedCsiDriver(Workload workload) {
     }
 
     List<GenericKubernetesResource> list(String kind) {
-        return client().genericKubernetesResources(VERSION, kind).inAnyNamespace().list().getItems();
+        return client().genericKubernetesResources(VERSION, kind)
+                .inAnyNamespace()
+                .list()
+                .getItems();
     }
 
     /** Waits for a VolumeSnapshot, and returns its name. */
     String awaitSnapshot() {
-        return Await.atMost(TIMEOUT).until(() -> list("VolumeSnapshot"), all -> !all.isEmpty()).getFirst().getMetadata().getName();
+        return Await.atMost(TIMEOUT)
+                .until(() -> list("VolumeSnapshot"), all -> !all.isEmpty())
+                .getFirst()
+                .getMetadata()
+                .getName();
     }
 
     /** Reports a snapshot as taken, but not as ready. */
@@ -101,7 +109,10 @@ record SimulatedCsiDriver(Workload workload) {
                 metadata: {name: %s}
                 spec: {driver: disks.example.com, deletionPolicy: Retain}
                 """.formatted(VERSION, snapshot));
-        setStatus(snapshot, "\"boundVolumeSnapshotContentName\": \"%s\", \"creationTime\": \"2026-01-01T00:00:00Z\"".formatted(snapshot));
+        setStatus(
+                snapshot,
+                "\"boundVolumeSnapshotContentName\": \"%s\", \"creationTime\": \"2026-01-01T00:00:00Z\""
+                        .formatted(snapshot));
     }
 
     void makeReady(String snapshot) {
@@ -120,7 +131,8 @@ record SimulatedCsiDriver(Workload workload) {
         return Await.atMost(TIMEOUT)
                 .until(
                         () -> cluster().find(PersistentVolumeClaim.class, claim),
-                        found -> found.filter(each -> selectedNode(each) != null).isPresent())
+                        found ->
+                                found.filter(each -> selectedNode(each) != null).isPresent())
                 .orElseThrow();
     }
 
@@ -135,7 +147,10 @@ record SimulatedCsiDriver(Workload workload) {
     void provisionClone(PersistentVolumeClaim clone, String content) {
         String name = clone.getMetadata().getName();
         String node = Objects.requireNonNull(selectedNode(clone));
-        provision(name, "storageClassName: disks, accessModes: [ReadWriteOnce], nodeAffinity: {required: {nodeSelectorTerms: [{matchExpressions: [{key: %s, operator: Exists}]}]}}".formatted(name));
+        provision(
+                name,
+                "storageClassName: disks, accessModes: [ReadWriteOnce], nodeAffinity: {required: {nodeSelectorTerms: [{matchExpressions: [{key: %s, operator: Exists}]}]}}"
+                        .formatted(name));
         cluster().apply("""
                 apiVersion: v1
                 kind: Pod
@@ -149,6 +164,8 @@ record SimulatedCsiDriver(Workload workload) {
         workload.awaitPod("driver");
         workload.run("driver", "echo %s > /data/file".formatted(content));
         client().pods().inNamespace(cluster().namespace()).withName("driver").delete();
-        client().resources(Node.class).withName(node).patch(MERGE, "{\"metadata\": {\"labels\": {\"%s\": \"\"}}}".formatted(name));
+        client().resources(Node.class)
+                .withName(node)
+                .patch(MERGE, "{\"metadata\": {\"labels\": {\"%s\": \"\"}}}".formatted(name));
     }
 }

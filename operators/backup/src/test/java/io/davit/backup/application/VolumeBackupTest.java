@@ -84,7 +84,10 @@ class VolumeBackupTest {
                 metadata: {name: %2$s}
                 spec: {resources: {requests: {storage: 1Mi}}, volumeName: %1$s-%2$s, %3$s}
                 """.formatted(cluster.namespace(), name, spec));
-        cluster.await(PersistentVolumeClaim.class, name, each -> "Bound".equals(each.getStatus().getPhase()));
+        cluster.await(
+                PersistentVolumeClaim.class,
+                name,
+                each -> "Bound".equals(each.getStatus().getPhase()));
     }
 
     private void awaitNoLeftovers(String... claims) {
@@ -113,8 +116,10 @@ class VolumeBackupTest {
                 spec: {resources: {requests: {storage: 1Mi}}, %s}
                 """.formatted(ON_DISKS));
 
-        BackupRun.Status status = shop.awaitEnd(backUp(
-                "all", "sources: [{namespaces: [SHOP], volumes: {selector: {matchExpressions: [{key: kind, operator: NotIn, values: [logs]}]}}}]"));
+        BackupRun.Status status = shop.awaitEnd(
+                backUp(
+                        "all",
+                        "sources: [{namespaces: [SHOP], volumes: {selector: {matchExpressions: [{key: kind, operator: NotIn, values: [logs]}]}}}]"));
 
         assertThat(status.progress()).startsWith("verified, partial").endsWith("without the data of 6 PVCs");
         assertThat(status.volumes()).isOne();
@@ -160,9 +165,11 @@ class VolumeBackupTest {
         assertThat(status.progress()).isEqualTo("verified");
         assertThat(status.volumes()).isOne();
         awaitNoLeftovers("files");
-        assertThat(driver.list("VolumeSnapshotContent")).noneMatch(each -> each.getMetadata().getName().equals(snapshot));
+        assertThat(driver.list("VolumeSnapshotContent"))
+                .noneMatch(each -> each.getMetadata().getName().equals(snapshot));
 
-        for (HasMetadata lost : List.of(cluster.get(Pod.class, "files"), cluster.get(PersistentVolumeClaim.class, "files"))) {
+        for (HasMetadata lost :
+                List.of(cluster.get(Pod.class, "files"), cluster.get(PersistentVolumeClaim.class, "files"))) {
             cluster.delete(lost);
             cluster.awaitGone(lost);
         }
@@ -202,7 +209,8 @@ class VolumeBackupTest {
     @Test
     void cleanupDeletesTheCloneOfAnEndedRunButNoOtherClaim() {
         addBound("files", ON_DISKS);
-        BackupRun run = backUp("killed", "sources: [{volume: {namespace: SHOP, claimName: files, method: SnapshotCopy}}]");
+        BackupRun run =
+                backUp("killed", "sources: [{volume: {namespace: SHOP, claimName: files, method: SnapshotCopy}}]");
         String snapshot = driver.awaitSnapshot();
         driver.take(snapshot);
         driver.makeReady(snapshot);
@@ -210,7 +218,8 @@ class VolumeBackupTest {
         ClusterClient api = ClusterClient.of(client);
 
         UncommittedSnapshots.deleteTemporary(api, (_, _) -> false);
-        assertThat(cluster.get(PersistentVolumeClaim.class, snapshot).isMarkedForDeletion()).isFalse();
+        assertThat(cluster.get(PersistentVolumeClaim.class, snapshot).isMarkedForDeletion())
+                .isFalse();
 
         cluster.apply("""
                 apiVersion: snapshot.storage.k8s.io/v1

@@ -85,7 +85,9 @@ record Workload(TestCluster cluster, KubernetesClient client) {
     BackupRun.Status awaitEnd(BackupRun run) {
         return client.resource(run)
                 .waitUntilCondition(
-                        each -> each.getStatus() != null && (each.getStatus().completionTime() != null || each.getStatus().failure() != null),
+                        each -> each.getStatus() != null
+                                && (each.getStatus().completionTime() != null
+                                        || each.getStatus().failure() != null),
                         2,
                         TimeUnit.MINUTES)
                 .getStatus();

@@ -46,10 +46,13 @@ class NamespaceScopeTest {
     private static InMemoryRun backUp(String... sources) {
         InMemoryRun run = new InMemoryRun();
         Source[] parsed = Stream.of(sources)
-                .map(fields -> server.admin().getKubernetesSerialization()
+                .map(fields -> server.admin()
+                        .getKubernetesSerialization()
                         .unmarshal("resources: [secrets, namespaces]\n" + fields.replace("; ", "\n"), Source.class))
                 .toArray(Source[]::new);
-        run.commit(new Capture(server.admin(), ClusterClient.of(server.admin())).copy(BackupFixtures.of(parsed), run, _ -> {}).facts());
+        run.commit(new Capture(server.admin(), ClusterClient.of(server.admin()))
+                .copy(BackupFixtures.of(parsed), run, _ -> {})
+                .facts());
         return run;
     }
 
@@ -70,13 +73,17 @@ class NamespaceScopeTest {
                 .flatMap(name -> Stream.of("namespaces/" + name, "secrets/" + name + "/login"))
                 .toList();
 
-        assertThat(backUp(source).paths().flatMap(path -> ObjectPath.parse(path).stream()).map(ObjectPath::toString))
+        assertThat(backUp(source)
+                        .paths()
+                        .flatMap(path -> ObjectPath.parse(path).stream())
+                        .map(ObjectPath::toString))
                 .containsExactlyInAnyOrderElementsOf(expected);
     }
 
     @Test
     void aPatternMayMatchNothingButANameMustExist() {
-        assertThat(RunWarnings.of(backUp("namespaces: [shop]", "namespaces: ['none-*']").run()))
+        assertThat(RunWarnings.of(
+                        backUp("namespaces: [shop]", "namespaces: ['none-*']").run()))
                 .containsExactly("an item of spec.sources matches no namespace");
         assertThatThrownBy(() -> backUp("namespaces: ['none-*']")).hasMessageContaining("match no object");
         assertThatThrownBy(() -> backUp("namespaces: ['team-*', typo]")).hasMessageContaining("namespace typo");
