@@ -97,7 +97,7 @@ public final class Capture {
                                     context.progress()
                                             .accept("running command "
                                                     + source.command().name());
-                                    data.copy(source.command());
+                                    data.copy(source.command(), warnings);
                                 }
                             }));
             volumes.finishSnapshots();

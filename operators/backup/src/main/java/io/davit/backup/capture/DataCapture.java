@@ -7,6 +7,7 @@ import io.davit.backup.content.ObjectJson;
 import io.davit.backup.content.VolumeArchive;
 import io.davit.backup.progress.TransferMeter;
 import io.davit.copies.BackupException;
+import io.davit.copies.command.AcknowledgedCommand;
 import io.davit.copies.command.DataMover;
 import io.davit.copies.command.ExecPods;
 import io.davit.copies.command.HelperPod;
@@ -31,6 +32,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Writes the files of volumes and the output of commands to one run. */
@@ -90,20 +92,20 @@ final class DataCapture {
         return writing;
     }
 
-    void copy(Command command) {
+    void copy(Command command, Consumer<String> warnings) {
         streamsLeft--;
         String namespace = Objects.requireNonNullElse(command.namespace(), home);
         DataPath path = new DataPath(DataPath.COMMANDS, namespace, command.name());
         String image = command.image();
         if (image == null) {
             Pod pod = pods.ready(namespace, Objects.requireNonNull(command.podSelector()), Duration.ZERO);
-            stream(ExecPods.container(pod, command.container()), command.dump(), path);
+            stream(ExecPods.container(pod, command.container()), command.dump(), path, warnings);
         } else {
             List<io.fabric8.kubernetes.api.model.EnvVar> environment =
                     Objects.requireNonNullElse(command.env(), List.of());
             try (HelperPod pod =
                     pods.start(HelperPodSpecs.withImage(namespace, image, environment), PodUser.NOBODY, PATIENCE)) {
-                stream(pod.container(), command.dump(), path);
+                stream(pod.container(), command.dump(), path, warnings);
             }
         }
         describe(path, api.toTree(command));
@@ -226,9 +228,19 @@ final class DataCapture {
         }
     }
 
-    private void stream(PodContainer place, List<String> command, DataPath path) {
-        try (RunningCommand running = RunningCommand.start(client, place, command, false)) {
-            add(running.output(), path);
+    private void stream(PodContainer place, List<String> command, DataPath path, Consumer<String> warnings) {
+        try {
+            if (AcknowledgedCommand.isSupported(client, place)) {
+                try (AcknowledgedCommand running = AcknowledgedCommand.start(client, place, command)) {
+                    add(running.output(), path);
+                }
+            } else {
+                warnings.accept("%s: %s has no sh, so the output may be truncated; use an image with a shell"
+                        .formatted(path, place));
+                try (RunningCommand running = RunningCommand.start(client, place, command, false)) {
+                    add(running.output(), path);
+                }
+            }
         } catch (IOException e) {
             throw new BackupException("CommandFailed", path + ": " + e.getMessage(), e);
         }

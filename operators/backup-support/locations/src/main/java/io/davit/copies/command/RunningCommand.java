@@ -61,6 +61,8 @@ public final class RunningCommand implements AutoCloseable {
     private final CompletableFuture<WebSocket> socket = new CompletableFuture<>();
     private final CommandOutputStream output = new CommandOutputStream(() -> socket.thenAccept(WebSocket::request));
 
+    private volatile int exitCode;
+
     private RunningCommand(List<String> command, PodContainer place, Diagnostics diagnostics) {
         this.diagnostics = diagnostics;
         this.errors = new StandardError(diagnostics);
@@ -80,13 +82,28 @@ public final class RunningCommand implements AutoCloseable {
     static RunningCommand start(
             KubernetesClient client, PodContainer place, List<String> command, boolean input, Diagnostics diagnostics)
             throws IOException {
+        return start(client, place, command, command, input, diagnostics);
+    }
+
+    /**
+     * @param command the command that messages refer to
+     * @param invocation the command line that runs it
+     */
+    static RunningCommand start(
+            KubernetesClient client,
+            PodContainer place,
+            List<String> command,
+            List<String> invocation,
+            boolean input,
+            Diagnostics diagnostics)
+            throws IOException {
         StringBuilder uri = new StringBuilder(client.getMasterUrl().toString().replaceAll("/$", ""))
                 .append("/api/v1/namespaces/%s/pods/%s/exec?stdout=true&stderr=true"
                         .formatted(place.namespace(), place.pod()))
                 .append(input ? "&stdin=true" : "")
                 .append("&container=")
                 .append(encoded(place.container()));
-        command.forEach(word -> uri.append("&command=").append(encoded(word)));
+        invocation.forEach(word -> uri.append("&command=").append(encoded(word)));
         RunningCommand running = new RunningCommand(command, place, diagnostics);
         CompletableFuture<WebSocket> opening = client.getHttpClient()
                 .newWebSocketBuilder()
@@ -125,7 +142,7 @@ public final class RunningCommand implements AutoCloseable {
 
     /**
      * Returns the standard output. At its end, the stream throws an {@link IOException} unless the command exited with
-     * 0.
+     * 0. A large output can be truncated without an error: use {@link AcknowledgedCommand} for data that is stored.
      */
     public InputStream output() {
         return output;
@@ -138,6 +155,20 @@ public final class RunningCommand implements AutoCloseable {
             data.transferTo(input);
         }
         await();
+    }
+
+    /** Sends the data to standard input, and leaves it open. */
+    void send(byte[] data) throws IOException {
+        new Input().write(data);
+    }
+
+    /** Returns the exit code that the API server reported, after the output has ended. */
+    int exitCode() {
+        return exitCode;
+    }
+
+    String name() {
+        return name;
     }
 
     /** Waits for the command to exit with 0. Remaining output is discarded. */
@@ -200,6 +231,7 @@ public final class RunningCommand implements AutoCloseable {
             int code = read.path("reason").asText().equals("NonZeroExitCode")
                     ? read.at("/details/causes/0/message").asInt()
                     : 0;
+            exitCode = code;
             if (read.path("status").asText().equals("Success") || (code > 0 && diagnostics.accepts(code))) {
                 return null;
             }

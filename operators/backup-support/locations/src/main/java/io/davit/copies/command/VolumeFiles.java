@@ -66,9 +66,9 @@ public final class VolumeFiles implements AutoCloseable {
     /** Streams an archive of all files, and returns warnings about files that could not be archived exactly. */
     public List<String> archive(Tar tar, ArchiveConsumer consumer) throws IOException {
         TarMessages messages = new TarMessages(true);
-        try (RunningCommand running =
-                RunningCommand.start(client, pod.container(), tar.create(HelperPodSpecs.FILES), false, messages)) {
-            consumer.accept(new CompleteArchiveStream(running.output()));
+        try (AcknowledgedCommand running =
+                AcknowledgedCommand.start(client, pod.container(), tar.create(HelperPodSpecs.FILES), messages)) {
+            consumer.accept(running.output());
         } catch (IOException | RuntimeException e) {
             requireAccess(messages, e);
             throw e;

@@ -1,0 +1,98 @@
+package io.davit.copies.command;
+
+import static java.nio.charset.StandardCharsets.US_ASCII;
+
+import io.davit.copies.command.RunningCommand.Diagnostics;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.InterruptedIOException;
+import java.util.List;
+import java.util.UUID;
+import java.util.stream.Stream;
+
+/**
+ * An exec session whose output is guaranteed to be complete.
+ *
+ * <p>When a command exits, Kubernetes can drop the output that is still in transit, and report success regardless of the
+ * exit code. So a shell runs the command, appends a trailer with the exit code, and exits only after the reader has
+ * acknowledged that trailer.
+ *
+ * @see <a href="https://github.com/kubernetes/kubernetes/issues/124571">kubectl exec truncates stdout</a>
+ */
+public final class AcknowledgedCommand implements AutoCloseable {
+
+    /** {@code exec} runs a program even if the shell has a builtin of that name. */
+    private static final String SCRIPT =
+            "(exec \"$@\") < /dev/null; code=$?; printf %s%%03d $code; read -r _; exit $code";
+
+    private static final int CODE_LENGTH = 3;
+
+    private final RunningCommand running;
+    private final InputStream output;
+
+    private AcknowledgedCommand(RunningCommand running, String marker) {
+        this.running = running;
+        this.output = new TrailerInputStream(running.output(), marker.getBytes(US_ASCII), CODE_LENGTH, new Receipt());
+    }
+
+    /** Returns whether the container has the {@code sh} that this class requires. */
+    public static boolean isSupported(KubernetesClient client, PodContainer place) throws IOException {
+        try (RunningCommand probe = RunningCommand.start(client, place, List.of("sh", "-c", "exit 0"), false)) {
+            try {
+                probe.await();
+                return true;
+            } catch (InterruptedIOException e) {
+                throw e;
+            } catch (IOException e) {
+                return false;
+            }
+        }
+    }
+
+    public static AcknowledgedCommand start(KubernetesClient client, PodContainer place, List<String> command)
+            throws IOException {
+        return start(client, place, command, Diagnostics.NONE);
+    }
+
+    static AcknowledgedCommand start(
+            KubernetesClient client, PodContainer place, List<String> command, Diagnostics diagnostics)
+            throws IOException {
+        String marker = "davit-" + UUID.randomUUID();
+        return new AcknowledgedCommand(
+                RunningCommand.start(client, place, command, wrap(command, marker), true, diagnostics), marker);
+    }
+
+    static List<String> wrap(List<String> command, String marker) {
+        return Stream.concat(Stream.of("sh", "-c", SCRIPT.formatted(marker), "sh"), command.stream())
+                .toList();
+    }
+
+    /** Returns the standard output. At its end, the stream throws unless it is complete and the command succeeded. */
+    public InputStream output() {
+        return output;
+    }
+
+    @Override
+    public void close() {
+        running.close();
+    }
+
+    private final class Receipt implements TrailerInputStream.Listener {
+
+        private String code = "";
+
+        @Override
+        public void onTrailer(byte[] value) throws IOException {
+            code = new String(value, US_ASCII);
+            running.send(new byte[] {'\n'});
+        }
+
+        @Override
+        public void onEnd() throws IOException {
+            if (!code.equals("%03d".formatted(running.exitCode()))) {
+                throw new IOException(running.name() + ": the connection closed before the output was complete");
+            }
+        }
+    }
+}
