@@ -48,7 +48,7 @@ final class TrailerInputStream extends InputStream {
 
     @Override
     public int read(byte[] into, int offset, int length) throws IOException {
-        while (position == released) {
+        while (position == released && length > 0) {
             if (!fill()) {
                 listener.onEnd();
                 return -1;
