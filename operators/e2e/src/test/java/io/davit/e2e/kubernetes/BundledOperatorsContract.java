@@ -35,6 +35,23 @@ abstract class BundledOperatorsContract {
 
     private static final String MARKER = "/registry/configmaps/default/marker";
 
+    /** The hooks write to the volume, so the backup must contain the file of the pre hook, but not that of the post hook. */
+    private static final String SHOP_SOURCES = """
+            sources:
+            - {namespaces: [shop], volumes: {}}
+            - command:
+                name: photo
+                namespace: shop
+                podSelector: {matchLabels: {app: web}}
+                dump: [head, -c, "10000000", /uploads/photos/raw]
+                restore: [sh, -c, cat > /dev/shm/dump]
+            hooks:
+              pre:
+              - {name: freeze, namespace: shop, podSelector: {matchLabels: {app: web}}, command: [sh, -c, echo frozen > /uploads/pre]}
+              post:
+              - {name: thaw, namespace: shop, podSelector: {matchLabels: {app: web}}, command: [sh, -c, echo thawed > /uploads/post]}
+            """;
+
     Node node;
     private Incidents incidents;
     private ObjectStore store;
@@ -104,11 +121,9 @@ abstract class BundledOperatorsContract {
         String before = shop.state();
         node.run("kubectl create rolebinding davit-edit --clusterrole=edit -n shop --serviceaccount="
                 + backupServiceAccount());
-        node.apply(atOffsite(guide.yaml("kind: Backup\n"))
-                .replaceFirst(
-                        "source: shop.*",
-                        "sources: [{namespaces: [shop]}, {volume: {namespace: shop, claimName: uploads}}]"));
+        node.apply(atOffsite(guide.yaml("kind: Backup\n")).replaceFirst("  source: shop.*\n", SHOP_SOURCES.indent(2)));
         runBackup("nightly");
+        assertThat(shop.exec("cat /uploads/pre /uploads/post")).isEqualToIgnoringWhitespace("frozen thawed");
 
         shop.destroy();
         node.run("kubectl create clusterrolebinding restore --clusterrole=cluster-admin --serviceaccount="
@@ -120,7 +135,9 @@ abstract class BundledOperatorsContract {
             node.run("kubectl delete clusterrolebinding restore");
         }
 
+        assertThat(shop.exec("cat /uploads/pre && rm /uploads/pre")).contains("frozen");
         assertThat(shop.state()).isEqualTo(before).contains("/uploads/photos/raw");
+        assertThat(shop.exec("md5sum < /dev/shm/dump")).isEqualTo(shop.exec("head -c 10000000 /uploads/photos/raw | md5sum"));
     }
 
     @Test
@@ -134,6 +151,27 @@ abstract class BundledOperatorsContract {
         assertThat(node.get("secret/login --namespace shop-copy").path("data"))
                 .isEqualTo(node.get("secret/login --namespace shop").path("data"));
         node.run("kubectl delete namespace shop-copy --wait=false");
+    }
+
+    @Test
+    @Order(35)
+    void listsAndDeletesAStoredRun() throws Exception {
+        String list = "kubectl get storedruns --selector davit.io/backup-name=objects --output name";
+        eventually(() -> assertThat(node.run(list)).contains("objects-1"));
+
+        node.apply(atOffsite("""
+                apiVersion: davit.io/v1
+                kind: BackupRunDeletion
+                metadata: {name: objects}
+                spec:
+                  backup: objects
+                  run: objects-1
+                  allowLastVerified: true
+                """));
+        node.awaitCondition("backuprundeletion/objects", "Ready");
+
+        eventually(() -> assertThat(node.run(list)).doesNotContain("objects-1"));
+        assertThat(store.davit("backup list")).contains("nightly-1").doesNotContain("objects-1");
     }
 
     @Test

@@ -61,6 +61,8 @@ class DisasterRecoveryIT {
         startWithOperator(replacement, "172.20.0.0/16");
         replacement.run(offsite(guide.command("--from-file=key=backup.key")));
         ObjectStore.start(replacement, offsite.resolve("buckets"));
+        Node.eventually(() -> assertThat(replacement.run("kubectl get storedruns"))
+                .containsPattern("default/nightly .* last .* true"));
         Ledger restored = Ledger.on(replacement, "disk-b");
         replacement.run("kubectl create clusterrolebinding restore --clusterrole=cluster-admin"
                 + " --serviceaccount=davit-backup:davit-backup");

@@ -65,7 +65,8 @@ record Shop(Node node) {
         node.provisionVolume("uploads-2");
     }
 
-    private String exec(String script) throws IOException, InterruptedException {
+    /** Runs a script in its pod. */
+    String exec(String script) throws IOException, InterruptedException {
         node.run("kubectl --namespace shop rollout status deployment/web --timeout 3m");
         return node.run("kubectl --namespace shop exec deployment/web -- sh -c " + quote(script));
     }
