@@ -1,5 +1,6 @@
 package io.davit.app.audit;
 
+import com.google.re2j.Pattern;
 import io.davit.model.selector.LabelSelector;
 import java.util.List;
 import java.util.Map;
@@ -65,23 +66,65 @@ final class BackupChecks {
     private static boolean hasDataBackup(Cluster cluster, Workload set) {
         String namespace = set.item().namespace();
         Map<String, String> labels = ClusterObject.strings(set.template().at("/metadata/labels"));
-        Predicate<JsonNode> claimed = volume -> set.item()
-                .each("/spec/volumeClaimTemplates")
-                .anyMatch(claim -> volume.path("claimName")
-                        .asString("")
-                        .startsWith(claim.at("/metadata/name").asString("") + "-"
-                                + set.item().name() + "-"));
+        Predicate<JsonNode> claimed =
+                volume -> isClaimOf(set, volume.path("claimName").asString(""));
         return sources(cluster, "command", namespace)
                         .anyMatch(command -> !command.has("podSelector")
                                 || LabelSelector.of(command.path("podSelector")).matches(labels))
                 || sources(cluster, "volume", namespace).anyMatch(claimed)
+                || cluster.all(AuditedResource.CLAIMS)
+                        .anyMatch(claim -> claim.namespace().equals(namespace)
+                                && isClaimOf(set, claim.name())
+                                && isDiscovered(cluster, claim))
                 || veleroCopiesVolumes(cluster, namespace);
+    }
+
+    private static boolean isClaimOf(Workload set, String claim) {
+        return set.item()
+                .each("/spec/volumeClaimTemplates")
+                .anyMatch(template -> claim.startsWith(template.at("/metadata/name")
+                                .asString("") + "-" + set.item().name() + "-"));
+    }
+
+    /** Returns whether the {@code volumes} of a scheduled Backup select the PVC. */
+    private static boolean isDiscovered(Cluster cluster, ClusterObject claim) {
+        return !"true"
+                        .equals(ClusterObject.strings(claim.at("/metadata/annotations"))
+                                .get("davit.io/exclude-volume-data"))
+                && scheduled(cluster, AuditedResource.BACKUPS)
+                        .anyMatch(backup -> backup.each("/spec/sources")
+                                .anyMatch(source -> source.has("volumes")
+                                        && selects(source.path("selector"), claim)
+                                        && selects(source.at("/volumes/selector"), claim)
+                                        && covers(cluster, source, backup.namespace(), claim.namespace())));
+    }
+
+    private static boolean covers(Cluster cluster, JsonNode source, String home, String namespace) {
+        JsonNode names = source.path("namespaces");
+        JsonNode selector = source.path("namespaceSelector");
+        boolean named = names.isEmpty() ? selector.isObject() || namespace.equals(home) : matches(names, namespace);
+        return (named || source.path("cluster").asBoolean(false))
+                && !matches(source.path("excludedNamespaces"), namespace)
+                && (!selector.isObject()
+                        || cluster.all(AuditedResource.NAMESPACES)
+                                .anyMatch(each -> each.name().equals(namespace) && selects(selector, each)));
+    }
+
+    private static boolean matches(JsonNode globs, String namespace) {
+        return globs.valueStream()
+                .anyMatch(glob -> Pattern.matches(
+                        Pattern.quote(glob.asString("")).replace("\\*", ".*").replace("\\?", "."), namespace));
+    }
+
+    private static boolean selects(JsonNode selector, ClusterObject object) {
+        return !selector.isObject() || LabelSelector.of(selector).matches(object.labels());
     }
 
     static Outcome volumes(Cluster cluster) {
         return Outcome.of(
                 cluster.judged(AuditedResource.CLAIMS)
-                        .filter(claim -> !veleroCopiesVolumes(cluster, claim.namespace()))
+                        .filter(claim ->
+                                !veleroCopiesVolumes(cluster, claim.namespace()) && !isDiscovered(cluster, claim))
                         .filter(claim -> sources(cluster, "volume", claim.namespace())
                                 .noneMatch(volume ->
                                         volume.path("claimName").asString("").equals(claim.name())))
