@@ -137,7 +137,8 @@ abstract class BundledOperatorsContract {
 
         assertThat(shop.exec("cat /uploads/pre && rm /uploads/pre")).contains("frozen");
         assertThat(shop.state()).isEqualTo(before).contains("/uploads/photos/raw");
-        assertThat(shop.exec("md5sum < /dev/shm/dump")).isEqualTo(shop.exec("head -c 10000000 /uploads/photos/raw | md5sum"));
+        assertThat(shop.exec("md5sum < /dev/shm/dump"))
+                .isEqualTo(shop.exec("head -c 10000000 /uploads/photos/raw | md5sum"));
     }
 
     @Test
