@@ -9,7 +9,7 @@ import java.io.InputStream;
 import java.io.InterruptedIOException;
 import java.util.List;
 import java.util.UUID;
-import java.util.stream.Stream;
+import java.util.stream.Collectors;
 
 /**
  * An exec session whose output is guaranteed to be complete.
@@ -22,9 +22,8 @@ import java.util.stream.Stream;
  */
 public final class AcknowledgedCommand implements AutoCloseable {
 
-    /** {@code exec} runs a program even if the shell has a builtin of that name. */
-    private static final String SCRIPT =
-            "(exec \"$@\") < /dev/null; code=$?; printf %s%%03d $code; read -r _; exit $code";
+    /** Added to the exit code in the trailer, so that it always has three digits. */
+    private static final int CODE_OFFSET = 100;
 
     private static final int CODE_LENGTH = 3;
 
@@ -63,9 +62,18 @@ public final class AcknowledgedCommand implements AutoCloseable {
                 RunningCommand.start(client, place, command, wrap(command, marker), true, diagnostics), marker);
     }
 
+    /** Uses only syntax that simulated containers support too. {@code exec} prefers a program to a shell builtin. */
     static List<String> wrap(List<String> command, String marker) {
-        return Stream.concat(Stream.of("sh", "-c", SCRIPT.formatted(marker), "sh"), command.stream())
-                .toList();
+        String program = command.stream().map(AcknowledgedCommand::quote).collect(Collectors.joining(" ", "exec ", ""));
+        return List.of(
+                "sh",
+                "-c",
+                "sh -c %s < /dev/null; code=$?; printf %s$((%d + $code)); read -r _; exit $code"
+                        .formatted(quote(program), marker, CODE_OFFSET));
+    }
+
+    private static String quote(String word) {
+        return "'" + word.replace("'", "'\\''") + "'";
     }
 
     /** Returns the standard output. At its end, the stream throws unless it is complete and the command succeeded. */
@@ -90,7 +98,7 @@ public final class AcknowledgedCommand implements AutoCloseable {
 
         @Override
         public void onEnd() throws IOException {
-            if (!code.equals("%03d".formatted(running.exitCode()))) {
+            if (!code.equals(Integer.toString(CODE_OFFSET + running.exitCode()))) {
                 throw new IOException(running.name() + ": the connection closed before the output was complete");
             }
         }

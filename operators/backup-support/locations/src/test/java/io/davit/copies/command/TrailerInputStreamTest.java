@@ -40,7 +40,7 @@ class TrailerInputStreamTest {
         InputStream output = withoutTrailer(shell.getInputStream());
 
         assertThat(new String(output.readNBytes(8), US_ASCII)).isEqualTo("a 'b' $c");
-        assertThat(events).containsExactly("003");
+        assertThat(events).containsExactly("103");
         assertThat(shell.isAlive()).isTrue();
 
         shell.getOutputStream().close();

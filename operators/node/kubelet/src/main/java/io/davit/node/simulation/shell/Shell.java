@@ -278,7 +278,8 @@ public final class Shell {
             for (Redirect redirect : redirects) {
                 String to = WordExpansion.text(Shell.this, redirect.to());
                 if (redirect.operator().equals("<")) {
-                    io = new Io(new ByteArrayInputStream(files.read(path(to))), io.out(), io.err());
+                    byte[] content = to.equals("/dev/null") ? new byte[0] : files.read(path(to));
+                    io = new Io(new ByteArrayInputStream(content), io.out(), io.err());
                 } else {
                     OutputStream target = to.equals("&1") ? io.out() : to.equals("&2") ? io.err() : file(to, redirect);
                     io = redirect.stream() == 2 ? new Io(io.in(), io.out(), target) : new Io(io.in(), target, io.err());
