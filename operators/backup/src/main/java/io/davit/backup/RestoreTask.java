@@ -104,7 +104,7 @@ final class RestoreTask {
         return before.withTransfer(null)
                 .withHooks(
                         before.progress(),
-                        hooks == null
+                        hooks == null || hooks.isEmpty()
                                 ? null
                                 : hooks.stream().map(RestoreTask::abandoned).toList())
                 .withFailure(failure);

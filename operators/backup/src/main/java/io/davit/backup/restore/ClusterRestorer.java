@@ -67,7 +67,7 @@ public final class ClusterRestorer {
 
     /** Returns whether an earlier attempt restored the objects and data, so that only hooks remain. */
     public static boolean hasReachedHooks(Restore.@Nullable Status status) {
-        return status != null && status.hooks() != null;
+        return status != null && status.hooks() != null && !status.hooks().isEmpty();
     }
 
     /**
