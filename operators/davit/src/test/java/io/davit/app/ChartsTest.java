@@ -221,7 +221,7 @@ class ChartsTest {
                         .customResourceDefinitions()
                         .list()
                         .getItems())
-                .hasSize(12)
+                .hasSize(14)
                 .allSatisfy(
                         each -> assertThat(notes).contains(each.getMetadata().getName()));
         String release = "app.kubernetes.io/instance=davit";
