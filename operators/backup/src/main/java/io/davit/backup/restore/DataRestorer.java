@@ -12,6 +12,7 @@ import io.davit.backup.restore.PlannedAction.Action;
 import io.davit.backup.restore.RestoreProgress.Outcome;
 import io.davit.copies.BackupException;
 import io.davit.copies.FailureCause;
+import io.davit.copies.command.AcknowledgedCommand;
 import io.davit.copies.command.DataMover;
 import io.davit.copies.command.ExecPods;
 import io.davit.copies.command.HelperPod;
@@ -478,7 +479,7 @@ final class DataRestorer {
 
     private void feed(PodContainer place, List<String> command, DataPath path) throws IOException {
         try (InputStream data = transfer.counting(run.open(entry(path.data())));
-                RunningCommand running = RunningCommand.start(client, place, command, true)) {
+                RunningCommand running = AcknowledgedCommand.startWithInput(client, place, command)) {
             running.feed(data);
         }
     }

@@ -64,12 +64,27 @@ public final class AcknowledgedCommand implements AutoCloseable {
 
     /** Uses only syntax that simulated containers support too. {@code exec} prefers a program to a shell builtin. */
     static List<String> wrap(List<String> command, String marker) {
-        String program = command.stream().map(AcknowledgedCommand::quote).collect(Collectors.joining(" ", "exec ", ""));
         return List.of(
                 "sh",
                 "-c",
-                "sh -c %s < /dev/null; code=$?; printf %s$((%d + $code)); read -r _; exit $code"
-                        .formatted(quote(program), marker, CODE_OFFSET));
+                "%s < /dev/null; code=$?; printf %s$((%d + $code)); read -r _; exit $code"
+                        .formatted(inChildShell(command), marker, CODE_OFFSET));
+    }
+
+    /**
+     * Starts a command that reads its standard input. If the container has a shell, that keeps the standard output open:
+     * containerd ends the input as soon as the output is closed, as by {@code sh -c 'cat > file'}.
+     */
+    public static RunningCommand startWithInput(KubernetesClient client, PodContainer place, List<String> command)
+            throws IOException {
+        List<String> invocation =
+                isSupported(client, place) ? List.of("sh", "-c", inChildShell(command) + "; exit $?") : command;
+        return RunningCommand.start(client, place, command, invocation, true, Diagnostics.NONE);
+    }
+
+    private static String inChildShell(List<String> command) {
+        return "sh -c "
+                + quote(command.stream().map(AcknowledgedCommand::quote).collect(Collectors.joining(" ", "exec ", "")));
     }
 
     private static String quote(String word) {
