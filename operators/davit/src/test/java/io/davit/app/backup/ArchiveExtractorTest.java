@@ -108,17 +108,17 @@ class ArchiveExtractorTest {
                 absolute -> %s
                 parent -> ..
                 dir/deep -> ../../outside
-                dir/root -> ..
-                chained -> dir/root/../outside
-                dir/root/through = changed
-                dir/root = changed
+                dir/link -> ..
+                chained -> dir/link/../outside
+                dir/link/through = changed
+                dir/link = changed
                 hard => ../outside
-                moved => dir/root
+                moved => dir/link
                 pipe
-                /rooted = fine
+                /anchored = fine
                 """.formatted(temp)));
 
-        assertThat(files()).containsExactlyInAnyOrder("outside", "out/dir/root", "out/rooted");
+        assertThat(files()).containsExactlyInAnyOrder("outside", "out/dir/link", "out/anchored");
         assertThat(temp.resolve("outside")).hasContent("mine");
         assertThat(result.skipped()).isEqualTo(11);
         assertThat(skipped).hasSize(11);
