@@ -478,8 +478,15 @@ final class DataRestorer {
     }
 
     private void feed(PodContainer place, List<String> command, DataPath path) throws IOException {
+        boolean hasShell = AcknowledgedCommand.isSupported(client, place);
+        if (!hasShell) {
+            restoreProgress.warn("%s: %s has no sh, so the input may be truncated; use an image with a shell"
+                    .formatted(path, place));
+        }
         try (InputStream data = transfer.counting(run.open(entry(path.data())));
-                RunningCommand running = AcknowledgedCommand.startWithInput(client, place, command)) {
+                RunningCommand running = hasShell
+                        ? AcknowledgedCommand.startWithInput(client, place, command)
+                        : RunningCommand.start(client, place, command, true)) {
             running.feed(data);
         }
     }

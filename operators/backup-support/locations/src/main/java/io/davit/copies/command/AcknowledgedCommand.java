@@ -72,13 +72,12 @@ public final class AcknowledgedCommand implements AutoCloseable {
     }
 
     /**
-     * Starts a command that reads its standard input. If the container has a shell, that keeps the standard output open:
+     * Starts a command that reads its standard input, in a shell that keeps the standard output open:
      * containerd ends the input as soon as the output is closed, as by {@code sh -c 'cat > file'}.
      */
     public static RunningCommand startWithInput(KubernetesClient client, PodContainer place, List<String> command)
             throws IOException {
-        List<String> invocation =
-                isSupported(client, place) ? List.of("sh", "-c", inChildShell(command) + "; exit $?") : command;
+        List<String> invocation = List.of("sh", "-c", inChildShell(command) + "; exit $?");
         return RunningCommand.start(client, place, command, invocation, true, Diagnostics.NONE);
     }
 
