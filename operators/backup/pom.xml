@@ -23,11 +23,17 @@
       <artifactId>davit-apiserver</artifactId>
     </dependency>
 
-    <!-- backups as files in Git -->
+    <!-- tar archives of volumes -->
+    <dependency>
+      <groupId>org.apache.commons</groupId>
+      <artifactId>commons-compress</artifactId>
+    </dependency>
+    <!-- users' patterns, matched in linear time -->
     <dependency>
       <groupId>com.google.re2j</groupId>
       <artifactId>re2j</artifactId>
     </dependency>
+    <!-- backups as files in Git -->
     <dependency>
       <groupId>org.eclipse.jgit</groupId>
       <artifactId>org.eclipse.jgit</artifactId>

@@ -27,6 +27,7 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
@@ -253,6 +254,25 @@ class VolumeFilesTest {
                 .startsWith("Restored");
         startPod();
         assertThat(run("ls /data; cat /data/file")).isEqualTo("file\nold");
+    }
+
+    @Test
+    void aTruncatedArchiveOfAnEarlierReleaseReplacesNoFilesAndFailsTheRestore() throws IOException {
+        startApp("ReadWriteOnce");
+        InMemoryRun run = backUp(BackupFixtures.namespace(namespace), volume());
+        String path = "volumes/" + namespace + "/data/data";
+        run.put(path, Arrays.copyOf(run.get(path), run.get(path).length - 1024));
+        run.run().facts().remove("data");
+        run("echo new > /data/file");
+        stopPod();
+
+        assertThat(restore(run, "resources: [volumes], conflictPolicies: {volumes: Recreate}"))
+                .containsExactly("Failed volumes/%s/data its archive is truncated, so the existing files were kept"
+                        .formatted(namespace));
+        assertThat(restore(run, "namespaceMapping: {%1$s: %1$s-copy}".formatted(namespace)))
+                .contains("Failed volumes/%s/data its archive is truncated, so files are missing".formatted(namespace));
+        startPod();
+        assertThat(run("cat /data/file")).isEqualTo("new");
     }
 
     @Test

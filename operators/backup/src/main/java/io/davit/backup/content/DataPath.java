@@ -25,6 +25,10 @@ public record DataPath(String kind, String namespace, String name) {
         return described ? Optional.of(new DataPath(parts[0], parts[1], parts[2])) : Optional.empty();
     }
 
+    static boolean isVolumeArchive(String path) {
+        return path.startsWith(VOLUMES + "/") && path.endsWith("/" + CONTENT);
+    }
+
     /** Returns the path of the descriptor, which holds the source as specified in the Backup. */
     public String description() {
         return this + "/" + DESCRIPTION;

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.davit.backup.content.DataPath;
 import io.davit.backup.content.ObjectJson;
 import io.davit.backup.content.ObjectPath;
+import io.davit.backup.content.TruncatedArchives;
 import io.davit.backup.content.VolumeArchive;
 import io.davit.backup.content.VolumeSnapshots;
 import io.davit.backup.migration.Migration;
@@ -291,8 +292,12 @@ final class DataRestorer {
             image = migration.image(image);
         }
         Entry data = entry(path.data());
+        boolean truncated = TruncatedArchives.isTruncated(run, data);
         if (replace) {
             // Detect a corrupt backup before the existing files are deleted.
+            if (truncated) {
+                throw new IOException("its archive is truncated, so the existing files were kept");
+            }
             try (InputStream check = run.open(data)) {
                 check.transferTo(OutputStream.nullOutputStream());
             }
@@ -317,6 +322,9 @@ final class DataRestorer {
             }
             try (InputStream content = transfer.counting(run.open(data))) {
                 warnings.addAll(files.extract(tar, content));
+            }
+            if (truncated) {
+                throw new IOException("its archive is truncated, so files are missing");
             }
             // A controller or a user may have created a pod in the meantime.
             requireUnused(claim, PATIENCE);

@@ -3,6 +3,7 @@ package io.davit.backup.verification;
 import io.davit.backup.content.MissingResources;
 import io.davit.backup.content.ObjectJson;
 import io.davit.backup.content.ObjectPath;
+import io.davit.backup.content.TruncatedArchives;
 import io.davit.backup.restore.TrialRestore;
 import io.davit.copies.BackupException;
 import io.davit.repository.error.RepositoryException;
@@ -119,6 +120,10 @@ public final class BackupVerifier {
             }
             try (InputStream content = run.open(entry)) {
                 content.transferTo(OutputStream.nullOutputStream());
+                if (TruncatedArchives.isTruncated(run, entry)) {
+                    throw new RepositoryException(
+                            Reason.Damaged, entry.path() + " is truncated: it lost its end during the backup");
+                }
             } catch (IOException e) {
                 throw new RepositoryException(Reason.Damaged, entry.path() + " cannot be read: " + e.getMessage(), e);
             }

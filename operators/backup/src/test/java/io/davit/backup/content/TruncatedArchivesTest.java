@@ -1,0 +1,80 @@
+package io.davit.backup.content;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.davit.backup.InMemoryRun;
+import io.davit.backup.verification.BackupVerifier;
+import io.davit.repository.run.Verification;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
+import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
+import org.junit.jupiter.api.Test;
+
+class TruncatedArchivesTest {
+
+    private static final String VOLUME = "volumes/shop/uploads/data";
+
+    /** The files contain zeros, like the end marker. */
+    private static byte[] archive(String... comments) throws IOException {
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        try (TarArchiveOutputStream tar = new TarArchiveOutputStream(bytes)) {
+            for (String comment : comments) {
+                TarArchiveEntry entry = new TarArchiveEntry("file");
+                entry.addPaxHeader("comment", comment);
+                entry.setSize(3000);
+                tar.putArchiveEntry(entry);
+                tar.write(new byte[3000]);
+                tar.closeArchiveEntry();
+            }
+        }
+        return bytes.toByteArray();
+    }
+
+    private static InMemoryRun run(String path, byte[] content) {
+        InMemoryRun run = new InMemoryRun();
+        run.add(path, content);
+        return run;
+    }
+
+    private static boolean isTruncated(String path, byte[] content) throws IOException {
+        InMemoryRun run = run(path, content);
+        return TruncatedArchives.isTruncated(run, run.entries().findFirst().orElseThrow());
+    }
+
+    @Test
+    void detectsACutAtAnyPosition() throws IOException {
+        byte[] whole = archive("first", "second", "third");
+
+        assertThat(whole.length % 10_240).as("not padded, as by BusyBox").isPositive();
+        assertThat(isTruncated(VOLUME, whole)).isFalse();
+        for (int length = 0; length < whole.length; length += 128) {
+            assertThat(isTruncated(VOLUME, Arrays.copyOf(whole, length)))
+                    .as("%d of %d bytes", length, whole.length)
+                    .isTrue();
+        }
+    }
+
+    @Test
+    void ignoresWhatItCannotParse() throws IOException {
+        byte[] oversizedHeader = archive("n".repeat(2 << 20));
+
+        assertThat(isTruncated(VOLUME, Arrays.copyOf(oversizedHeader, 2 << 20))).isFalse();
+        assertThat(isTruncated(VOLUME, "no archive ".repeat(100).getBytes(StandardCharsets.UTF_8)))
+                .isFalse();
+        assertThat(isTruncated("commands/shop/orders/data", new byte[1])).isFalse();
+    }
+
+    @Test
+    void aTruncatedArchiveFailsVerification() throws IOException {
+        byte[] whole = archive("first", "second");
+
+        Verification verification = new BackupVerifier().verify(run(VOLUME, Arrays.copyOf(whole, whole.length - 1024)));
+
+        assertThat(verification.passed()).isFalse();
+        assertThat(verification.message()).isEqualTo(VOLUME + " is truncated: it lost its end during the backup");
+        assertThat(new BackupVerifier().verify(run(VOLUME, whole)).passed()).isTrue();
+    }
+}
