@@ -18,6 +18,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
+import org.jspecify.annotations.Nullable;
 
 /** Streams the selected files and directories of a tar archive into a new local directory. For one use. */
 final class ArchiveExtractor {
@@ -64,7 +65,7 @@ final class ArchiveExtractor {
         try (TarArchiveInputStream tar = open(archive)) {
             Set<String> open = new LinkedHashSet<>(selected.isEmpty() ? Set.of("") : selected);
             TarArchiveEntry entry;
-            while (!open.isEmpty() && (entry = tar.getNextEntry()) != null) {
+            while (!open.isEmpty() && (entry = next(tar)) != null) {
                 String name = normalized(entry.getName());
                 if (isSelected(name)) {
                     missing.removeIf(path -> contains(path, name));
@@ -83,6 +84,21 @@ final class ArchiveExtractor {
 
     private static TarArchiveInputStream open(Supplier<InputStream> archive) {
         return new TarArchiveInputStream(new BufferedInputStream(archive.get(), 1 << 16), "UTF-8");
+    }
+
+    private static @Nullable TarArchiveEntry next(TarArchiveInputStream tar) throws IOException {
+        try {
+            return tar.getNextEntry();
+        } catch (IOException e) {
+            // Commons Compress parses the size of a sparse file as an int.
+            if (String.valueOf(e.getMessage()).startsWith("Unable to parse int")) {
+                throw new CommandException(
+                        "cannot read a volume that has a sparse file of 2 GiB or more: export its archive with"
+                                + " --object volumes/NAMESPACE/PVC --to DIR, and extract that with GNU tar",
+                        e);
+            }
+            throw e;
+        }
     }
 
     private boolean isSelected(String name) {
@@ -122,7 +138,7 @@ final class ArchiveExtractor {
     private void extractDetachedLinks(Supplier<InputStream> archive) throws IOException {
         try (TarArchiveInputStream tar = open(archive)) {
             TarArchiveEntry entry;
-            while (!detachedLinks.isEmpty() && (entry = tar.getNextEntry()) != null) {
+            while (!detachedLinks.isEmpty() && (entry = next(tar)) != null) {
                 List<String> names = isRegularFile(entry) ? detachedLinks.remove(normalized(entry.getName())) : null;
                 if (names != null) {
                     extract(entry, names.getFirst(), tar);

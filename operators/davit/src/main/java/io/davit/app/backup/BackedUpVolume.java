@@ -2,10 +2,12 @@ package io.davit.app.backup;
 
 import io.davit.app.cli.CommandException;
 import io.davit.backup.content.DataPath;
+import io.davit.backup.content.TruncatedArchives;
 import io.davit.backup.content.VolumeArchive;
 import io.davit.model.json.Json;
 import io.davit.repository.index.Entry;
 import io.davit.repository.run.RunReader;
+import java.io.IOException;
 import java.io.InputStream;
 import java.util.List;
 import java.util.Map;
@@ -69,6 +71,10 @@ final class BackedUpVolume {
 
     InputStream open() {
         return run.open(archive);
+    }
+
+    boolean isTruncated() throws IOException {
+        return TruncatedArchives.isTruncated(run, archive);
     }
 
     /** Returns the warnings about files that were not archived exactly. */

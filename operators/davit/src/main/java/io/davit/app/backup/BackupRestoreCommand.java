@@ -17,6 +17,7 @@ import io.davit.repository.run.Run;
 import io.davit.repository.run.RunReader;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -212,6 +213,12 @@ final class BackupRestoreCommand implements Callable<Integer> {
         out.printf(
                 "Wrote %,d files into %s%s%n",
                 result.written(), directory, result.skipped() == 0 ? "" : ", skipped " + result.skipped());
+        boolean hasNamedFiles = !paths.isEmpty()
+                && paths.stream().allMatch(path -> Files.isRegularFile(Path.of(directory.toString(), path)));
+        if (!hasNamedFiles && source.isTruncated()) {
+            out.println("Failed %s: its archive is truncated, so files may be missing".formatted(volume));
+            return ExitCode.SOFTWARE;
+        }
         boolean onlySkipped = result.written() == 0 && result.skipped() > 0;
         return result.missing().isEmpty() && !onlySkipped ? ExitCode.OK : ExitCode.SOFTWARE;
     }

@@ -143,20 +143,31 @@ class ArchiveExtractorTest {
     @Tag("e2e")
     void readsTheSparseFilesAndLongNamesOfGnuTar() throws IOException, InterruptedException {
         String name = "n".repeat(200);
-        Process tar = new ProcessBuilder("sh", "-ec", """
-                        mkdir in && cd in
-                        truncate -s 3M holes && echo middle >> holes && truncate -s 9M holes
-                        echo long > %s
-                        tar --format=posix --sparse --xattrs --numeric-owner -cf - .
-                        """.formatted(name))
-                .directory(temp.toFile())
-                .start();
-        byte[] archive = tar.getInputStream().readAllBytes();
-        assertThat(tar.waitFor()).isZero();
+        byte[] archive =
+                gnuTar("truncate -s 3M holes; echo middle >> holes; truncate -s 9M holes; echo long > " + name);
 
         assertThat(extract(archive, "holes", name).written()).isEqualTo(2);
         assertThat(Files.mismatch(temp.resolve("in/holes"), temp.resolve("out/holes")))
                 .isEqualTo(-1);
         assertThat(temp.resolve("out").resolve(name)).hasContent("long");
+    }
+
+    @Test
+    @Tag("e2e")
+    void explainsHowToExtractASparseFileThatIsTooLarge() throws IOException, InterruptedException {
+        byte[] archive = gnuTar("truncate -s 2G holes");
+
+        assertThatThrownBy(() -> extract(archive)).hasMessageContainingAll("2 GiB or more", "--object volumes/");
+    }
+
+    /** Archives the files that a script creates in the directory {@code in}. */
+    private byte[] gnuTar(String script) throws IOException, InterruptedException {
+        Process tar = new ProcessBuilder(
+                        "sh", "-ec", script + "; tar --format=posix --sparse --xattrs --numeric-owner -cf - .")
+                .directory(Files.createDirectory(temp.resolve("in")).toFile())
+                .start();
+        byte[] archive = tar.getInputStream().readAllBytes();
+        assertThat(tar.waitFor()).isZero();
+        return archive;
     }
 }

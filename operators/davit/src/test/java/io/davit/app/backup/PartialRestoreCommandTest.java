@@ -20,6 +20,7 @@ import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.InstantSource;
+import java.util.Arrays;
 import java.util.List;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -59,6 +60,8 @@ class PartialRestoreCommandTest {
             run.add("volumes/media/disk/how.json", "{\"snapshot\": {}}".getBytes(UTF_8));
             run.add("volumes/media/uploads/how.json", "{}".getBytes(UTF_8));
             run.add("volumes/media/uploads/data", ArchiveExtractorTest.tar("./images/logo = red\n./other = blue"));
+            run.add("volumes/wiki/cut/how.json", "{}".getBytes(UTF_8));
+            run.add("volumes/wiki/cut/data", Arrays.copyOf(ArchiveExtractorTest.tar("./a = red\n./b = blue"), 1024));
             run.commit(Json.object());
         }
     }
@@ -83,6 +86,23 @@ class PartialRestoreCommandTest {
         assertThat(output.toString()).contains("% ", "Wrote 1 files");
         assertThat(temp.resolve("out/images/logo")).hasContent("red");
         assertThat(temp.resolve("out/other")).doesNotExist();
+    }
+
+    @Test
+    void failsIfATruncatedArchiveMayLackSelectedFiles() {
+        assertThat(restore("--volume wiki/cut --path a --to TEMP/one"))
+                .as("%s", output)
+                .isZero();
+
+        assertThat(restore("--volume wiki/cut --to TEMP/all")).isOne();
+        assertThat(output.toString()).contains("Failed wiki/cut: its archive is truncated");
+        assertThat(temp.resolve("all/a")).hasContent("red");
+    }
+
+    @Test
+    void exportsTheArchiveOfOneVolume() {
+        assertThat(restore("--object volumes/media/uploads --to TEMP/out")).isZero();
+        assertThat(temp.resolve("out/volumes/media/uploads/data")).isNotEmptyFile();
     }
 
     @Test
