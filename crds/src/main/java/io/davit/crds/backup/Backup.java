@@ -234,7 +234,7 @@ public class Backup extends CustomResource<Backup.Spec, Backup.Status> implement
             Command command,
 
             @JsonPropertyDescription(
-                    "Selects namespaces by their labels. If namespaces is also set, a namespace must" + " match both.")
+                    "Selects namespaces by their labels. If namespaces is also set, a namespace must match both.")
             io.fabric8.kubernetes.api.model.@Nullable LabelSelector namespaceSelector,
 
             @Size(max = 100)

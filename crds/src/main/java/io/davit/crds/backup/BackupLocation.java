@@ -100,7 +100,7 @@ public class BackupLocation extends CustomResource<BackupLocation.Spec, BackupLo
             String region,
 
             @JsonPropertyDescription("A Secret in this namespace with the keys accessKeyId, secretAccessKey and"
-                    + " optionally sessionToken. Defaults to the credentials in the operator's" + " environment.")
+                    + " optionally sessionToken. Defaults to the credentials in the operator's environment.")
             @Nullable
             LocalObjectReference secretRef,
 
@@ -167,7 +167,7 @@ public class BackupLocation extends CustomResource<BackupLocation.Spec, BackupLo
             String prefix,
 
             @JsonPropertyDescription(
-                    "The URL of the account's Blob service. Defaults to" + " https://ACCOUNT.blob.core.windows.net.")
+                    "The URL of the account's Blob service. Defaults to https://ACCOUNT.blob.core.windows.net.")
             @Nullable
             String endpoint,
 

@@ -60,7 +60,7 @@ public class BackupRunDeletion extends CustomResource<BackupRunDeletion.Spec, Ba
 
     public record Status(
             @JsonPropertyDescription(
-                    "The time the run started. Set when the request is accepted, before anything is" + " deleted.")
+                    "The time the run started. Set when the request is accepted, before anything is deleted.")
             @Nullable
             Instant runStartTime,
 

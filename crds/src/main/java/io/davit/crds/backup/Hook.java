@@ -32,7 +32,7 @@ public record Hook(
 
         @NotEmpty
         @JsonPropertyDescription(
-                "The command and its arguments, such as [fsfreeze, --freeze, /data]. It does not" + " run in a shell.")
+                "The command and its arguments, such as [fsfreeze, --freeze, /data]. It does not run in a shell.")
         List<String> command,
 
         @Default("30")

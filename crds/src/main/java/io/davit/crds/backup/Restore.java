@@ -59,7 +59,7 @@ public class Restore extends CustomResource<Restore.Spec, Restore.Status> implem
             LabelSelector selector,
 
             @JsonPropertyDescription("The resources to restore, such as deployments.apps, secrets or *.example.com."
-                    + " Use volumes for volume data and commands for the output of commands. Defaults to" + " all.")
+                    + " Use volumes for volume data and commands for the output of commands. Defaults to all.")
             @Nullable
             List<@NotBlank String> resources,
 
@@ -70,7 +70,7 @@ public class Restore extends CustomResource<Restore.Spec, Restore.Status> implem
             @JsonPropertyDescription("How to treat an existing object that differs from the backup: Skip leaves it,"
                     + " Update overwrites it, Recreate deletes and recreates it, and Fail aborts the"
                     + " restore before anything is changed. Namespaces, PVs, PVCs, CRDs, service"
-                    + " accounts and RBAC objects are never deleted, and an existing PVC keeps its" + " files.")
+                    + " accounts and RBAC objects are never deleted, and an existing PVC keeps its files.")
             ConflictPolicy conflictPolicy,
 
             @JsonPropertyDescription("Overrides conflictPolicy per resource, such as deployments.apps. {volumes:"
