@@ -1,6 +1,5 @@
 package io.davit.backup.capture;
 
-import com.google.re2j.Pattern;
 import io.davit.copies.BackupException;
 import io.davit.crds.backup.Backup.Source;
 import io.davit.operator.client.LabelSelectors;
@@ -11,7 +10,6 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -48,7 +46,7 @@ final class NamespaceScope {
      */
     static NamespaceScope of(Source source, String home, Supplier<Stream<Namespace>> existing) {
         List<String> exclusions = Objects.requireNonNullElse(source.excludedNamespaces(), List.of());
-        Predicate<String> excluded = matcher(exclusions);
+        Predicate<String> excluded = NamespacePatterns.matcher(exclusions);
         if (source.cluster()) {
             return new NamespaceScope(List.of(), true, null, exclusions.isEmpty() ? null : excluded);
         }
@@ -56,13 +54,13 @@ final class NamespaceScope {
                 ? source.namespaces()
                 : List.of(source.namespaceSelector() == null ? home : "*");
         List<String> names = items.stream()
-                .filter(item -> !isPattern(item) && !excluded.test(item))
+                .filter(item -> !NamespacePatterns.isPattern(item) && !excluded.test(item))
                 .toList();
-        boolean hasPattern = items.stream().anyMatch(NamespaceScope::isPattern);
+        boolean hasPattern = items.stream().anyMatch(NamespacePatterns::isPattern);
         if (!hasPattern && source.namespaceSelector() == null) {
             return new NamespaceScope(names, false, Set.copyOf(names), null);
         }
-        Predicate<String> included = matcher(items).and(excluded.negate());
+        Predicate<String> included = NamespacePatterns.matcher(items).and(excluded.negate());
         Set<String> found = new HashSet<>();
         Set<String> selected = new HashSet<>();
         existing.get()
@@ -89,17 +87,6 @@ final class NamespaceScope {
         return new BackupException(
                 "NamespaceNotFound",
                 "cannot back up namespace " + namespace + ": it does not exist or is being deleted");
-    }
-
-    private static boolean isPattern(String item) {
-        return item.contains("*") || item.contains("?");
-    }
-
-    private static Predicate<String> matcher(List<String> globs) {
-        Pattern pattern = Pattern.compile(globs.stream()
-                .map(glob -> Pattern.quote(glob).replace("\\*", ".*").replace("\\?", "."))
-                .collect(Collectors.joining("|")));
-        return pattern::matches;
     }
 
     /** Returns the selected namespaces that the source names without a pattern. */

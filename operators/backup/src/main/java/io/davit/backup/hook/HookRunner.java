@@ -18,7 +18,6 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Runs a {@link Hook} in the pods that it selects. Messages never contain the command's arguments. */
@@ -95,8 +94,7 @@ public final class HookRunner {
     /** Runs the command in the hook's container of a pod. */
     Optional<Failure> run(Hook hook, Pod pod) {
         PodContainer container = ExecPods.container(pod, hook.container());
-        if (Stream.concat(pod.getSpec().getContainers().stream(), pod.getSpec().getInitContainers().stream())
-                .noneMatch(each -> each.getName().equals(container.container()))) {
+        if (!ExecPods.hasContainer(pod, container.container())) {
             return Optional.of(new Failure(hook, container + " has no container " + container.container(), false));
         }
         return attempt(hook, container);

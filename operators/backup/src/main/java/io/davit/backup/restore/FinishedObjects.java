@@ -38,9 +38,11 @@ final class FinishedObjects {
                 yield "";
             }
             // Even if it was still running, it has probably finished since.
-            case "restores.davit.io", "backupruns.davit.io", "etcdrestores.davit.io", "etcdsnapshots.davit.io" ->
-                "it runs once, and would run again";
-            case "backuprundeletions.davit.io" -> "it runs once, and would run again";
+            case "restores.davit.io",
+                    "backupruns.davit.io",
+                    "backuprundeletions.davit.io",
+                    "etcdrestores.davit.io",
+                    "etcdsnapshots.davit.io" -> "it runs once, and would run again";
             case "storedruns.davit.io" -> "the operator lists the runs of its location";
             case "pipelineruns.tekton.dev", "taskruns.tekton.dev" -> ifSet(copy, "completionTime");
             case "backups.velero.io", "restores.velero.io" -> ifSet(copy, "completionTimestamp");

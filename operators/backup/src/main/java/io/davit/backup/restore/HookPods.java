@@ -5,7 +5,6 @@ import io.davit.copies.command.ExecPods;
 import io.davit.copies.command.PodContainer;
 import io.davit.crds.backup.Hook;
 import io.davit.operator.client.LabelSelectors;
-import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerStatus;
 import io.fabric8.kubernetes.api.model.OwnerReference;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -80,7 +79,7 @@ final class HookPods {
         }
         for (Pod pod : remaining) {
             PodContainer container = ExecPods.container(pod, hook.container());
-            if (!hasContainer(pod, container.container())) {
+            if (!ExecPods.hasContainer(pod, container.container())) {
                 return new Step.Fail(
                         "pod %s/%s has no container %s".formatted(namespace, name(pod), container.container()));
             }
@@ -108,12 +107,6 @@ final class HookPods {
                                 growing.get().getKind(),
                                 namespace,
                                 growing.get().getName()));
-    }
-
-    private static boolean hasContainer(Pod pod, String container) {
-        return Stream.concat(pod.getSpec().getContainers().stream(), pod.getSpec().getInitContainers().stream())
-                .map(Container::getName)
-                .anyMatch(container::equals);
     }
 
     private boolean canRun(Pod pod, String container) {

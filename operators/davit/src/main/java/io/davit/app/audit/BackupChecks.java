@@ -1,6 +1,6 @@
 package io.davit.app.audit;
 
-import com.google.re2j.Pattern;
+import io.davit.backup.capture.NamespacePatterns;
 import io.davit.model.selector.LabelSelector;
 import java.util.List;
 import java.util.Map;
@@ -111,9 +111,9 @@ final class BackupChecks {
     }
 
     private static boolean matches(JsonNode globs, String namespace) {
-        return globs.valueStream()
-                .anyMatch(glob -> Pattern.matches(
-                        Pattern.quote(glob.asString("")).replace("\\*", ".*").replace("\\?", "."), namespace));
+        return NamespacePatterns.matcher(
+                        globs.valueStream().map(glob -> glob.asString("")).toList())
+                .test(namespace);
     }
 
     private static boolean selects(JsonNode selector, ClusterObject object) {

@@ -195,6 +195,12 @@ public final class ExecPods {
                 container == null ? pod.getSpec().getContainers().getFirst().getName() : container);
     }
 
+    /** Returns whether the pod has a container or an init container of this name. */
+    public static boolean hasContainer(Pod pod, String name) {
+        return Stream.concat(pod.getSpec().getContainers().stream(), pod.getSpec().getInitContainers().stream())
+                .anyMatch(container -> container.getName().equals(name));
+    }
+
     private static boolean isReady(Pod pod) {
         return pod.getMetadata().getDeletionTimestamp() == null
                 && pod.getStatus() != null
