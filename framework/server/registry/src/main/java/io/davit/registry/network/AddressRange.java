@@ -2,6 +2,8 @@ package io.davit.registry.network;
 
 import io.davit.model.name.Ip;
 import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.stream.Stream;
 
 /** An IPv4 range such as {@code 10.0.0.0/16}, without its first and its last address. */
 record AddressRange(String cidr, long first, long last) {
@@ -21,6 +23,17 @@ record AddressRange(String cidr, long first, long last) {
 
     long size() {
         return Math.max(0, last - first + 1);
+    }
+
+    /**
+     * Returns the bands that are not empty, in the order of dynamic allocation. The lowest addresses come last: they are
+     * the static band, which Kubernetes keeps for Services that request an address.
+     */
+    List<AddressRange> bands() {
+        long lastStatic = Math.min(last, first - 1 + Math.clamp((size() + 2) / 16, 16, 256));
+        return Stream.of(new AddressRange(cidr, lastStatic + 1, last), new AddressRange(cidr, first, lastStatic))
+                .filter(band -> band.size() > 0)
+                .toList();
     }
 
     /** The n-th address, counted from 0. */

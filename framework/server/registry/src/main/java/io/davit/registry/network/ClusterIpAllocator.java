@@ -97,15 +97,17 @@ final class ClusterIpAllocator {
 
     /** Allocates any free address. Returns an empty string if all ranges are full. */
     String takeAny(String namespace, String service) {
-        for (AddressRange range : ranges()) {
+        List<AddressRange> bands =
+                ranges().stream().flatMap(range -> range.bands().stream()).toList();
+        for (AddressRange band : bands) {
             for (int i = 0; i < RANDOM_TRIES; i++) {
-                String address = range.address(random.nextLong(range.size()));
+                String address = band.address(random.nextLong(band.size()));
                 if (take(address, namespace, service)) {
                     return address;
                 }
             }
-            for (long n = 0; n < range.size(); n++) {
-                String address = range.address(n);
+            for (long n = 0; n < band.size(); n++) {
+                String address = band.address(n);
                 if (isFree(address) && take(address, namespace, service)) {
                     return address;
                 }

@@ -13,6 +13,10 @@ final class NodePortAllocator {
 
     static final int FIRST = 30_000;
     static final int LAST = 32_767;
+
+    /** The ports below this one are the static band, which Kubernetes keeps for Services that request a port. */
+    private static final int FIRST_DYNAMIC = 30_086;
+
     private static final String PREFIX = "/registry/ranges/servicenodeports/";
     private static final byte[] TAKEN = "{}".getBytes(StandardCharsets.US_ASCII);
 
@@ -41,12 +45,17 @@ final class NodePortAllocator {
         return taken;
     }
 
-    /** Allocates any free port. Returns 0 if the range is full. */
+    /** Allocates any free port, from the static band only if no other is left. Returns 0 if the range is full. */
     int takeAny() {
-        int size = LAST - FIRST + 1;
+        int port = takeBetween(FIRST_DYNAMIC, LAST);
+        return port != 0 ? port : takeBetween(FIRST, FIRST_DYNAMIC - 1);
+    }
+
+    private int takeBetween(int first, int last) {
+        int size = last - first + 1;
         int start = random.nextInt(size);
         for (int i = 0; i < size; i++) {
-            int port = FIRST + (start + i) % size;
+            int port = first + (start + i) % size;
             if (take(port)) {
                 return port;
             }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.davit.model.error.ApiException;
 import io.davit.model.meta.Meta;
 import io.davit.registry.LocalRegistry;
+import io.davit.registry.Registry;
 import io.davit.registry.request.ResourceTarget;
 import io.davit.storage.UnknownOutcomeException;
 import io.davit.storage.memory.MemoryStore;
@@ -19,8 +20,13 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.random.RandomGenerator;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Addresses and node ports of Services: each held by one, and free again when it lets go. */
@@ -219,6 +225,42 @@ class ServiceAllocationTest {
             ports.release(31000);
             assertThat(ports.takeAny()).isEqualTo(31000);
         }
+    }
+
+    @Test
+    void allocatesNodePortsOfTheStaticBandLast() {
+        try (MemoryStore store = MemoryStore.create()) {
+            NodePortAllocator ports = new NodePortAllocator(store, new Random(1));
+
+            assertThat(IntStream.generate(ports::takeAny).limit(2682).min()).hasValue(30086);
+            assertThat(ports.takeAny()).isBetween(30000, 30085);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "10.96.0.0/16, 10.96.1.1-10.96.255.254 10.96.0.1-10.96.1.0",
+        "10.96.0.0/20, 10.96.1.1-10.96.15.254 10.96.0.1-10.96.1.0",
+        "10.96.0.0/22, 10.96.0.65-10.96.3.254 10.96.0.1-10.96.0.64",
+        "10.96.0.0/24, 10.96.0.17-10.96.0.254 10.96.0.1-10.96.0.16",
+        "10.96.0.0/28, 10.96.0.1-10.96.0.14",
+        "10.96.0.0/32, ''"
+    })
+    void allocatesAddressesOfTheStaticBandLast(String cidr, String bands) {
+        assertThat(AddressRange.parse(cidr).bands().stream()
+                        .map(band -> band.address(0) + "-" + band.address(band.size() - 1))
+                        .collect(Collectors.joining(" ")))
+                .isEqualTo(bands);
+    }
+
+    @Test
+    void startsDynamicAllocationAboveTheStaticBand() {
+        Registry local = registry.registry();
+        RandomGenerator lowest = () -> 0;
+        ClusterIpAllocator allocator = new ClusterIpAllocator(local.catalog(), local.writer(), local.deleter(), lowest);
+
+        assertThat(allocator.takeAny("default", "a")).isEqualTo("10.0.1.1");
+        assertThat(allocator.takeAny("default", "b")).isEqualTo("10.0.1.2");
     }
 
     @Test
