@@ -107,7 +107,7 @@ steps:
       ports:
       - name: p0
         port: 80
-        nodePort: 30999
+        nodePort: 30069
       - name: p1
         port: 81
   pick:
@@ -122,7 +122,7 @@ steps:
       message: null
       code: null
       spec.ports[].nodePort:
-      - 30999
+      - 30069
       - <port:3>
 - id: taken
   do: POST /api/v1/namespaces/${ns}/services
@@ -134,7 +134,7 @@ steps:
       ports:
       - name: p0
         port: 80
-        nodePort: 31998
+        nodePort: 30068
   pick:
   - message
   - code
@@ -147,7 +147,7 @@ steps:
       message: null
       code: null
       spec.ports[].nodePort:
-      - 31998
+      - 30068
 - id: is-taken
   do: POST /api/v1/namespaces/${ns}/services?dryRun=All
   body:
@@ -158,7 +158,7 @@ steps:
       ports:
       - name: p0
         port: 80
-        nodePort: 31998
+        nodePort: 30068
   pick:
   - message
   - code
@@ -168,7 +168,7 @@ steps:
     headers:
       content-type: application/json
     body:
-      message: 'Service "a" is invalid: spec.ports[0].nodePort: Invalid value: 31998: provided port is already allocated'
+      message: 'Service "a" is invalid: spec.ports[0].nodePort: Invalid value: 30068: provided port is already allocated'
       code: 422
       spec.ports[].nodePort: null
 - id: update
@@ -194,7 +194,7 @@ steps:
       message: null
       code: null
       spec.ports[].nodePort:
-      - 31998
+      - 30068
       - <port:1>
 - id: update-named
   do: PATCH /api/v1/namespaces/${ns}/services/b?dryRun=All
@@ -205,10 +205,10 @@ steps:
       ports:
       - name: p0
         port: 80
-        nodePort: 31998
+        nodePort: 30068
       - name: new
         port: 81
-        nodePort: 31998
+        nodePort: 30068
   pick:
   - message
   - code
@@ -218,7 +218,7 @@ steps:
     headers:
       content-type: application/json
     body:
-      message: 'Service "b" is invalid: spec.ports[1].nodePort: Duplicate value: 31998'
+      message: 'Service "b" is invalid: spec.ports[1].nodePort: Duplicate value: 30068'
       code: 422
       spec.ports[].nodePort: null
 - id: kept
@@ -235,4 +235,4 @@ steps:
       message: null
       code: null
       spec.ports[].nodePort:
-      - 31998
+      - 30068

@@ -160,7 +160,7 @@ class InProcessServersTest {
                                 "POST",
                                 CORE + "default/services",
                                 "{\"metadata\":{\"name\":\"wanted-" + i
-                                        + "\"},\"spec\":{\"type\":\"NodePort\",\"ports\":[{\"port\":80,\"nodePort\":31999}]}}",
+                                        + "\"},\"spec\":{\"type\":\"NodePort\",\"ports\":[{\"port\":80,\"nodePort\":30080}]}}",
                                 InProcessServers.ADMIN)
                         .statusCode());
         assertThat(answers).containsOnlyOnce(201).contains(422);
