@@ -12,6 +12,7 @@ import io.davit.test.golden.GoldenRun.Problem;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URISyntaxException;
+import java.nio.file.FileSystemAlreadyExistsException;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -216,7 +217,11 @@ public class GoldenTest {
         URI users = Objects.requireNonNull(GoldenTest.class.getResource("/golden/users.csv"))
                 .toURI();
         if (users.getScheme().equals("jar")) {
-            FileSystems.newFileSystem(users, Map.of()); // stays open: the cases are read from it
+            try {
+                FileSystems.newFileSystem(users, Map.of()); // stays open: the cases are read from it
+            } catch (FileSystemAlreadyExistsException e) {
+                // An earlier run in this JVM opened it.
+            }
         }
         return Objects.requireNonNull(Path.of(users).getParent());
     }
