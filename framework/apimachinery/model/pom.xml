@@ -26,7 +26,7 @@
 
   <build>
     <plugins>
-      <!-- Await, for the tests of other modules -->
+      <!-- Await and FreePort, for the tests of other modules -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>
@@ -38,6 +38,7 @@
             <configuration>
               <includes>
                 <include>io/davit/await/**</include>
+                <include>io/davit/port/**</include>
               </includes>
             </configuration>
           </execution>

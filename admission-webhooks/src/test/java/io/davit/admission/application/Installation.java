@@ -1,5 +1,6 @@
 package io.davit.admission.application;
 
+import io.davit.port.FreePort;
 import io.davit.webhook.Webhooks;
 import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSliceBuilder;
 import io.fabric8.kubernetes.client.Config;
@@ -10,7 +11,6 @@ import io.fabric8.kubernetes.client.http.Interceptor;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
@@ -92,7 +92,7 @@ final class Installation implements AutoCloseable {
     /** Returns when the replica is ready. */
     Replica start(Config config, List<Class<?>> beans, String... arguments) throws IOException {
         String pod = "replica-" + contexts.size();
-        int port = freePort();
+        int port = FreePort.next();
         AtomicBoolean connected = new AtomicBoolean(true);
         List<String> all = new ArrayList<>(List.of(
                 "--HOSTNAME=" + pod,
@@ -199,12 +199,6 @@ final class Installation implements AutoCloseable {
                 .endTargetRef()
                 .endEndpoint());
         cluster.client().resource(slice.build()).forceConflicts().serverSideApply();
-    }
-
-    private static int freePort() throws IOException {
-        try (ServerSocket socket = new ServerSocket(0)) {
-            return socket.getLocalPort();
-        }
     }
 
     private static boolean isOpen(int port) {

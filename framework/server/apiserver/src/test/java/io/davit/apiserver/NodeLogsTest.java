@@ -12,10 +12,10 @@ import io.davit.pki.Credential;
 import io.davit.pki.HostNames;
 import io.davit.pki.Keyring;
 import io.davit.pki.PinnedCertificate;
+import io.davit.port.FreePort;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.ServerSocket;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.time.Clock;
@@ -48,17 +48,11 @@ class NodeLogsTest {
         int port = node.getAddress().getPort();
         node("known", port, PinnedCertificate.fingerprint(NODE.certificate()));
         node("changed", port, "00");
-        node("silent", portOfStoppedServer(), "");
+        node("silent", FreePort.next(), "");
         pod("there", "known");
         pod("missing", "known");
         pod("elsewhere", "changed");
         pod("unreachable", "silent");
-    }
-
-    private static int portOfStoppedServer() throws IOException {
-        try (ServerSocket stopped = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return stopped.getLocalPort();
-        }
     }
 
     @AfterAll

@@ -8,10 +8,10 @@ import io.davit.await.Await;
 import io.davit.e2e.Checkout;
 import io.davit.e2e.Guide;
 import io.davit.e2e.Started;
+import io.davit.port.FreePort;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -128,10 +128,8 @@ class AutoscalerIT {
                         .formatted(configuration, quote(temp.resolve("prometheus")), address));
     }
 
-    private static String freeAddress() throws IOException {
-        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.ofLiteral("127.0.0.1"))) {
-            return "127.0.0.1:" + socket.getLocalPort();
-        }
+    private static String freeAddress() {
+        return "127.0.0.1:" + FreePort.next();
     }
 
     private void apply(String manifests) throws Exception {

@@ -7,10 +7,9 @@ import io.davit.e2e.Checkout;
 import io.davit.e2e.Guide;
 import io.davit.e2e.Started;
 import io.davit.e2e.Terminal;
+import io.davit.port.FreePort;
 import java.io.IOException;
 import java.io.InputStream;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.URI;
 import java.net.URL;
 import java.nio.charset.StandardCharsets;
@@ -140,7 +139,7 @@ class ProjectsIT {
         try (Started _ = up("two");
                 Cluster cluster = new Cluster(terminal)) {
             cluster.define(DEFINITION);
-            int port = freePort();
+            int port = FreePort.next();
             try (Started _ = terminal.start("MANAGEMENT_SERVER_PORT=" + port + " $JAVA_HOME/bin/java -jar " + JAR)) {
                 cluster.apply(PAGE);
                 cluster.awaitPage("<h1>Ahoy</h1>");
@@ -205,12 +204,6 @@ class ProjectsIT {
                 "cat build/davit/bundle/manifests/*definition.yaml",
                 "kubectl kustomize build/davit/manifests")) {
             assertThat(author.run(output)).contains("self.minSize <= self.size", "default: 3", "specReplicasPath");
-        }
-    }
-
-    private static int freePort() throws IOException {
-        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return socket.getLocalPort();
         }
     }
 

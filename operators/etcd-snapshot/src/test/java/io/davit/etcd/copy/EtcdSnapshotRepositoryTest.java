@@ -9,6 +9,7 @@ import io.davit.etcd.datadir.InitialCluster;
 import io.davit.etcd.member.EtcdException;
 import io.davit.etcd.member.EtcdException.Reason;
 import io.davit.etcd.member.MemberClient;
+import io.davit.port.FreePort;
 import io.davit.repository.Repository;
 import io.davit.repository.blobstore.BlobStore;
 import io.davit.repository.blobstore.FileBlobStore;
@@ -19,8 +20,6 @@ import io.davit.repository.run.Verification;
 import io.davit.storage.etcd.EtcdServer;
 import io.davit.storage.etcd.NeedsEtcd;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.InstantSource;
@@ -176,10 +175,8 @@ class EtcdSnapshotRepositoryTest {
         }
     }
 
-    private static String freeUrl() throws IOException {
-        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return "http://127.0.0.1:" + socket.getLocalPort();
-        }
+    private static String freeUrl() {
+        return "http://127.0.0.1:" + FreePort.next();
     }
 
     @Test

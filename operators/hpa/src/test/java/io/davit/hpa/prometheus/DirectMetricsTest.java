@@ -13,6 +13,7 @@ import io.davit.hpa.decision.Sample;
 import io.davit.hpa.decision.ScalingHistory;
 import io.davit.hpa.decision.Workload;
 import io.davit.hpa.http.Endpoint;
+import io.davit.port.FreePort;
 import io.fabric8.kubernetes.api.model.LabelSelector;
 import io.fabric8.kubernetes.api.model.LabelSelectorBuilder;
 import io.fabric8.kubernetes.api.model.autoscaling.v2.HorizontalPodAutoscalerSpec;
@@ -167,7 +168,7 @@ class DirectMetricsTest {
 
     @Test
     void saysWhyPrometheusHasNoAnswer() {
-        assertThatThrownBy(() -> jobs("http://127.0.0.1:" + PrometheusTest.freePort()))
+        assertThatThrownBy(() -> jobs("http://127.0.0.1:" + FreePort.next()))
                 .hasMessage("unable to fetch metrics from Prometheus: connection refused");
         page = "<html>";
         status = 502;

@@ -10,13 +10,12 @@ import io.davit.await.Await;
 import io.davit.hpa.decision.Metrics;
 import io.davit.hpa.decision.Metrics.MissingException;
 import io.davit.hpa.decision.Sample;
+import io.davit.port.FreePort;
 import io.fabric8.kubernetes.api.model.LabelSelector;
 import io.fabric8.kubernetes.api.model.autoscaling.v2.CrossVersionObjectReference;
 import io.fabric8.kubernetes.api.model.autoscaling.v2.MetricIdentifier;
-import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -73,7 +72,7 @@ class PrometheusTest {
                   static_configs: [{targets: ['127.0.0.1:%d']}]
                 """.formatted(
                         pods.getAddress().getPort()));
-        String address = "127.0.0.1:" + freePort();
+        String address = "127.0.0.1:" + FreePort.next();
         prometheus = new ProcessBuilder(
                         "prometheus",
                         "--config.file=" + configuration,
@@ -89,12 +88,6 @@ class PrometheusTest {
                         .as(() -> "Prometheus is ready; its log: "
                                 + contentOf(folder.resolve("prometheus.log").toFile()))
                         .isTrue());
-    }
-
-    static int freePort() throws IOException {
-        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return socket.getLocalPort();
-        }
     }
 
     private static boolean hasBegun() {

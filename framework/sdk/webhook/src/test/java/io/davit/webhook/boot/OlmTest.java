@@ -12,6 +12,7 @@ import io.davit.operator.Check;
 import io.davit.operator.Webhook;
 import io.davit.pki.HostNames;
 import io.davit.pki.ServerIdentity;
+import io.davit.port.FreePort;
 import io.davit.webhook.ApiServer;
 import io.davit.webhook.Boat;
 import io.davit.webhook.BoatV2;
@@ -21,8 +22,6 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -104,7 +103,7 @@ class OlmTest {
             Files.writeString(directory.resolve(file), pem.get(file));
         }
         byte[] authority = Objects.requireNonNull(pem.get("ca.crt")).getBytes(StandardCharsets.US_ASCII);
-        int port = freePort();
+        int port = FreePort.next();
         try (ApiServer server = new ApiServer();
                 ConfigurableApplicationContext _ = run(server, port)) {
             KubernetesClient client = server.client();
@@ -158,11 +157,5 @@ class OlmTest {
         boat.getMetadata().setNamespace(namespace);
         boat.setSpec(new Boat.Spec("Eve", 101, null, null));
         return boat;
-    }
-
-    private static int freePort() throws IOException {
-        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return socket.getLocalPort();
-        }
     }
 }

@@ -3,14 +3,13 @@ package io.davit.storage.etcd;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.davit.await.Await;
+import io.davit.port.FreePort;
 import java.io.BufferedReader;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.io.UncheckedIOException;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.URI;
 import java.nio.file.Files;
@@ -68,7 +67,7 @@ public final class LocalEtcd implements AutoCloseable {
      * @param flags more of etcd's own
      */
     public static LocalEtcd start(Path directory, String... flags) {
-        LocalEtcd etcd = start("default", directory, freePort(), "default=" + local(freePort()), flags);
+        LocalEtcd etcd = start("default", directory, FreePort.next(), "default=" + local(FreePort.next()), flags);
         awaitLeader(List.of(etcd));
         return etcd;
     }
@@ -79,13 +78,13 @@ public final class LocalEtcd implements AutoCloseable {
      * @param certificates has those for etcd, as {@code davit certs} writes them
      */
     public static LocalEtcd startSecure(Path directory, Path certificates) {
-        int port = freePort();
+        int port = FreePort.next();
         String client = "https://127.0.0.1:" + port;
         LocalEtcd etcd = start(
                 "default",
                 directory,
                 port,
-                "default=" + local(freePort()),
+                "default=" + local(FreePort.next()),
                 "--listen-client-urls=" + client,
                 "--advertise-client-urls=" + client,
                 "--cert-file=" + certificates.resolve("etcd/server.crt"),
@@ -99,7 +98,7 @@ public final class LocalEtcd implements AutoCloseable {
     public static List<LocalEtcd> startCluster(int members, Path directory, String... flags) {
         List<String> peers = new ArrayList<>();
         for (int i = 0; i < members; i++) {
-            peers.add("member-" + i + "=" + local(freePort()));
+            peers.add("member-" + i + "=" + local(FreePort.next()));
         }
         List<LocalEtcd> cluster = new ArrayList<>();
         for (int i = 0; i < members; i++) {
@@ -108,7 +107,11 @@ public final class LocalEtcd implements AutoCloseable {
             List<String> calm = new ArrayList<>(List.of("--heartbeat-interval=100", "--election-timeout=1000"));
             calm.addAll(List.of(flags));
             cluster.add(start(
-                    name, directory.resolve(name), freePort(), String.join(",", peers), calm.toArray(String[]::new)));
+                    name,
+                    directory.resolve(name),
+                    FreePort.next(),
+                    String.join(",", peers),
+                    calm.toArray(String[]::new)));
         }
         cluster.forEach(LocalEtcd::awaitReady);
         awaitLeader(cluster);
@@ -239,13 +242,5 @@ public final class LocalEtcd implements AutoCloseable {
 
     private static String local(int port) {
         return "http://127.0.0.1:" + port;
-    }
-
-    private static int freePort() {
-        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return socket.getLocalPort();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
     }
 }

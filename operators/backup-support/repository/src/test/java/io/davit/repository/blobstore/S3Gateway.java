@@ -1,9 +1,9 @@
 package io.davit.repository.blobstore;
 
 import io.davit.await.Await;
+import io.davit.port.FreePort;
 import java.io.IOException;
 import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.URI;
 import java.nio.file.Files;
@@ -26,10 +26,7 @@ public final class S3Gateway implements AutoCloseable {
 
     /** @param directory for everything that it keeps */
     public static S3Gateway start(Path directory) throws IOException, InterruptedException {
-        int port;
-        try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            port = free.getLocalPort();
-        }
+        int port = FreePort.next();
         Files.createDirectories(directory.resolve("buckets/backups"));
         ProcessBuilder command = new ProcessBuilder(
                 "versitygw",

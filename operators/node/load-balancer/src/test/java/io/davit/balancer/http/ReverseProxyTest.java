@@ -9,10 +9,10 @@ import io.davit.pki.ClientTls;
 import io.davit.pki.Credential;
 import io.davit.pki.HostNames;
 import io.davit.pki.Keyring;
+import io.davit.port.FreePort;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -62,16 +62,10 @@ class ReverseProxyTest {
         backend.createContext("/", ReverseProxyTest::repeat);
         backend.start();
         server = new ReverseProxy(new Shop());
-        port = free();
+        port = FreePort.next();
         server.listen(LOCAL, port);
-        securePort = free();
+        securePort = FreePort.next();
         server.listenSecurely(LOCAL, securePort);
-    }
-
-    private static int free() throws IOException {
-        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return socket.getLocalPort();
-        }
     }
 
     @AfterAll
