@@ -35,15 +35,20 @@ public final class AcknowledgedCommand implements AutoCloseable {
         this.output = new TrailerInputStream(running.output(), marker.getBytes(US_ASCII), CODE_LENGTH, new Receipt());
     }
 
-    /** Returns whether the container has the {@code sh} that this class requires. */
+    /**
+     * Returns whether the container has the {@code sh} that this class requires.
+     *
+     * @throws IOException if the connection is lost, which says nothing about the container
+     */
     public static boolean isSupported(KubernetesClient client, PodContainer place) throws IOException {
         try (RunningCommand probe = RunningCommand.start(client, place, List.of("sh", "-c", "exit 0"), false)) {
             try {
                 probe.await();
                 return true;
-            } catch (InterruptedIOException e) {
-                throw e;
             } catch (IOException e) {
+                if (e instanceof InterruptedIOException || !probe.hasStatus()) {
+                    throw e;
+                }
                 return false;
             }
         }

@@ -62,6 +62,7 @@ public final class RunningCommand implements AutoCloseable {
     private final CommandOutputStream output = new CommandOutputStream(() -> socket.thenAccept(WebSocket::request));
 
     private volatile int exitCode;
+    private volatile boolean hasStatus;
 
     private RunningCommand(List<String> command, PodContainer place, Diagnostics diagnostics) {
         this.diagnostics = diagnostics;
@@ -167,6 +168,11 @@ public final class RunningCommand implements AutoCloseable {
         return exitCode;
     }
 
+    /** Returns whether the API server reported a result, which it has not if the connection was lost. */
+    boolean hasStatus() {
+        return hasStatus;
+    }
+
     String name() {
         return name;
     }
@@ -232,6 +238,7 @@ public final class RunningCommand implements AutoCloseable {
                     ? read.at("/details/causes/0/message").asInt()
                     : 0;
             exitCode = code;
+            hasStatus = true;
             if (read.path("status").asText().equals("Success") || (code > 0 && diagnostics.accepts(code))) {
                 return null;
             }
