@@ -43,8 +43,8 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(120)
 class LockOutTest {
 
-    private static final ApiServer SERVER = new ApiServer();
-    private static final KubernetesClient CLIENT = SERVER.client();
+    private static ApiServer server;
+    private static KubernetesClient client;
     private static final HostNames HERE = HostNames.of(List.of("127.0.0.1"));
 
     /** A policy that refuses what it cannot look at: the dangerous kind. */
@@ -70,20 +70,22 @@ class LockOutTest {
             AdmissionWebhook.of(Map.of(), Map.of(WebhookPlan.of(ImagePolicy.class), new ImagePolicy()));
 
     @BeforeAll
-    static void addNamespaces() {
-        List.of("kube-system", "kube-node-lease", "guard", "shop").forEach(SERVER::addNamespace);
+    static void startServer() {
+        server = new ApiServer();
+        client = server.client();
+        List.of("kube-system", "kube-node-lease", "guard", "shop").forEach(server::addNamespace);
     }
 
     @AfterEach
     void tidyUp() {
-        CLIENT.admissionRegistration().v1().validatingWebhookConfigurations().delete();
-        CLIENT.admissionRegistration().v1().mutatingWebhookConfigurations().delete();
-        CLIENT.pods().inAnyNamespace().delete();
+        client.admissionRegistration().v1().validatingWebhookConfigurations().delete();
+        client.admissionRegistration().v1().mutatingWebhookConfigurations().delete();
+        client.pods().inAnyNamespace().delete();
     }
 
     @AfterAll
     static void stop() {
-        SERVER.close();
+        server.close();
     }
 
     private Registration registration(int port) {
@@ -92,8 +94,8 @@ class LockOutTest {
 
     private Registration registration(int port, Set<String> converted) {
         return new Registration(
-                CLIENT,
-                SERVER.json().mapper(),
+                client,
+                server.json().mapper(),
                 "policies",
                 "guard",
                 new WebhookLocation.Beside("127.0.0.1", port),
@@ -119,8 +121,8 @@ class LockOutTest {
                 new WebhookDispatcher(
                         policies,
                         List.of(),
-                        new AdmissionReviews(SERVER.json().mapper(), ConstraintCheck.none()),
-                        new ConversionReviews(SERVER.json().mapper()),
+                        new AdmissionReviews(server.json().mapper(), ConstraintCheck.none()),
+                        new ConversionReviews(server.json().mapper()),
                         new SimpleMeterRegistry()),
                 registration);
     }
@@ -128,7 +130,7 @@ class LockOutTest {
     /** What is left when all replicas are killed at once: configurations, and nobody who answers. */
     private void startAndKill() {
         Webhooks webhooks = start();
-        var left = CLIENT.admissionRegistration()
+        var left = client.admissionRegistration()
                 .v1()
                 .validatingWebhookConfigurations()
                 .withName("policies")
@@ -137,11 +139,11 @@ class LockOutTest {
         left.getMetadata().setResourceVersion(null);
         left.getMetadata().setUid(null);
         left.getMetadata().setManagedFields(null);
-        CLIENT.resource(left).create();
+        client.resource(left).create();
     }
 
     private static Pod run(String namespace, String image) {
-        return CLIENT.resource(new PodBuilder()
+        return client.resource(new PodBuilder()
                         .withNewMetadata()
                         .withNamespace(namespace)
                         .withGenerateName("pod-")
@@ -186,7 +188,7 @@ class LockOutTest {
         assertThatThrownBy(() -> run("shop", "nginx")).hasMessageContaining("'nginx' has no tag");
         webhooks.stop();
         assertThat(run("shop", "nginx")).isNotNull();
-        assertThat(CLIENT.admissionRegistration()
+        assertThat(client.admissionRegistration()
                         .v1()
                         .validatingWebhookConfigurations()
                         .list()
@@ -199,7 +201,7 @@ class LockOutTest {
     void nothingIsLeftOfAStartThatFailed() {
         Webhooks webhooks = webhooks(Duration.ZERO, port -> registration(port, Set.of("ships.example.com")));
         webhooks.start();
-        var left = CLIENT.admissionRegistration().v1().validatingWebhookConfigurations();
+        var left = client.admissionRegistration().v1().validatingWebhookConfigurations();
         left.withName("policies")
                 .waitUntilCondition(
                         known -> known != null
@@ -230,10 +232,10 @@ class LockOutTest {
     void whatIsDeletedGoesWhileNobodyAnswers() {
         Pod pod = run("shop", "nginx:1.29");
         pod.getMetadata().setFinalizers(List.of("example.com/wait"));
-        CLIENT.resource(pod).update();
+        client.resource(pod).update();
         startAndKill();
         var deletion =
-                CLIENT.pods().inNamespace("shop").withName(pod.getMetadata().getName());
+                client.pods().inNamespace("shop").withName(pod.getMetadata().getName());
         deletion.delete();
         deletion.edit(deleted -> {
             deleted.getMetadata().setFinalizers(List.of());
@@ -265,14 +267,14 @@ class LockOutTest {
     }
 
     private static String revision() {
-        return CLIENT.pods().inAnyNamespace().list().getMetadata().getResourceVersion();
+        return client.pods().inAnyNamespace().list().getMetadata().getResourceVersion();
     }
 
     /** 4. A certificate that the API server does not trust, for a day. */
     @Test
     void trustIsRepaired() {
         Webhooks webhooks = start();
-        var configuration = CLIENT.admissionRegistration()
+        var configuration = client.admissionRegistration()
                 .v1()
                 .validatingWebhookConfigurations()
                 .withName("policies");

@@ -71,10 +71,11 @@ class BackupVerifierTest {
     @RegisterExtension
     static final DavitExtension davit = DavitExtension.builder().build();
 
-    private static InMemoryRun run = new InMemoryRun();
+    private static InMemoryRun run;
 
     @BeforeAll
     static void copy() {
+        run = new InMemoryRun();
         KubernetesJson json = new KubernetesJson();
         try (KubernetesClient client =
                 Connections.to(davit.running().config("admin"), json).build()) {

@@ -70,7 +70,7 @@ import org.springframework.context.support.GenericApplicationContext;
 @Tag("e2e")
 class AutoscalerOperatorTest {
 
-    private static final Store STORE = MemoryStore.create();
+    private static Store store;
     private static final Keyring KEYRING = Keyring.inMemory(HostNames.ofApiServer("10.0.0.1"), Clock.systemUTC());
     private static final Map<String, String> BODIES = new ConcurrentHashMap<>();
     private static final Map<String, String> REQUESTS = new ConcurrentHashMap<>();
@@ -99,6 +99,7 @@ class AutoscalerOperatorTest {
 
     @BeforeAll
     static void start() throws IOException {
+        store = MemoryStore.create();
         InetSocketAddress loopback = new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), 0);
         plain = HttpServer.create(loopback, 0, "/", AutoscalerOperatorTest::respond);
         plain.start();
@@ -112,7 +113,7 @@ class AutoscalerOperatorTest {
             }
         });
         mutual.start();
-        server = DavitServer.start(DavitServerOptions.of(STORE, KEYRING)
+        server = DavitServer.start(DavitServerOptions.of(store, KEYRING)
                 .withTokens(List.of(
                         new StaticToken("admin", Caller.of("admin", "system:masters")),
                         new StaticToken("hpa", Caller.of("hpa", "system:authenticated")))));
@@ -175,7 +176,7 @@ class AutoscalerOperatorTest {
         application.close();
         client.close();
         server.close();
-        STORE.close();
+        store.close();
         plain.stop(0);
         mutual.stop(0);
     }

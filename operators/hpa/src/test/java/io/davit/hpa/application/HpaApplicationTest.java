@@ -138,7 +138,7 @@ class HpaApplicationTest {
     @TempDir
     private static Path folder;
 
-    private static Store store = MemoryStore.create();
+    private static Store store;
     private static DavitServer server;
     private static KubernetesClient client;
     private static ConfigurableApplicationContext application;
@@ -153,6 +153,7 @@ class HpaApplicationTest {
                 omitStages: [RequestReceived]
                 rules: [{level: Metadata, users: [hpa]}]
                 """);
+        store = MemoryStore.create();
         server = DavitServer.start(DavitServerOptions.of(
                         store, Keyring.inMemory(HostNames.ofApiServer("10.0.0.1"), Clock.systemUTC()))
                 .withTokens(List.of(

@@ -35,20 +35,21 @@ import org.springframework.context.support.GenericApplicationContext;
 @Timeout(120)
 class ApplicationTest {
 
-    private static final ApiServer SERVER = new ApiServer();
+    private static ApiServer server;
 
     @Configuration(proxyBeanMethods = false)
     @EnableAutoConfiguration
     static class Application {}
 
     @BeforeAll
-    static void install() {
-        SERVER.install(Boat.class, BoatV2.class);
+    static void start() {
+        server = new ApiServer();
+        server.install(Boat.class, BoatV2.class);
     }
 
     @AfterAll
     static void stop() {
-        SERVER.close();
+        server.close();
     }
 
     private static ConfigurableApplicationContext run(Class<?>... beans) {
@@ -57,7 +58,7 @@ class ApplicationTest {
                 .properties("spring.application.name=harbour", "davit.webhook.start-timeout=60s")
                 .initializers(context -> {
                     GenericApplicationContext beanFactory = (GenericApplicationContext) context;
-                    beanFactory.registerBean(Config.class, SERVER::config);
+                    beanFactory.registerBean(Config.class, server::config);
                     beanFactory.registerBean(MeterRegistry.class, SimpleMeterRegistry::new);
                     Stream.of(beans).forEach(beanFactory::registerBean);
                 })
@@ -74,7 +75,7 @@ class ApplicationTest {
 
     @Test
     void checksCompletesAndConverts() {
-        KubernetesClient client = SERVER.client();
+        KubernetesClient client = server.client();
         try (ConfigurableApplicationContext application = run(Boats.class, BoatVersions.class)) {
             client.resource(boat("ada", 9)).create();
             BoatV2 stored = client.resources(BoatV2.class)
@@ -109,7 +110,7 @@ class ApplicationTest {
     }
 
     private static void assertKubectlIsDenied() throws IOException, InterruptedException {
-        Config config = SERVER.config();
+        Config config = server.config();
         Process process = new ProcessBuilder(
                         "kubectl",
                         "--kubeconfig=/dev/null",

@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -21,14 +22,13 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(60)
 class SharedCertificatesTest {
 
-    private static final ApiServer SERVER = new ApiServer();
+    private static ApiServer server;
 
-    private final Resource<Secret> secret =
-            SERVER.client().secrets().inNamespace("default").withName("pages-webhook");
+    private Resource<Secret> secret;
 
     private static SharedCertificates replica() {
         return new SharedCertificates(
-                SERVER.client(),
+                server.client(),
                 "default",
                 "pages-webhook",
                 HostNames.of(List.of("pages.default.svc")),
@@ -38,12 +38,18 @@ class SharedCertificatesTest {
 
     @BeforeEach
     void forget() {
+        secret = server.client().secrets().inNamespace("default").withName("pages-webhook");
         secret.delete();
+    }
+
+    @BeforeAll
+    static void start() {
+        server = new ApiServer();
     }
 
     @AfterAll
     static void stop() {
-        SERVER.close();
+        server.close();
     }
 
     @Test
@@ -63,7 +69,7 @@ class SharedCertificatesTest {
     /** A chart makes the Secret, so that the rights can be for it alone. */
     @Test
     void fillsASecretThatAnInstallationHasMade() {
-        SERVER.client()
+        server.client()
                 .resource(new SecretBuilder()
                         .withNewMetadata()
                         .withNamespace("default")
@@ -92,7 +98,7 @@ class SharedCertificatesTest {
 
     @Test
     void replacesWhatNobodyCanRead() {
-        SERVER.client()
+        server.client()
                 .resource(new SecretBuilder()
                         .withNewMetadata()
                         .withNamespace("default")

@@ -15,18 +15,19 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Two replicas behind a Service, of which the last to stop has the API server ask no more. */
+/** Two replicas behind a Service. The last replica unregisters the webhooks on shutdown. */
 @Timeout(60)
 @Tag("e2e")
 class ReplicasTest {
 
-    private static final ApiServer SERVER = new ApiServer();
-    private static final KubernetesClient CLIENT = SERVER.client();
+    private static ApiServer server;
+    private static KubernetesClient client;
     private static final WebhookLocation SERVICE =
             new WebhookLocation.InCluster("default", "pages-webhook", 443, "pages-1");
     private static final NamespaceScope SCOPE = NamespaceScope.of(Set.of(), List.of("default"));
@@ -34,19 +35,25 @@ class ReplicasTest {
             new AdmissionWebhook("pages.pods.core", Kind.of(Pod.class), "", FailurePolicy.Fail, List.of(), List.of()),
             SCOPE);
 
-    private final Registration registration =
-            new Registration(CLIENT, SERVER.json().mapper(), "pages", "default", SERVICE, ENTRIES, Set.of());
+    private Registration registration;
 
     @BeforeEach
     void register() {
-        WebhookConfigurations configurations = new WebhookConfigurations(CLIENT, "pages");
+        registration = new Registration(client, server.json().mapper(), "pages", "default", SERVICE, ENTRIES, Set.of());
+        WebhookConfigurations configurations = new WebhookConfigurations(client, "pages");
         configurations.createMissing(SERVICE);
         configurations.write(ENTRIES, SERVICE, "bm9uZQ==");
     }
 
+    @BeforeAll
+    static void start() {
+        server = new ApiServer();
+        client = server.client();
+    }
+
     @AfterAll
     static void stop() {
-        SERVER.close();
+        server.close();
     }
 
     private static void both(EndpointConditions conditions) {
@@ -74,11 +81,11 @@ class ReplicasTest {
                 .endTargetRef()
                 .endEndpoint()
                 .build();
-        CLIENT.resource(slice).forceConflicts().serverSideApply();
+        client.resource(slice).forceConflicts().serverSideApply();
     }
 
     private static int registered() {
-        return CLIENT.admissionRegistration()
+        return client.admissionRegistration()
                 .v1()
                 .validatingWebhookConfigurations()
                 .withName("pages")

@@ -46,13 +46,13 @@ class PluginSettingsTest {
                     List.of(),
                     List.of(json("{'scopeName':'PriorityClass','operator':'In','values':['system-node-critical']}")))));
 
-    private static final LocalRegistry LOCAL =
-            new LocalRegistry(new Extensions(usual -> usual, List.of(), ImagePolicy.MISSING, SETTINGS));
+    private static LocalRegistry local;
 
     @BeforeAll
-    static void enable() {
+    static void start() {
+        local = new LocalRegistry(new Extensions(usual -> usual, List.of(), ImagePolicy.MISSING, SETTINGS));
         for (String plugin : List.of("PodNodeSelector", "PodTolerationRestriction", "EventRateLimit")) {
-            LOCAL.registry().enableAdmission(plugin);
+            local.registry().enableAdmission(plugin);
         }
         namespace("kept", "{}");
         namespace("own", """
@@ -62,7 +62,7 @@ class PluginSettingsTest {
 
     @AfterAll
     static void close() {
-        LOCAL.close();
+        local.close();
     }
 
     @Test
@@ -70,7 +70,7 @@ class PluginSettingsTest {
         String host = "'hostPID':true," + BARE;
         assertThatThrownBy(() -> pod("default", host)).hasMessageContaining("violates PodSecurity \"baseline:latest\"");
         pod("kube-system", host);
-        LOCAL.create(LOCAL.target("node.k8s.io/v1/runtimeclasses", "", ""), """
+        local.create(local.target("node.k8s.io/v1/runtimeclasses", "", ""), """
                 {'apiVersion':'node.k8s.io/v1','kind':'RuntimeClass','metadata':{'name':'sandbox'},'handler':'s'}""");
         pod("default", "'runtimeClassName':'sandbox'," + host);
     }
@@ -101,7 +101,7 @@ class PluginSettingsTest {
         assertThatThrownBy(() -> pod("default", important))
                 .hasMessageContaining(
                         "insufficient quota to match these scopes: [{PriorityClass In [system-node-critical]}]");
-        LOCAL.create(LOCAL.target("v1/resourcequotas", "kept", ""), """
+        local.create(local.target("v1/resourcequotas", "kept", ""), """
                 {'apiVersion':'v1','kind':'ResourceQuota','metadata':{'name':'q'},'spec':{'hard':{'pods':'1'},
                  'scopeSelector':{'matchExpressions':[{'scopeName':'PriorityClass','operator':'Exists'}]}}}""");
         pod("kept", important);
@@ -109,28 +109,28 @@ class PluginSettingsTest {
 
     @Test
     void eventsAreLimited() {
-        ResourceTarget events = LOCAL.target("v1/events", "default", "");
+        ResourceTarget events = local.target("v1/events", "default", "");
         String event = """
                 {'apiVersion':'v1','kind':'Event','metadata':{'generateName':'e'},'involvedObject':{'namespace':'default'}}""";
-        LOCAL.create(events, event);
+        local.create(events, event);
         assertThatThrownBy(() -> {
                     for (int i = 0; i < 1000; i++) {
-                        LOCAL.create(events, event);
+                        local.create(events, event);
                     }
                 })
                 .hasMessage("Too many requests: limit reached on type Namespace for key default");
     }
 
     private static void namespace(String name, String annotations) {
-        LOCAL.create(
-                LOCAL.target("v1/namespaces", "", ""),
+        local.create(
+                local.target("v1/namespaces", "", ""),
                 "{'apiVersion':'v1','kind':'Namespace','metadata':{'name':'%s','annotations':%s}}"
                         .formatted(name, annotations));
     }
 
     private static ObjectNode pod(String namespace, String spec) {
-        return LOCAL.create(
-                LOCAL.target("v1/pods", namespace, ""),
+        return local.create(
+                local.target("v1/pods", namespace, ""),
                 "{'apiVersion':'v1','kind':'Pod','metadata':{'generateName':'p'},'spec':{" + spec + "}}");
     }
 

@@ -22,6 +22,8 @@ import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 class OnDemandCacheTest {
@@ -29,38 +31,49 @@ class OnDemandCacheTest {
     private static final Key FIRST = new Key("default", "first");
     private static final Key SECOND = new Key("default", "second");
 
-    private static final TestServer SERVER = new TestServer();
+    private static TestServer server;
 
     /** The names of the Secrets that were requested in full, and "all" for a list or watch of full Secrets. */
     private final List<String> requested = new CopyOnWriteArrayList<>();
 
-    private final InformerFactory informers = new InformerFactory(new ApiClient(
-            ClientVariant.of(SERVER.client(), "test", new Interceptor() {
-                @Override
-                public void before(BasicBuilder builder, HttpRequest request, RequestTags tags) {
-                    String query = String.valueOf(request.uri().getQuery());
-                    if (request.uri().getPath().endsWith("/secrets")
-                            && !request.headers("Accept").toString().contains("PartialObjectMetadata")) {
-                        requested.add(query.contains("metadata.name=") ? query.replaceAll(".*name=|&.*", "") : "all");
-                    }
-                }
-            }),
-            new KubernetesJson(),
-            Duration.ofMinutes(1)));
+    private InformerFactory informers;
+
+    @BeforeAll
+    static void start() {
+        server = new TestServer();
+    }
 
     @AfterAll
     static void stop() {
-        SERVER.close();
+        server.close();
+    }
+
+    @BeforeEach
+    void createInformers() {
+        informers = new InformerFactory(new ApiClient(
+                ClientVariant.of(server.client(), "test", new Interceptor() {
+                    @Override
+                    public void before(BasicBuilder builder, HttpRequest request, RequestTags tags) {
+                        String query = String.valueOf(request.uri().getQuery());
+                        if (request.uri().getPath().endsWith("/secrets")
+                                && !request.headers("Accept").toString().contains("PartialObjectMetadata")) {
+                            requested.add(
+                                    query.contains("metadata.name=") ? query.replaceAll(".*name=|&.*", "") : "all");
+                        }
+                    }
+                }),
+                new KubernetesJson(),
+                Duration.ofMinutes(1)));
     }
 
     @AfterEach
     void clear() {
         informers.close();
-        SERVER.client().secrets().inNamespace("default").delete();
+        server.client().secrets().inNamespace("default").delete();
     }
 
     private static Key apply(String name, String team, String value) {
-        return Key.of(SERVER.client()
+        return Key.of(server.client()
                 .resource(new SecretBuilder()
                         .withNewMetadata()
                         .withNamespace("default")
@@ -105,7 +118,7 @@ class OnDemandCacheTest {
         assertThat(values(cache, SECOND, login)).containsExactly("BBBB");
         assertThat(requested).containsExactly("login", "login");
 
-        SERVER.client().secrets().inNamespace("default").withName("login").delete();
+        server.client().secrets().inNamespace("default").withName("login").delete();
         TestServer.await("the deletion", informers::matchServer);
         assertThat(values(cache, FIRST, login)).isEmpty();
     }
@@ -141,7 +154,7 @@ class OnDemandCacheTest {
         RelatedCache<Secret> cache = watch("team=a", false);
         informers.close();
         apply("relabeled", "b", "BBBB");
-        SERVER.client().secrets().inNamespace("default").withName("deleted").delete();
+        server.client().secrets().inNamespace("default").withName("deleted").delete();
         assertThat(values(cache, FIRST, relabeled, deleted)).isEmpty();
     }
 }
