@@ -5,9 +5,12 @@ import io.davit.apiserver.webhook.WebhookTarget;
 import io.davit.registry.metrics.AuditMetrics;
 import io.davit.registry.request.Caller;
 import java.time.Clock;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -20,6 +23,11 @@ public final class Audit implements AutoCloseable {
 
     /** The no-op instance for a server without an audit policy. */
     public static final Audit NONE = new Audit(new AuditPolicy(List.of()), List.of(), Clock.systemUTC());
+
+    private static final Duration SHUTDOWN_TIMEOUT = Duration.ofSeconds(5);
+
+    /** The audited requests that lack their last event, without long-running ones. */
+    private final AtomicInteger inFlight = new AtomicInteger();
 
     private final AuditPolicy policy;
     private final List<BufferedBackend> backends;
@@ -76,8 +84,12 @@ public final class Audit implements AutoCloseable {
         }
         RequestOrigin from = origin.get();
         String id = from.id().isEmpty() ? UUID.randomUUID().toString() : from.id();
-        return new AuditContext(
-                new AuditEvent.Request(id, config, request, from, user, clock.instant()), clock, this::write);
+        AuditEvent.Request audited = new AuditEvent.Request(id, config, request, from, user, clock.instant());
+        if (user == null || request.isLongRunning()) {
+            return new AuditContext(audited, clock, this::write, () -> {});
+        }
+        inFlight.incrementAndGet();
+        return new AuditContext(audited, clock, this::write, inFlight::decrementAndGet);
     }
 
     private void write(AuditEvent event) {
@@ -85,9 +97,16 @@ public final class Audit implements AutoCloseable {
         backends.forEach(backend -> backend.add(event));
     }
 
-    /** Blocks until all events are written and sent. */
+    /**
+     * Blocks until all events are written and sent. The last event of a request follows its response, so this first
+     * waits briefly for the requests in flight.
+     */
     @Override
     public void close() {
+        long deadline = System.nanoTime() + SHUTDOWN_TIMEOUT.toNanos();
+        while (inFlight.get() > 0 && deadline - System.nanoTime() > 0) {
+            LockSupport.parkNanos(Duration.ofMillis(1).toNanos());
+        }
         backends.forEach(BufferedBackend::close);
     }
 }

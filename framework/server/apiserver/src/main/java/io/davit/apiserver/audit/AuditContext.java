@@ -29,6 +29,7 @@ public final class AuditContext {
     private final AuditEvent.@Nullable Request request;
     private final Clock clock;
     private final Consumer<AuditEvent> sink;
+    private final Runnable onComplete;
     private final Map<String, String> annotations = new ConcurrentHashMap<>();
     private volatile @Nullable Caller impersonated;
     private volatile @Nullable ObjectNode status;
@@ -42,12 +43,14 @@ public final class AuditContext {
         this.request = null;
         this.clock = Clock.systemUTC();
         this.sink = event -> {};
+        this.onComplete = () -> {};
     }
 
-    AuditContext(AuditEvent.Request request, Clock clock, Consumer<AuditEvent> sink) {
+    AuditContext(AuditEvent.Request request, Clock clock, Consumer<AuditEvent> sink, Runnable onComplete) {
         this.request = request;
         this.clock = clock;
         this.sink = sink;
+        this.onComplete = onComplete;
     }
 
     /** Returns the audit ID; empty if the request is not audited. */
@@ -147,7 +150,7 @@ public final class AuditContext {
             return this;
         }
         over = true;
-        AuditContext rest = new AuditContext(request, clock, sink);
+        AuditContext rest = new AuditContext(request, clock, sink, onComplete);
         rest.impersonated = impersonated;
         rest.status = status;
         rest.started = started;
@@ -166,6 +169,7 @@ public final class AuditContext {
         }
         code(code);
         emit(failed ? AuditStage.PANIC : AuditStage.COMPLETE, clock.instant());
+        onComplete.run();
     }
 
     private void code(int code) {
