@@ -39,6 +39,8 @@
   <build>
     <testSourceDirectory>src/test/kotlin</testSourceDirectory>
     <plugins>
+      <!-- The compiler sets two idea.* system properties that it depends on, and Surefire resets the system properties when
+           the tests of another module end. .mvn/jvm.config therefore sets both when Maven starts. -->
       <plugin>
         <groupId>org.jetbrains.kotlin</groupId>
         <artifactId>kotlin-maven-plugin</artifactId>
