@@ -79,6 +79,52 @@ class UmbrellaChartIT extends BundledOperatorsContract {
                 {"apiVersion": "v1", "kind": "Secret", "metadata": {"name": "release-%d"}, "data": {"release": "%s"}}""".formatted(number, Base64.getEncoder().encodeToString(release));
     }
 
+    /** With this PATH, the container runtime does not find {@code sh}, as in a distroless image. */
+    @Test
+    @Order(45)
+    void warnsAboutCommandsInAContainerWithoutAShell() throws Exception {
+        node.run("""
+                kubectl create namespace distroless
+                kubectl --namespace distroless create rolebinding davit-edit --clusterrole=edit --serviceaccount=%s
+                kubectl --namespace distroless create deployment app --image nginx:1.29 --replicas 0 -- /bin/sleep 3600
+                kubectl --namespace distroless set env deployment/app PATH=/none
+                kubectl --namespace distroless scale deployment/app --replicas 1
+                kubectl --namespace distroless rollout status deployment/app --timeout 3m
+                """.formatted(backupServiceAccount()));
+        node.apply(atOffsite("""
+                apiVersion: davit.io/v1
+                kind: Backup
+                metadata: {name: distroless}
+                spec:
+                  sources:
+                  - command:
+                      name: greeting
+                      namespace: distroless
+                      podSelector: {matchLabels: {app: app}}
+                      dump: [/bin/echo, hello]
+                      restore: [/bin/tee, /dev/shm/dump]
+                """));
+
+        runBackup("distroless");
+        node.apply(atOffsite("""
+                apiVersion: davit.io/v1
+                kind: Restore
+                metadata: {name: distroless}
+                spec:
+                  backup: distroless
+                  conflictPolicies: {commands: Update}
+                """));
+        node.awaitCondition("restore/distroless", "Ready");
+
+        assertThat(node.get("backuprun/distroless-1").at("/status/warnings").toString())
+                .contains("has no sh, so the output may be truncated");
+        assertThat(node.get("restore/distroless").at("/status/warnings").toString())
+                .contains("has no sh, so the input may be truncated");
+        assertThat(node.run("kubectl --namespace distroless exec deployment/app -- /bin/cat /dev/shm/dump"))
+                .isEqualToIgnoringWhitespace("hello");
+        node.run("kubectl delete namespace distroless --wait=false");
+    }
+
     @Test
     @Order(100)
     void runsTheOperatorOfANewProject(@TempDir Path temp) throws Exception {
