@@ -111,6 +111,9 @@
         </executions>
         <configuration>
           <argLine>${tests.jit} -XX:+UseSerialGC</argLine>
+          <!-- Each class has its own cluster. This order starts the longest ones first, and is the same on every machine. -->
+          <forkCount>2</forkCount>
+          <runOrder>reversealphabetical</runOrder>
           <!-- Tests build on each other, and a rerun in a new cluster would hide a container restart. -->
           <rerunFailingTestsCount>0</rerunFailingTestsCount>
           <systemPropertyVariables>
