@@ -87,14 +87,15 @@
   <properties>
     <davit.url></davit.url>
     <maven.deploy.skip>false</maven.deploy.skip>
-    <java.version>25</java.version>
-    <maven.compiler.release>25</maven.compiler.release>
+    <!-- The oldest Java that operator projects can use. Modules that they do not depend on set 25. -->
+    <java.version>21</java.version>
+    <maven.compiler.release>${java.version}</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
 
-    <spring-boot.version>4.1.2</spring-boot.version>
+    <spring-boot.version>4.2.1</spring-boot.version>
     <!-- Spring Boot's, for the compiler plugins. -->
-    <kotlin.version>2.3.21</kotlin.version>
+    <kotlin.version>2.4.21</kotlin.version>
     <kubernetes-models.version>27.0.0</kubernetes-models.version>
     <kubernetes-models-with-enums.version>15.0.0</kubernetes-models-with-enums.version>
     <!-- Tests finish before the optimizing compiler pays off, except those that generate many keys. -->
@@ -107,7 +108,7 @@
     <!-- Not newer than Spring Boot's protobuf-java, which rejects code from a later protoc. -->
     <protoc.version>4.36.2</protoc.version>
     <commonmark.version>0.29.0</commonmark.version>
-    <archunit.version>1.4.2</archunit.version>
+    <archunit.version>1.5.1</archunit.version>
     <rgxgen.version>2.0</rgxgen.version>
     <kube-api-test.version>7.6.1</kube-api-test.version>
     <!-- matches the Vert.x release that the Kubernetes client depends on -->
@@ -118,8 +119,8 @@
     <error-prone.warnings>-XepDisableAllWarnings</error-prone.warnings>
     <nullaway.version>0.14.3</nullaway.version>
     <palantir-format.version>2.103.0</palantir-format.version>
-    <guava.version>33.6.0-jre</guava.version>
-    <error-prone-annotations.version>2.47.0</error-prone-annotations.version>
+    <guava.version>33.8.0-jre</guava.version>
+    <error-prone-annotations.version>2.54.0</error-prone-annotations.version>
     <spotless.version>3.11.0</spotless.version>
   </properties>
 
@@ -214,7 +215,7 @@
             <release>${java.version}</release>
             <parameters>true</parameters>
             <compilerArgs>
-              <arg>-Xlint:all,-processing,-serial,-classfile,-options,-this-escape,-requires-automatic</arg>
+              <arg>-Xlint:all,-processing,-serial,-classfile,-options,-this-escape,-try,-requires-automatic</arg>
             </compilerArgs>
           </configuration>
         </plugin>

@@ -11,6 +11,10 @@
   <name>Davit admission webhooks</name>
   <description>Evaluates admission policies on any cluster: as a webhook service, in background scans, on manifests and on audit logs.</description>
 
+  <properties>
+    <java.version>25</java.version>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.davit</groupId>

@@ -13,6 +13,7 @@
   <description>The guide, the decision records and the architecture tests.</description>
 
   <properties>
+    <java.version>25</java.version>
     <maven.deploy.skip>true</maven.deploy.skip>
   </properties>
 

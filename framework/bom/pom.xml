@@ -34,26 +34,28 @@
   <properties>
     <davit.url></davit.url>
     <fabric8.version>7.9.0</fabric8.version>
-    <josdk.version>5.3.2</josdk.version>
-    <rocksdb.version>11.8.1</rocksdb.version>
+    <josdk.version>5.5.0</josdk.version>
+    <rocksdb.version>11.14.0</rocksdb.version>
     <jetcd.version>0.8.7</jetcd.version>
-    <bouncycastle.version>1.84</bouncycastle.version>
+    <bouncycastle.version>1.87</bouncycastle.version>
     <nimbus-jose-jwt.version>10.11.1</nimbus-jose-jwt.version>
     <picocli.version>4.7.7</picocli.version>
     <commons-compress.version>1.28.0</commons-compress.version>
     <re2j.version>1.9</re2j.version>
-    <jgit.version>7.8.0.202609011348-r</jgit.version>
+    <jgit.version>8.0.0.202612020050-r</jgit.version>
     <dnsjava.version>3.7.1</dnsjava.version>
+    <!-- 0.15 differs from Kubernetes in some results; see FactsTest in davit-cel. -->
     <cel.version>0.14.0</cel.version>
     <awssdk.version>2.59.7</awssdk.version>
-    <azure-storage.version>12.35.1</azure-storage.version>
-    <azure-identity.version>1.18.5</azure-identity.version>
-    <azure-http.version>1.1.6</azure-http.version>
+    <azure-storage.version>12.37.2</azure-storage.version>
+    <azure-identity.version>1.19.0</azure-identity.version>
+    <azure-http.version>1.1.7</azure-http.version>
+    <azure-core.version>1.61.0</azure-core.version>
     <azure-json.version>1.5.1</azure-json.version>
-    <google-storage.version>v1-rev20260524-2.0.0</google-storage.version>
-    <google-api-client.version>2.9.2</google-api-client.version>
-    <google-auth.version>1.57.0</google-auth.version>
-    <zstd.version>1.5.7-9</zstd.version>
+    <google-storage.version>v1-rev20261107-2.9.2</google-storage.version>
+    <google-api-client.version>2.9.4</google-api-client.version>
+    <google-auth.version>1.61.0</google-auth.version>
+    <zstd.version>1.6.0-3</zstd.version>
   </properties>
 
   <dependencyManagement>
@@ -491,6 +493,12 @@
         <groupId>com.azure</groupId>
         <artifactId>azure-core-http-jdk-httpclient</artifactId>
         <version>${azure-http.version}</version>
+      </dependency>
+      <!-- The HTTP client requires an older version than the other Azure libraries. -->
+      <dependency>
+        <groupId>com.azure</groupId>
+        <artifactId>azure-core</artifactId>
+        <version>${azure-core.version}</version>
       </dependency>
       <!-- MSAL and azure-core require different versions. -->
       <dependency>

@@ -12,6 +12,10 @@
   <name>Davit backup</name>
   <description>Backs up and restores objects and application data, and verifies each backup with a test restore.</description>
 
+  <properties>
+    <java.version>25</java.version>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.davit</groupId>

@@ -13,6 +13,7 @@
   <description>The ./davit command-line application, including the control plane.</description>
 
   <properties>
+    <java.version>25</java.version>
     <!-- This module is built last, and its long tests are mostly idle. -->
     <forkCount>2</forkCount>
     <maven.deploy.skip>true</maven.deploy.skip>

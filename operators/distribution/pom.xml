@@ -13,6 +13,7 @@
   <description>Builds the jar, Debian package, container images and Helm charts in target/dist. Requires -Pdistribution and Debian.</description>
 
   <properties>
+    <java.version>25</java.version>
     <maven.deploy.skip>true</maven.deploy.skip>
     <!-- The images to build. -->
     <davit.images>davit,davit-admission-webhooks,davit-backup,davit-backup-data-mover,davit-etcd-snapshot,davit-hpa</davit.images>

@@ -13,6 +13,7 @@
   <description>Tests the built packages in new projects and on real Kubernetes. Requires -Pe2e.</description>
 
   <properties>
+    <java.version>25</java.version>
     <maven.deploy.skip>true</maven.deploy.skip>
     <maven.install.skip>true</maven.install.skip>
     <!-- The tested minor versions. .ci/install installs them. -->

@@ -12,6 +12,10 @@
   <name>Davit etcd snapshots</name>
   <description>Takes etcd snapshots with point-in-time recovery, verifies each with a test restore, and restores data directories from them.</description>
 
+  <properties>
+    <java.version>25</java.version>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.davit</groupId>

@@ -12,6 +12,10 @@
   <name>Davit backup locations</name>
   <description>Shared support for the backup operators: schedules, locations, retention and pod exec.</description>
 
+  <properties>
+    <java.version>25</java.version>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.davit</groupId>

@@ -12,6 +12,10 @@
   <name>Davit backup repository</name>
   <description>The encrypted, deduplicated backup repository, in a directory or in object storage.</description>
 
+  <properties>
+    <java.version>25</java.version>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.davit</groupId>

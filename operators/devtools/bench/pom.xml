@@ -13,6 +13,7 @@
   <description>Benchmarks of operators and controllers, each with a baseline.</description>
 
   <properties>
+    <java.version>25</java.version>
     <maven.deploy.skip>true</maven.deploy.skip>
   </properties>
 

@@ -13,6 +13,7 @@
   <description>Tests the API server, controllers, scheduler and simulated nodes together, in one JVM.</description>
 
   <properties>
+    <java.version>25</java.version>
     <maven.deploy.skip>true</maven.deploy.skip>
     <maven.install.skip>true</maven.install.skip>
   </properties>

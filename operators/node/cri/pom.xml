@@ -12,6 +12,10 @@
   <name>Davit CRI runtime</name>
   <description>The node agent on a CRI runtime such as containerd, with the node's pod network, Services, DNS and policies.</description>
 
+  <properties>
+    <java.version>25</java.version>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.davit</groupId>

@@ -12,6 +12,10 @@
   <name>Davit DNS</name>
   <description>Serves cluster DNS on the local machine, as CoreDNS does inside a cluster.</description>
 
+  <properties>
+    <java.version>25</java.version>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.davit</groupId>

@@ -12,6 +12,10 @@
   <name>Davit load balancer</name>
   <description>Serves a cluster's LoadBalancer Services, node ports and Ingresses on the local loopback interface.</description>
 
+  <properties>
+    <java.version>25</java.version>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.davit</groupId>

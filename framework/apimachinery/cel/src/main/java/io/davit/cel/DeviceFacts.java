@@ -173,7 +173,7 @@ public record DeviceFacts(String driver, boolean shared, Map<String, ?> attribut
             return switch (program.evaluate(Map.of(TEXT, text), Budget.perObject())) {
                 case Outcome.Result(Value value) -> value.content();
                 case Outcome.Failed(String message) -> new Failure(message);
-                case Outcome.OverBudget _ -> new Failure(Outcome.OverBudget.STOPPED);
+                case Outcome.OverBudget ignored -> new Failure(Outcome.OverBudget.STOPPED);
             };
         }
     }

@@ -81,8 +81,8 @@ public final class JsonValues {
 
     private static String goType(JsonNode node) {
         return switch (node) {
-            case ObjectNode _ -> "map[string]interface {}";
-            case ArrayNode _ -> "[]interface {}";
+            case ObjectNode ignored -> "map[string]interface {}";
+            case ArrayNode ignored -> "[]interface {}";
             default ->
                 node.isString() ? "string" : node.isBoolean() ? "bool" : node.isIntegralNumber() ? "int64" : "float64";
         };

@@ -57,9 +57,9 @@ public final class Program {
             return new Outcome.OverBudget(Outcome.Limit.TOTAL);
         }
         return switch (run) {
-            case Plan.Exceeded _ -> new Outcome.OverBudget(Outcome.Limit.CALL);
-            case Plan.Done(Failure failure, long _) -> new Outcome.Failed(failure.message());
-            case Plan.Done(Object value, long _) -> new Outcome.Result(new Value(value));
+            case Plan.Exceeded ignored -> new Outcome.OverBudget(Outcome.Limit.CALL);
+            case Plan.Done(Failure failure, long ignored) -> new Outcome.Failed(failure.message());
+            case Plan.Done(Object value, long ignored) -> new Outcome.Result(new Value(value));
         };
     }
 
@@ -70,13 +70,19 @@ public final class Program {
             case Value value -> value.content();
             case Outcome.Result(Value value) -> value.content();
             case Outcome.Failed(String message) -> new Failure(message);
-            case Outcome.OverBudget _ -> new Failure(Outcome.OverBudget.STOPPED);
+            case Outcome.OverBudget ignored -> new Failure(Outcome.OverBudget.STOPPED);
             case Fields fields -> new LazyFields(fields, type);
             case Optional<?> optional -> optional.map(value -> read(value, type == null ? null : type.element()));
             case Authorizer authorizer -> AuthorizerLibrary.value(authorizer);
             case ResourceCheck check -> AuthorizerLibrary.value(check);
             case Integer number -> (long) number;
-            case String _, Boolean _, Long _, Double _, Null _, Opaque _, MapValue _ -> given;
+            case String ignored -> given;
+            case Boolean ignored -> given;
+            case Long ignored -> given;
+            case Double ignored -> given;
+            case Null ignored -> given;
+            case Opaque ignored -> given;
+            case MapValue ignored -> given;
             default -> throw new IllegalArgumentException("not a CEL value: " + given.getClass());
         };
     }

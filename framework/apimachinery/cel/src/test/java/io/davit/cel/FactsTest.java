@@ -62,7 +62,7 @@ class FactsTest {
         switch (outcome) {
             case Outcome.Failed(String message) ->
                 assertThat(message).isEqualTo(fact.path("error").asString());
-            case Outcome.OverBudget _ ->
+            case Outcome.OverBudget ignored ->
                 assertThat(Outcome.OverBudget.STOPPED)
                         .isEqualTo(fact.path("error").asString());
             case Outcome.Result(Value value) -> {

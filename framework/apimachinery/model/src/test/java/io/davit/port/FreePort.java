@@ -26,7 +26,7 @@ public final class FreePort {
     }
 
     private static boolean isFree(int port) {
-        try (ServerSocket _ = new ServerSocket(port)) {
+        try (ServerSocket ignored = new ServerSocket(port)) {
             return true;
         } catch (IOException inUse) {
             return false;

@@ -1,5 +1,6 @@
 package io.davit.pki;
 
+import io.davit.model.name.Ip;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.security.cert.CertificateParsingException;
@@ -36,9 +37,11 @@ public record HostNames(Set<String> names, Set<String> addresses) {
         Set<String> names = new LinkedHashSet<>();
         Set<String> addresses = new LinkedHashSet<>();
         for (String host : hosts) {
-            try {
-                addresses.add(InetAddress.ofLiteral(host).getHostAddress());
-            } catch (IllegalArgumentException notAnAddress) {
+            // A certificate has neither the brackets nor the zone of an IPv6 address.
+            Ip ip = Ip.lenient(host.replaceAll("^\\[|%.*|]$", ""));
+            if (ip != null) {
+                addresses.add(ip.toInetAddress().getHostAddress());
+            } else {
                 String name = host.toLowerCase(Locale.ROOT);
                 if (isDnsName(name)) {
                     names.add(name);

@@ -42,8 +42,10 @@ public final class Keyring {
      * @param administrator the client certificate of a member of {@code system:masters}
      */
     public Keyring(X509Certificate authority, Credential serving, Credential administrator) {
-        Clock clock = Clock.systemUTC();
-        Held given = new Held(authority, null, serving, () -> administrator);
+        this(Clock.systemUTC(), new Held(authority, null, serving, () -> administrator));
+    }
+
+    private Keyring(Clock clock, Held given) {
         this(clock, AccountKeys.inMemory(), frontProxyInMemory(clock), given, () -> given, () -> false);
     }
 

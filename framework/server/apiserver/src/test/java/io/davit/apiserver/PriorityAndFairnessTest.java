@@ -61,7 +61,7 @@ class PriorityAndFairnessTest {
 
     @Test
     void refusesWhatFindsNoSeat() throws Exception {
-        try (SSLSocket _ = keepSeat("alone")) {
+        try (SSLSocket ignored = keepSeat("alone")) {
             awaitExecuting("refusing", 1);
             HttpResponse<String> second = get("alone", MAPS).join();
 
@@ -79,7 +79,7 @@ class PriorityAndFairnessTest {
     void aGreedyClientWaitsForItself() throws Exception {
         List<String> served = new CopyOnWriteArrayList<>();
         List<CompletableFuture<?>> all = new ArrayList<>();
-        try (SSLSocket _ = keepSeat("greedy")) {
+        try (SSLSocket ignored = keepSeat("greedy")) {
             awaitExecuting("queuing", 1);
             for (int i = 0; i < 12; i++) {
                 all.add(get("greedy", MAPS).thenAccept(answer -> served.add("greedy")));

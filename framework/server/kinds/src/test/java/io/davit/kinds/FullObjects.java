@@ -55,7 +55,7 @@ public final class FullObjects {
                     case INT64 -> tools.jackson.databind.node.LongNode.valueOf(1L << 40);
                     case FLOAT64 -> Json.mapper().getNodeFactory().numberNode(1.5);
                 };
-            case GoType.Bytes _ -> StringNode.valueOf("AP8=");
+            case GoType.Bytes ignored -> StringNode.valueOf("AP8=");
             case GoType.ListOf list -> {
                 JsonNode element = value(list.element(), name);
                 yield element == null ? null : Json.array().add(element).add(element.deepCopy());
@@ -71,7 +71,7 @@ public final class FullObjects {
             }
             case GoType.Pointer pointer -> value(pointer.target(), name);
             case StructType struct -> inside.contains(struct) ? null : struct(struct);
-            case GoType.Any _ -> StringNode.valueOf("anything");
+            case GoType.Any ignored -> StringNode.valueOf("anything");
             case GoType.Custom custom ->
                 switch (custom.form()) {
                     case TIME -> StringNode.valueOf("2024-05-01T10:00:00Z");

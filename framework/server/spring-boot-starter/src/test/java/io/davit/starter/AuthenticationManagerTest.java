@@ -141,7 +141,7 @@ class AuthenticationManagerTest {
         Instant start = Instant.now();
         AtomicReference<Instant> now = new AtomicReference<>(start);
         InstantSource time = now::get;
-        with(_ -> Mono.just(new TestingAuthenticationToken("call-" + calls.incrementAndGet(), "", "DEV")))
+        with(unused -> Mono.just(new TestingAuthenticationToken("call-" + calls.incrementAndGet(), "", "DEV")))
                 .withBean(Clock.class, () -> time.withZone(ZoneOffset.UTC))
                 .run(context -> {
                     assertThat(whoAmI(context, "Bearer a")).contains("app:call-1");

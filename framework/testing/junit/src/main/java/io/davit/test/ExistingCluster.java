@@ -25,7 +25,7 @@ final class ExistingCluster extends SharedCluster {
         super(settings);
         this.config = KubeconfigFiles.read(List.of(kubeconfig))
                 .context(null, "", Clock.systemUTC())
-                .config(_ -> {});
+                .config(unused -> {});
         try {
             this.runsPods = !client().nodes().list(ONE).getItems().isEmpty();
         } catch (KubernetesClientException e) {

@@ -154,7 +154,7 @@ final class LiveCluster implements TestCluster {
         if (SimulatedStatus.isOfPods(object)
                 && !(object instanceof Pod)
                 && SharedCluster.get().hasControllerManager()) {
-            try (var _ = SimulatedKubelet.start(objects, objects.tree(object))) {
+            try (var ignored = SimulatedKubelet.start(objects, objects.tree(object))) {
                 return awaitController(kind, object);
             }
         }

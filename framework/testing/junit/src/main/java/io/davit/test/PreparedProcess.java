@@ -30,7 +30,7 @@ final class PreparedProcess implements BeanFactoryPostProcessor {
             "spring.main.banner-mode=off",
             "spring.main.log-startup-info=false");
 
-    private static final ScopedValue<PreparedProcess> STARTING = ScopedValue.newInstance();
+    private static final ThreadLocal<PreparedProcess> STARTING = new ThreadLocal<>();
 
     /** Empty if the process is not needed after all. */
     private final CompletableFuture<Optional<Surroundings>> surroundings = new CompletableFuture<>();
@@ -52,7 +52,7 @@ final class PreparedProcess implements BeanFactoryPostProcessor {
 
     /** Returns the instance whose context is starting in this thread, or null for a test class's context. */
     static @Nullable PreparedProcess current() {
-        return STARTING.isBound() ? STARTING.get() : null;
+        return STARTING.get();
     }
 
     ClassMetadataCache classFiles() {
@@ -96,9 +96,9 @@ final class PreparedProcess implements BeanFactoryPostProcessor {
 
     private void load(MergedContextConfiguration application) {
         try {
-            context.complete((ConfigurableApplicationContext) ScopedValue.where(STARTING, this)
-                    .call(() -> ((SmartContextLoader) application.getContextLoader())
-                            .loadContext(withProperties(application))));
+            STARTING.set(this);
+            context.complete((ConfigurableApplicationContext)
+                    ((SmartContextLoader) application.getContextLoader()).loadContext(withProperties(application)));
         } catch (Throwable e) {
             context.completeExceptionally(e);
         }

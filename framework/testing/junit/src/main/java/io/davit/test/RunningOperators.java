@@ -37,7 +37,7 @@ interface RunningOperators {
 
     /** Runs a delete of the test. A fault may be injected around it. */
     default void delete(ObjectRef object, Supplier<List<StatusDetails>> request) {
-        var _ = request.get();
+        var unused = request.get();
     }
 
     /** Called when a wait times out. Returns true if it did something that warrants waiting again. */

@@ -48,7 +48,8 @@ final class Assets {
             return Optional.empty();
         }
         return Optional.ofNullable(loaded.computeIfAbsent(
-                name, _ -> content(name).map(bytes -> new Asset(name, bytes)).orElse(null)));
+                name,
+                unused -> content(name).map(bytes -> new Asset(name, bytes)).orElse(null)));
     }
 
     private static Optional<byte[]> content(String name) {

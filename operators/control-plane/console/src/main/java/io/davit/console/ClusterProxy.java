@@ -66,7 +66,7 @@ final class ClusterProxy implements AutoCloseable {
                 .port(proxy.getPort());
         if (proxy.getUserInfo() != null) {
             String[] user = proxy.getUserInfo().split(":", 2);
-            builder.username(user[0]).password(_ -> user.length > 1 ? user[1] : "");
+            builder.username(user[0]).password(unused -> user.length > 1 ? user[1] : "");
         }
     }
 
@@ -138,7 +138,7 @@ final class ClusterProxy implements AutoCloseable {
                             .status(answer.status())
                             .header(HttpHeaderNames.CACHE_CONTROL, "no-store")
                             .sendHeaders()
-                            .send(body.retain(), _ -> true)
+                            .send(body.retain(), unused -> true)
                             .then();
                 })
                 .then();
@@ -164,7 +164,7 @@ final class ClusterProxy implements AutoCloseable {
         return visit.response()
                 .sendWebsocket(
                         (fromPage, toPage) -> Mono.firstWithSignal(pipe(fromCluster, toPage), pipe(fromPage, toCluster))
-                                .doFinally(_ -> closed.tryEmitEmpty()),
+                                .doFinally(unused -> closed.tryEmitEmpty()),
                         WebsocketServerSpec.builder().protocols(protocol).build())
                 .then(closed.asMono());
     }

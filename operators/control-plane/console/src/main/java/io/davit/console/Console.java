@@ -78,7 +78,7 @@ public final class Console implements Frontend, Authenticator {
         return routes.sessions()
                 .find(shown.token())
                 .filter(session -> session.visitor().token().isEmpty())
-                .flatMap(_ -> routes.sessions().user(shown.token()))
+                .flatMap(unused -> routes.sessions().user(shown.token()))
                 .map(visitor -> Identity.of(visitor.caller()))
                 .orElse(null);
     }

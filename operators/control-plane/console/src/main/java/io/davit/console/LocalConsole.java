@@ -92,7 +92,7 @@ public final class LocalConsole implements AutoCloseable {
      */
     public static LocalConsole withLogin(
             Upstream cluster, int port, QueryHandler queryHandler, IdentityProvider provider) {
-        return new LocalConsole(cluster, port, queryHandler, _ -> {}, provider);
+        return new LocalConsole(cluster, port, queryHandler, unused -> {}, provider);
     }
 
     public URI url() {

@@ -49,7 +49,7 @@ final class Sessions {
     /** Ends a session and deletes its cookie. Returns empty if there is no such session. */
     Optional<Session> end(Visit visit, String secret) {
         Optional<Session> ended = store.take(secret);
-        ended.ifPresent(_ -> setCookie(visit, "", "; Max-Age=0"));
+        ended.ifPresent(unused -> setCookie(visit, "", "; Max-Age=0"));
         return ended;
     }
 

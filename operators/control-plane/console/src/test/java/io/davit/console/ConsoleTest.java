@@ -53,7 +53,8 @@ class ConsoleTest {
                         List.of(shown -> TOKENS.contains(shown.token()) ? Identity.of(Caller.of("jane")) : null));
         server = DavitServer.start(Console.addTo(
                 options,
-                (_, _, visitor) -> Json.object().put("user", visitor.caller().name())));
+                (topic, query, visitor) ->
+                        Json.object().put("user", visitor.caller().name())));
         browser = HttpClient.newBuilder()
                 .sslContext(ClientTls.trusting(List.of(keyring.authority()), null))
                 .build();
@@ -207,8 +208,8 @@ class ConsoleTest {
                                 ClientTls.trusting(List.of(other.authority()), other.administrator()),
                                 () -> ""),
                         0,
-                        (_, _, _) -> Json.object(),
-                        _ -> {})) {
+                        (topic, query, visitor) -> Json.object(),
+                        unused -> {})) {
             String[] session =
                     session(send(browser, "POST", local.url() + "session", "Davit-Console-Code", local.newCode()));
 
@@ -225,7 +226,7 @@ class ConsoleTest {
                 new LocalConsole.Cluster(
                         cluster, ClientTls.trusting(List.of(keyring.authority()), keyring.administrator()), () -> ""),
                 0,
-                (_, _, _) -> Json.object(),
+                (topic, query, visitor) -> Json.object(),
                 next::add);
     }
 

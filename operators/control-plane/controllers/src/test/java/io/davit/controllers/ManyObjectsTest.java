@@ -2,6 +2,7 @@ package io.davit.controllers;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.davit.model.concurrent.Concurrently;
 import io.davit.test.DavitExtension;
 import io.davit.test.RunningDavit;
 import io.fabric8.kubernetes.api.model.ConfigMap;
@@ -24,7 +25,6 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
-import java.util.stream.Gatherers;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -72,10 +72,10 @@ class ManyObjectsTest {
     }
 
     private static void create(int count, Function<Integer, HasMetadata> object) {
-        IntStream.range(0, count)
-                .boxed()
-                .gather(Gatherers.mapConcurrent(
-                        8, number -> client.resource(object.apply(number)).create()))
+        Concurrently.map(
+                        IntStream.range(0, count).boxed().toList(),
+                        8,
+                        number -> client.resource(object.apply(number)).create())
                 .forEach(created -> assertThat(created).isNotNull());
     }
 

@@ -2,6 +2,7 @@ package io.davit.metrics;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
+import io.davit.model.concurrent.Concurrently;
 import io.davit.operator.runtime.api.ApiClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.time.Duration;
@@ -9,9 +10,9 @@ import java.time.Instant;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
-import java.util.stream.Gatherers;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -37,12 +38,12 @@ final class KubeletScraper {
     Map<String, JsonNode> of(Collection<String> nodes) {
         answers.values().removeIf(answer -> isOld(answer));
         Map<String, JsonNode> summaries = new HashMap<>();
-        nodes.stream()
-                .distinct()
-                .gather(Gatherers.mapConcurrent(
+        Concurrently.map(
+                        Set.copyOf(nodes),
                         AT_ONCE,
                         node -> Map.entry(
-                                node, answers.computeIfAbsent(node, this::ask).summary())))
+                                node, answers.computeIfAbsent(node, this::ask).summary()))
+                .stream()
                 .filter(each -> !each.getValue().isMissingNode())
                 .forEach(each -> summaries.put(each.getKey(), each.getValue()));
         return summaries;

@@ -94,8 +94,9 @@ final class SchedulingLoop {
                     schedulerCache.place(demand, node);
                 }
                 case Decision.Preempting preempting -> schedulerCache.nominate(demand, preempting.node());
-                case Decision.Unschedulable _, Decision.Failed _ -> schedulerCache.remove(demand.uid());
-                case Decision.Waiting _ -> {
+                case Decision.Unschedulable ignored -> schedulerCache.remove(demand.uid());
+                case Decision.Failed ignored -> schedulerCache.remove(demand.uid());
+                case Decision.Waiting ignored -> {
                     // Its resources stay reserved on that node.
                 }
             }

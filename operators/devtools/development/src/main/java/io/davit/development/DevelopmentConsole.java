@@ -42,7 +42,7 @@ final class DevelopmentConsole implements AutoCloseable {
                         ClientTls.trusting(List.of(kubeconfig.authority()), kubeconfig.user()),
                         () -> ""),
                 0,
-                (topic, query, _) -> explain(topic, query),
+                (topic, query, unused) -> explain(topic, query),
                 code -> System.out.println("A browser has signed in to the console. The next code is " + code));
     }
 

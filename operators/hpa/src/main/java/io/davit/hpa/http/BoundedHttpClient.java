@@ -53,7 +53,7 @@ import org.jspecify.annotations.Nullable;
 public final class BoundedHttpClient implements AutoCloseable {
 
     /** The client for pods and for servers that the administrator has configured. */
-    public static final BoundedHttpClient TRUSTED = new BoundedHttpClient(_ -> true, Integer.MAX_VALUE);
+    public static final BoundedHttpClient TRUSTED = new BoundedHttpClient(unused -> true, Integer.MAX_VALUE);
 
     private static final int MAX_BYTES = 2 << 20;
     private static final int SMALL_BYTES = 32 << 10;
@@ -245,10 +245,10 @@ public final class BoundedHttpClient implements AutoCloseable {
 
     private static String reason(Throwable failure) {
         return switch (failure) {
-            case ConnectException _ -> "connection refused";
-            case SSLException _ -> "TLS failed: " + failure.getMessage();
+            case ConnectException ignored -> "connection refused";
+            case SSLException ignored -> "TLS failed: " + failure.getMessage();
             // The message would quote what a server of another protocol has sent.
-            case ClientProtocolException _ -> "not an HTTP response";
+            case ClientProtocolException ignored -> "not an HTTP response";
             default -> Objects.requireNonNullElse(failure.getMessage(), failure.toString());
         };
     }

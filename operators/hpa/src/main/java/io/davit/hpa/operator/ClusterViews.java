@@ -25,7 +25,7 @@ public final class ClusterViews implements Controller {
         ClusterView view = new ClusterView(cluster);
         views.add(view);
         cluster.onStop(() -> views.remove(view));
-        return _ -> Next.change();
+        return unused -> Next.change();
     }
 
     /** Returns the view of the cluster that contains the Autoscaler. */

@@ -80,7 +80,7 @@ record AnnotatedMetrics(
             throw new MissingException("the query returned no value for any of " + names.size() + " pods");
         }
         String missing = gap;
-        samples.replaceAll((_, sample) -> sample.withGap(missing));
+        samples.replaceAll((unused, sample) -> sample.withGap(missing));
         return samples;
     }
 

@@ -94,7 +94,7 @@ final class PodScraper {
         }
         String missing = gap;
         if (missing != null) {
-            samples.replaceAll((_, sample) -> sample.withGap(missing));
+            samples.replaceAll((unused, sample) -> sample.withGap(missing));
         }
         return samples;
     }

@@ -35,7 +35,6 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
@@ -100,7 +99,7 @@ class AutoscalerOperatorTest {
     @BeforeAll
     static void start() throws IOException {
         store = MemoryStore.create();
-        InetSocketAddress loopback = new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), 0);
+        InetSocketAddress loopback = new InetSocketAddress("127.0.0.1", 0);
         plain = HttpServer.create(loopback, 0, "/", AutoscalerOperatorTest::respond);
         plain.start();
         mutual = HttpsServer.create(loopback, 0, "/", AutoscalerOperatorTest::respond);

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.davit.hpa.decision.Metrics.MissingException;
 import java.net.InetAddress;
+import java.net.UnknownHostException;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -62,11 +63,12 @@ class EndpointAllowlistTest {
         "127.0.0.1/32, 127.0.0.1, true",
         "192.0.2.0/25, 192.0.2.200, false"
     })
-    void allowsRestrictedAddressesOnlyExplicitly(String network, String address, boolean isAllowed) {
+    void allowsRestrictedAddressesOnlyExplicitly(String network, String address, boolean isAllowed)
+            throws UnknownHostException {
         EndpointAllowlist allowlist =
                 new EndpointAllowlist(List.of(), network.isEmpty() ? List.of() : List.of(network));
 
-        assertThat(allowlist.allows(InetAddress.ofLiteral(address))).isEqualTo(isAllowed);
+        assertThat(allowlist.allows(InetAddress.getByName(address))).isEqualTo(isAllowed);
     }
 
     @Test

@@ -33,9 +33,9 @@ class RequestAdviceTest {
 
     @Test
     void isSurerTheMoreIsKnown() {
-        assertThat(RequestAdvice.cpu(used(1441, _ -> 100), 1).orElseThrow().upper())
+        assertThat(RequestAdvice.cpu(used(1441, unused -> 100), 1).orElseThrow().upper())
                 .hasToString("230m"); // a day doubles it
-        assertThat(RequestAdvice.cpu(used(7 * 1440 + 1, _ -> 100), 1)
+        assertThat(RequestAdvice.cpu(used(7 * 1440 + 1, unused -> 100), 1)
                         .orElseThrow()
                         .upper())
                 .hasToString("132m"); // a week adds a seventh
@@ -60,9 +60,9 @@ class RequestAdviceTest {
 
     @Test
     void sharesWhatAPodGetsAtLeast() {
-        assertThat(RequestAdvice.cpu(used(10, _ -> 0), 1).orElseThrow().target())
+        assertThat(RequestAdvice.cpu(used(10, unused -> 0), 1).orElseThrow().target())
                 .hasToString("25m");
-        assertThat(RequestAdvice.memory(used(10, _ -> 0), 2).orElseThrow().target())
+        assertThat(RequestAdvice.memory(used(10, unused -> 0), 2).orElseThrow().target())
                 .hasToString("125Mi");
         assertThat(RequestAdvice.cpu(List.of(), 1)).isEmpty();
     }

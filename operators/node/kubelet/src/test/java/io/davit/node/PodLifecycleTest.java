@@ -323,8 +323,9 @@ class PodLifecycleTest {
 
     @Test
     void aMissingSecretIsAttributedToSimulatedHooks() {
-        var _ = at(Duration.ZERO, pod("", "volumes: [{name: tls, secret: {secretName: admission}}]"));
-        var _ = at(Duration.ZERO, pod("", "containers: [{name: c, image: i, envFrom: [{secretRef: {name: redis}}]}]"));
+        var unusedVolume = at(Duration.ZERO, pod("", "volumes: [{name: tls, secret: {secretName: admission}}]"));
+        var unusedVariable =
+                at(Duration.ZERO, pod("", "containers: [{name: c, image: i, envFrom: [{secretRef: {name: redis}}]}]"));
 
         assertThat(events)
                 .filteredOn(event -> event.contains("not found. This pod is simulated"))

@@ -61,9 +61,9 @@ record ConnectionSource(Peer peer, @Nullable Pod pod, String namespace) {
 
     Origin side() {
         return switch (peer) {
-            case Peer.OfPod _ -> Origin.POD;
-            case Peer.OfNode _ -> Origin.NODE;
-            case Peer.Outside _ -> Origin.OUTSIDE;
+            case Peer.OfPod ignored -> Origin.POD;
+            case Peer.OfNode ignored -> Origin.NODE;
+            case Peer.Outside ignored -> Origin.OUTSIDE;
         };
     }
 

@@ -423,7 +423,7 @@ final class ConnectionTracer {
                                 entryPoint == EntryPoint.NODE_PORT ? " " + frontend.nodePort() : ""));
         return switch (ProxyDecision.of(
                 frontend, entryPoint, connectionSource.side(), connectionSource.address(), all, at)) {
-            case ProxyDecision.Rejected _ ->
+            case ProxyDecision.Rejected ignored ->
                 end("Endpoints", "refused: " + new MissingEndpoints(network).why(frontend.service()));
             case ProxyDecision.Dropped dropped -> {
                 steps.add(new Step("Endpoints", Result.DROPS, "no response: " + dropped.because()));

@@ -77,7 +77,8 @@ final class ObjectTypes implements CelTypeProvider {
                             })));
         }
         if (patches && (name.equals(Patches.OBJECT) || name.startsWith(Patches.OBJECT + "."))) {
-            return Optional.of(StructType.create(name, ImmutableSet.copyOf(names), _ -> Optional.of(SimpleType.DYN)));
+            return Optional.of(
+                    StructType.create(name, ImmutableSet.copyOf(names), unused -> Optional.of(SimpleType.DYN)));
         }
         return Optional.empty();
     }

@@ -503,7 +503,7 @@ public final class CostEstimator {
     }
 
     private void push(String name, Local local) {
-        locals.computeIfAbsent(name, _ -> new ArrayDeque<>()).push(local);
+        locals.computeIfAbsent(name, unused -> new ArrayDeque<>()).push(local);
     }
 
     private void pop(String name) {

@@ -194,7 +194,7 @@ final class Planner {
     }
 
     private static Step folded(Step step, boolean known) {
-        return known ? new Constant(step.eval(new Evaluation(_ -> null, 0, 0, Long.MAX_VALUE))) : step;
+        return known ? new Constant(step.eval(new Evaluation(unused -> null, 0, 0, Long.MAX_VALUE))) : step;
     }
 
     private Step object(CelExpr.CelStruct struct) {

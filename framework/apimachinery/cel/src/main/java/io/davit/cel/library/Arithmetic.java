@@ -194,7 +194,9 @@ final class Arithmetic {
             case Long number -> number == Long.MIN_VALUE ? INT_OVERFLOW : (Object) (-number);
             case Double number -> -number;
             case Duration duration -> bounded(duration.negated());
-            case String _, Boolean _, OffsetDateTime _ -> Failure.NO_SUCH_OVERLOAD;
+            case String ignored -> Failure.NO_SUCH_OVERLOAD;
+            case Boolean ignored -> Failure.NO_SUCH_OVERLOAD;
+            case OffsetDateTime ignored -> Failure.NO_SUCH_OVERLOAD;
             default -> new Failure("no such overload: -_");
         };
     }

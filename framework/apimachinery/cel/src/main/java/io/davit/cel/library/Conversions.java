@@ -163,7 +163,7 @@ final class Conversions {
             case OffsetDateTime time -> Texts.timestamp(time);
             case Duration duration -> Texts.seconds(duration);
             case TypeName type -> type.name();
-            case Null _ -> "null";
+            case Null ignored -> "null";
             case io.davit.cel.value.Opaque opaque when opaque.text() != null -> String.valueOf(opaque.text());
             default -> Failure.conversion(value, "string");
         };

@@ -92,7 +92,7 @@ final class FormatLibrary {
     static List<Function> functions() {
         List<Function> functions = new ArrayList<>();
         FORMATS.forEach((name, format) -> functions.add(Function.named("format." + name)
-                .global("format." + name, Types.FORMAT, List.of(), _ -> format)
+                .global("format." + name, Types.FORMAT, List.of(), unused -> format)
                 .build()));
         functions.add(Function.named("format.named")
                 .global(

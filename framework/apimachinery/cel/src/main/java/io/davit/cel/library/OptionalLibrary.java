@@ -20,7 +20,7 @@ import java.util.Optional;
  */
 final class OptionalLibrary {
 
-    private static final Function.Body STEP = _ -> Failure.NO_SUCH_OVERLOAD;
+    private static final Function.Body STEP = unused -> Failure.NO_SUCH_OVERLOAD;
 
     private OptionalLibrary() {}
 
@@ -37,7 +37,7 @@ final class OptionalLibrary {
                                 a -> isZero(a[0]) ? Optional.empty() : Optional.of(a[0]))
                         .build(),
                 Function.named("optional.none")
-                        .global("optional_none", Types.optional(Types.V), List.of(), _ -> Optional.empty())
+                        .global("optional_none", Types.optional(Types.V), List.of(), unused -> Optional.empty())
                         .build(),
                 Function.named("value")
                         .member(
@@ -159,7 +159,7 @@ final class OptionalLibrary {
 
     private static boolean isZero(Object value) {
         return switch (value) {
-            case Null _ -> true;
+            case Null ignored -> true;
             case String text -> text.isEmpty();
             case Boolean truth -> !truth;
             case ListValue list -> list.size() == 0;

@@ -15,7 +15,7 @@ public interface RunCost {
     /** Returns the cost of a call, which is never negative. */
     long of(Object[] arguments, Object result);
 
-    RunCost ONE = (_, _) -> 1;
+    RunCost ONE = (arguments, result) -> 1;
 
     /** The cost per character of traversing a string or bytes. */
     double TRAVERSAL = 0.1;
@@ -34,7 +34,7 @@ public interface RunCost {
     static long size(Object value) {
         return switch (value) {
             case String text -> Texts.length(text);
-            case StructValue _ -> 1;
+            case StructValue ignored -> 1;
             case ListValue list -> list.size();
             case MapValue map -> map.size();
             case Bytes bytes -> bytes.size();

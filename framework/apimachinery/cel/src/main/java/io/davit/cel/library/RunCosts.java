@@ -30,18 +30,21 @@ final class RunCosts {
     private static @Nullable RunCost ofOverload(String overload) {
         return switch (overload) {
             case "list_sets_contains_list", "list_sets_intersects_list" ->
-                (a, _) -> 1 + RunCost.sizeWithin(a[0]) * RunCost.sizeWithin(a[1]);
-            case "list_sets_equivalent_list" -> (a, _) -> 1 + 2 * RunCost.sizeWithin(a[0]) * RunCost.sizeWithin(a[1]);
-            case "list_slice", "lists_range", "list_reverse" -> (_, result) -> 11 + RunCost.sizeWithin(result);
+                (a, result) -> 1 + RunCost.sizeWithin(a[0]) * RunCost.sizeWithin(a[1]);
+            case "list_sets_equivalent_list" ->
+                (a, result) -> 1 + 2 * RunCost.sizeWithin(a[0]) * RunCost.sizeWithin(a[1]);
+            case "list_slice", "lists_range", "list_reverse" -> (a, result) -> 11 + RunCost.sizeWithin(result);
             case "list_flatten", "list_flatten_int" ->
-                (a, _) -> 11 + RunCost.sizeWithin(a[0]) * (a.length > 1 && a[1] instanceof Long depth ? depth : 1);
-            case "list_distinct" -> (a, _) -> selfComparison(a[0]);
+                (a, result) -> 11 + RunCost.sizeWithin(a[0]) * (a.length > 1 && a[1] instanceof Long depth ? depth : 1);
+            case "list_distinct" -> (a, result) -> selfComparison(a[0]);
             default ->
                 !overload.startsWith("list_")
                         ? null
                         : overload.endsWith("_sort")
-                                ? (a, _) -> selfComparison(a[0])
-                                : overload.endsWith("_sortByAssociatedKeys") ? (a, _) -> selfComparison(a[1]) : null;
+                                ? (a, result) -> selfComparison(a[0])
+                                : overload.endsWith("_sortByAssociatedKeys")
+                                        ? (a, result) -> selfComparison(a[1])
+                                        : null;
         };
     }
 
@@ -58,9 +61,9 @@ final class RunCosts {
     private static @Nullable RunCost ofFunction(String function, String overload) {
         return switch (function) {
             // Two checks nearly exhaust the cost limit of one expression.
-            case "check" -> (_, _) -> 350_000;
-            case "fieldSelector", "labelSelector" -> (a, _) -> selector(RunCost.size(a[1]));
-            case "isSorted", "sum", "max", "min", "indexOf", "lastIndexOf" -> (a, _) -> whole(a[0]);
+            case "check" -> (a, result) -> 350_000;
+            case "fieldSelector", "labelSelector" -> (a, result) -> selector(RunCost.size(a[1]));
+            case "isSorted", "sum", "max", "min", "indexOf", "lastIndexOf" -> (a, result) -> whole(a[0]);
             case "url",
                     "lowerAscii",
                     "upperAscii",
@@ -73,25 +76,26 @@ final class RunCosts {
                     "quantity",
                     "isQuantity",
                     "semver",
-                    "isSemver" -> (a, _) -> RunCost.traversal(RunCost.size(a[0]));
-            case "ip" -> overload.equals("cidr_ip") ? RunCost.ONE : (a, _) -> RunCost.traversal(RunCost.size(a[0]));
+                    "isSemver" -> (a, result) -> RunCost.traversal(RunCost.size(a[0]));
+            case "ip" ->
+                overload.equals("cidr_ip") ? RunCost.ONE : (a, result) -> RunCost.traversal(RunCost.size(a[0]));
             case "replace", "split", "ip.isCanonical" ->
-                (a, _) -> (long) Math.ceil(RunCost.size(a[0]) * 2 * RunCost.TRAVERSAL);
-            case "join" -> (_, result) -> (long) Math.ceil(RunCost.size(result) * 2 * RunCost.TRAVERSAL);
-            case "find", "findAll" -> (a, _) -> search(RunCost.size(a[0]), RunCost.size(a[1]));
+                (a, result) -> (long) Math.ceil(RunCost.size(a[0]) * 2 * RunCost.TRAVERSAL);
+            case "join" -> (a, result) -> (long) Math.ceil(RunCost.size(result) * 2 * RunCost.TRAVERSAL);
+            case "find", "findAll" -> (a, result) -> search(RunCost.size(a[0]), RunCost.size(a[1]));
             case "containsIP" ->
-                (a, _) -> (long) Math.ceil(2 * RunCost.size(a[0]) * RunCost.TRAVERSAL)
+                (a, result) -> (long) Math.ceil(2 * RunCost.size(a[0]) * RunCost.TRAVERSAL)
                         + (overload.equals("cidr_contains_ip_string") ? RunCost.traversal(RunCost.size(a[1])) : 0);
             case "containsCIDR" ->
-                (a, _) -> (long) Math.ceil(2 * RunCost.size(a[0]) * RunCost.TRAVERSAL)
+                (a, result) -> (long) Math.ceil(2 * RunCost.size(a[0]) * RunCost.TRAVERSAL)
                         + RunCost.traversal(RunCost.size(a[0]))
                         + 1
                         + (overload.equals("cidr_contains_cidr_string") ? RunCost.traversal(RunCost.size(a[1])) : 0);
             case "validate" ->
-                (a, _) -> a[0] instanceof FormatLibrary.Format format
+                (a, result) -> a[0] instanceof FormatLibrary.Format format
                         ? search(RunCost.size(a[1]), format.patternLength())
                         : 1;
-            case "_==_" -> (a, _) -> a[0] instanceof Opaque ? 1 : comparison(a);
+            case "_==_" -> (a, result) -> a[0] instanceof Opaque ? 1 : comparison(a);
             default -> null;
         };
     }
@@ -104,8 +108,8 @@ final class RunCosts {
                     "string_to_bytes",
                     "bytes_to_string",
                     "strings_quote",
-                    "string_format" -> (a, _) -> RunCost.traversal(RunCost.sizeWithin(a[0]));
-            case "in_list" -> (a, _) -> RunCost.sizeWithin(a[1]);
+                    "string_format" -> (a, result) -> RunCost.traversal(RunCost.sizeWithin(a[0]));
+            case "in_list" -> (a, result) -> RunCost.sizeWithin(a[1]);
             case "less_string",
                     "greater_string",
                     "less_equals_string",
@@ -115,12 +119,13 @@ final class RunCosts {
                     "less_equals_bytes",
                     "greater_equals_bytes",
                     "equals",
-                    "not_equals" -> (a, _) -> comparison(a);
+                    "not_equals" -> (a, result) -> comparison(a);
             case "add_string", "add_bytes" ->
-                (a, _) -> RunCost.traversal(RunCost.sizeWithin(a[0]) + RunCost.sizeWithin(a[1]));
-            case "matches_string" -> (a, _) -> search(RunCost.sizeWithin(a[0]), RunCost.sizeWithin(a[1]));
+                (a, result) -> RunCost.traversal(RunCost.sizeWithin(a[0]) + RunCost.sizeWithin(a[1]));
+            case "matches_string" -> (a, result) -> search(RunCost.sizeWithin(a[0]), RunCost.sizeWithin(a[1]));
             case "contains_string" ->
-                (a, _) -> RunCost.traversal(RunCost.sizeWithin(a[0])) * RunCost.traversal(RunCost.sizeWithin(a[1]));
+                (a, result) ->
+                        RunCost.traversal(RunCost.sizeWithin(a[0])) * RunCost.traversal(RunCost.sizeWithin(a[1]));
             default -> null;
         };
     }

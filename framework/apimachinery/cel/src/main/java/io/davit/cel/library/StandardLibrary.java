@@ -49,7 +49,7 @@ final class StandardLibrary {
     private static Function.@Nullable Body body(String name) {
         return switch (name) {
             // evaluated by dedicated steps; declared here for the checker
-            case "_&&_", "_||_", "_?_:_", "_[_]", "@not_strictly_false" -> _ -> Failure.NO_SUCH_OVERLOAD;
+            case "_&&_", "_||_", "_?_:_", "_[_]", "@not_strictly_false" -> unused -> Failure.NO_SUCH_OVERLOAD;
             case "!_" -> a -> a[0] instanceof Boolean value ? (Object) !value : Failure.NO_SUCH_OVERLOAD;
             case "_==_" -> a -> Equality.equal(a[0], a[1]);
             case "_!=_" -> a -> Equality.equal(a[0], a[1]) != Boolean.TRUE;
@@ -161,7 +161,8 @@ final class StandardLibrary {
             case ListValue list -> (long) list.size();
             case MapValue map -> (long) map.size();
             case Bytes bytes -> (long) bytes.size();
-            case OffsetDateTime _, Duration _ -> Failure.NO_SUCH_OVERLOAD;
+            case OffsetDateTime ignored -> Failure.NO_SUCH_OVERLOAD;
+            case Duration ignored -> Failure.NO_SUCH_OVERLOAD;
             default -> new Failure("no such overload: size");
         };
     }

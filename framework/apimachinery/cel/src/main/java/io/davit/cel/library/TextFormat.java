@@ -65,7 +65,7 @@ public final class TextFormat {
             // The end of the format string is detected before a missing argument.
             return "unexpected end of string";
         }
-        Object result = walk(format, arguments, (kind, _, argument) -> {
+        Object result = walk(format, arguments, (kind, precision, argument) -> {
             used[0]++;
             String type = fitting.unfit(kind, argument);
             return type == null ? "" : new Failure("error during formatting: " + unfit(kind, type));
@@ -261,14 +261,18 @@ public final class TextFormat {
     /** Formats a value for {@code %s}, or returns null if it is unsupported. */
     private static @Nullable Object text(Object value) {
         return switch (value) {
-            case StructValue _ -> null;
+            case StructValue ignored -> null;
             case ListValue list -> list(list);
             case MapValue map -> map(map);
-            case Null _ -> "null";
+            case Null ignored -> "null";
             case Bytes bytes -> new String(bytes.content(), StandardCharsets.UTF_8);
             case Double number -> Texts.shortDouble(number);
-            case Long _, Unsigned _, Boolean _, String _ -> value.toString();
-            case OffsetDateTime _, Duration _ -> Texts.plain(value);
+            case Long ignored -> value.toString();
+            case Unsigned ignored -> value.toString();
+            case Boolean ignored -> value.toString();
+            case String ignored -> value.toString();
+            case OffsetDateTime ignored -> Texts.plain(value);
+            case Duration ignored -> Texts.plain(value);
             case TypeName type -> type.name();
             default -> null;
         };

@@ -45,9 +45,9 @@ record CompiledRule(
         Declarations declarations =
                 Declarations.none().with(SELF, self).with(OLD_SELF, rule.hasOptionalOldSelf() ? self.optional() : self);
         return switch (Compiler.compile(rule.rule(), declarations, List.of(Type.BOOL))) {
-            case Compilation.Compiled(Program program, Type _, CostEstimate cost) ->
+            case Compilation.Compiled(Program program, Type ignored, CostEstimate cost) ->
                 withMessage(rule, program, cost, declarations, path(rule, schema));
-            case Compilation.Mistyped _ -> failed(rule, "cel expression must evaluate to a bool");
+            case Compilation.Mistyped ignored -> failed(rule, "cel expression must evaluate to a bool");
             case Compilation.Rejected rejected -> failed(rule, rejected.message());
         };
     }
@@ -63,9 +63,9 @@ record CompiledRule(
             return new CompiledRule(rule, program, "", cost, null, "", FREE, old, path);
         }
         return switch (Compiler.compile(rule.messageExpression(), declarations, List.of(Type.STRING))) {
-            case Compilation.Compiled(Program message, Type _, CostEstimate messageCost) ->
+            case Compilation.Compiled(Program message, Type ignored, CostEstimate messageCost) ->
                 new CompiledRule(rule, program, "", cost, message, "", messageCost, old, path);
-            case Compilation.Mistyped _ ->
+            case Compilation.Mistyped ignored ->
                 new CompiledRule(
                         rule, program, "", cost, null, "messageExpression must evaluate to a string", FREE, old, path);
             case Compilation.Rejected rejected ->
@@ -84,7 +84,7 @@ record CompiledRule(
     private static String path(ValidationRule rule, ObjectNode schema) {
         return !rule.fieldPath().isEmpty()
                         && SchemaPath.find(rule.fieldPath(), schema, true)
-                                instanceof SchemaPath.Found(String path, var _)
+                                instanceof SchemaPath.Found(String path, var ignored)
                 ? path
                 : "";
     }

@@ -36,7 +36,7 @@ sealed interface RuleMessage {
                                 "no further validation rules will be run due to call cost exceeds limit for messageExpression: "
                                         + Json.quote(compiled.rule().messageExpression());
                         });
-            case Outcome.Failed _ -> new Told(compiled.rule().failure());
+            case Outcome.Failed ignored -> new Told(compiled.rule().failure());
             case Outcome.Result(var result) -> {
                 String text = fit(result.text());
                 yield new Told(text == null ? compiled.rule().failure() : text);

@@ -11,17 +11,17 @@ public final class GoTypes {
 
     public static String of(Object value) {
         return switch (value) {
-            case String _ -> "types.String";
-            case Long _ -> "types.Int";
-            case Unsigned _ -> "types.Uint";
-            case Double _ -> "types.Double";
-            case Boolean _ -> "types.Bool";
-            case Bytes _ -> "types.Bytes";
-            case Null _ -> "types.Null";
-            case OffsetDateTime _ -> "types.Timestamp";
-            case Duration _ -> "types.Duration";
-            case Optional<?> _ -> "*types.Optional";
-            case TypeName _ -> "*types.Type";
+            case String ignored -> "types.String";
+            case Long ignored -> "types.Int";
+            case Unsigned ignored -> "types.Uint";
+            case Double ignored -> "types.Double";
+            case Boolean ignored -> "types.Bool";
+            case Bytes ignored -> "types.Bytes";
+            case Null ignored -> "types.Null";
+            case OffsetDateTime ignored -> "types.Timestamp";
+            case Duration ignored -> "types.Duration";
+            case Optional<?> ignored -> "*types.Optional";
+            case TypeName ignored -> "*types.Type";
             case Opaque opaque ->
                 "cel." + opaque.typeName().substring(opaque.typeName().lastIndexOf('.') + 1);
             default -> value.getClass().getSimpleName();

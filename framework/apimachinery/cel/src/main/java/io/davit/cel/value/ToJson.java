@@ -30,7 +30,7 @@ public final class ToJson {
             case Long number -> nodes.numberNode(number);
             case Unsigned number -> nodes.numberNode(new java.math.BigInteger(number.toString()));
             case Double number -> nodes.numberNode(number);
-            case Null _ -> nodes.nullNode();
+            case Null ignored -> nodes.nullNode();
             case JsonBacked json -> json.node().deepCopy();
             case StructValue struct -> {
                 ObjectNode object = Json.object();
@@ -59,7 +59,7 @@ public final class ToJson {
             case Duration duration -> nodes.stringNode(Texts.seconds(duration));
             case Optional<?> optional -> optional.isPresent() ? of(optional.get()) : nodes.nullNode();
             case Opaque opaque when opaque.text() != null -> nodes.stringNode(opaque.text());
-            case TypeName _ -> throw new IllegalStateException("type conversion not supported for 'type'");
+            case TypeName ignored -> throw new IllegalStateException("type conversion not supported for 'type'");
             case Failure failure -> throw new IllegalStateException(failure.message());
             default ->
                 throw new IllegalStateException(

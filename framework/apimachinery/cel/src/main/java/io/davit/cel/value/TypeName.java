@@ -24,20 +24,20 @@ public record TypeName(String name) {
     /** Returns the type of a value, or {@code unknown} if it is not a CEL value. */
     public static TypeName of(Object value) {
         return switch (value) {
-            case String _ -> STRING;
-            case Long _ -> INT;
-            case Boolean _ -> BOOL;
-            case Double _ -> DOUBLE;
+            case String ignored -> STRING;
+            case Long ignored -> INT;
+            case Boolean ignored -> BOOL;
+            case Double ignored -> DOUBLE;
             case StructValue struct -> new TypeName(struct.typeName());
-            case MapValue _ -> MAP;
-            case ListValue _ -> LIST;
-            case Null _ -> NULL;
-            case Unsigned _ -> UINT;
-            case Bytes _ -> BYTES;
-            case OffsetDateTime _ -> TIMESTAMP;
-            case Duration _ -> DURATION;
-            case TypeName _ -> TYPE;
-            case Optional<?> _ -> OPTIONAL;
+            case MapValue ignored -> MAP;
+            case ListValue ignored -> LIST;
+            case Null ignored -> NULL;
+            case Unsigned ignored -> UINT;
+            case Bytes ignored -> BYTES;
+            case OffsetDateTime ignored -> TIMESTAMP;
+            case Duration ignored -> DURATION;
+            case TypeName ignored -> TYPE;
+            case Optional<?> ignored -> OPTIONAL;
             case Opaque opaque -> new TypeName(opaque.typeName());
             default -> new TypeName("unknown");
         };

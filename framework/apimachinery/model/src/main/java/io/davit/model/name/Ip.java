@@ -1,6 +1,8 @@
 package io.davit.model.name;
 
 import java.math.BigInteger;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
 import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -52,6 +54,15 @@ public record Ip(byte[] bytes) {
         all[11] = -1;
         System.arraycopy(bytes, 0, all, 12, 4);
         return new Ip(all);
+    }
+
+    /** Returns the address as the JDK's type, without a DNS lookup. */
+    public InetAddress toInetAddress() {
+        try {
+            return InetAddress.getByAddress(bytes);
+        } catch (UnknownHostException e) {
+            throw new IllegalStateException("an IP address has 4 or 16 bytes", e);
+        }
     }
 
     public boolean isV4() {

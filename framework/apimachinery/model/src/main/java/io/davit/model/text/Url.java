@@ -112,7 +112,7 @@ public record Url(
             try {
                 String key = UrlEscapes.unescape(equals < 0 ? pair : pair.substring(0, equals), UrlEscapes.Part.QUERY);
                 String value = UrlEscapes.unescape(equals < 0 ? "" : pair.substring(equals + 1), UrlEscapes.Part.QUERY);
-                values.computeIfAbsent(key, _ -> new ArrayList<>()).add(value);
+                values.computeIfAbsent(key, unused -> new ArrayList<>()).add(value);
             } catch (UnreadableException e) {
                 // Malformed pairs are skipped.
             }

@@ -48,7 +48,7 @@ public final class YamlTabs {
                     return yaml;
                 }
             }
-        } catch (YamlEngineException _) {
+        } catch (YamlEngineException ignored) {
             // The caller's parser stops at the same place, and reports it.
         }
         return new String(spaced, 0, spaced.length);

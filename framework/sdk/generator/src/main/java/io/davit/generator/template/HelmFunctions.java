@@ -197,10 +197,10 @@ final class HelmFunctions {
     private static String kind(@Nullable Object value) {
         return switch (value) {
             case null -> "invalid";
-            case String _ -> "string";
-            case Boolean _ -> "bool";
-            case Number _ -> "float64";
-            case List<?> _ -> "slice";
+            case String ignored -> "string";
+            case Boolean ignored -> "bool";
+            case Number ignored -> "float64";
+            case List<?> ignored -> "slice";
             default -> "map";
         };
     }

@@ -60,18 +60,18 @@ class CleanupAfterRestartTest {
         try (TestServer server = new TestServer()) {
             server.install(Bucket.class);
             var buckets = server.client().resources(Bucket.class);
-            try (var _ = server.run(List.of(Buckets.class))) {
+            try (var ignored = server.run(List.of(Buckets.class))) {
                 for (String region : List.of("north", "nowhere")) {
                     Bucket bucket = new Bucket();
                     bucket.setMetadata(new ObjectMetaBuilder().withName(region).build());
                     bucket.setSpec(region);
                     buckets.resource(bucket).create();
-                    server.await(ConfigMap.class, region, _ -> true);
+                    server.await(ConfigMap.class, region, unused -> true);
                 }
             }
             buckets.delete();
 
-            try (var _ = server.run(List.of(Buckets.class))) {
+            try (var ignored = server.run(List.of(Buckets.class))) {
                 TestServer.await("the deletion", () -> buckets.list().getItems().isEmpty());
             }
         }

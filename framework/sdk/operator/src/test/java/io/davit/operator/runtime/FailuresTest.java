@@ -231,7 +231,7 @@ class FailuresTest {
                         .getProperties()
                         .computeIfPresent(
                                 "status",
-                                (_, status) -> status.edit()
+                                (unused, status) -> status.edit()
                                         .removeFromProperties("conditions")
                                         .removeFromProperties("observedGeneration")
                                         .build()));

@@ -52,8 +52,8 @@ record ConnectivityCheck(
     private boolean isAnswered(String bundle) {
         configurations.writeTrial(List.of(probe.entry().at(address, bundle)));
         return switch (probe.send(client)) {
-            case Probe.Answered _ -> true;
-            case Probe.NotAsked _ -> false;
+            case Probe.Answered ignored -> true;
+            case Probe.NotAsked ignored -> false;
             case Probe.Unanswered(String why) ->
                 throw new ConnectivityCheckException("the connectivity check failed: " + why);
         };

@@ -34,7 +34,7 @@ public sealed interface WebhookLocation {
     default WebhookClientConfig at(String path, String bundle) {
         WebhookClientConfigBuilder config = new WebhookClientConfigBuilder().withCaBundle(bundle);
         return switch (this) {
-            case InCluster(String namespace, String service, int port, String _) ->
+            case InCluster(String namespace, String service, int port, String ignored) ->
                 config.withNewService()
                         .withNamespace(namespace)
                         .withName(service)

@@ -104,7 +104,7 @@ class ApplicationTest {
     @Test
     @Tag("e2e")
     void kubectlShowsTheDenial() throws IOException, InterruptedException {
-        try (ConfigurableApplicationContext _ = run(Boats.class, BoatVersions.class)) {
+        try (ConfigurableApplicationContext ignored = run(Boats.class, BoatVersions.class)) {
             assertKubectlIsDenied();
         }
     }

@@ -105,7 +105,7 @@ class OlmTest {
         byte[] authority = Objects.requireNonNull(pem.get("ca.crt")).getBytes(StandardCharsets.US_ASCII);
         int port = FreePort.next();
         try (ApiServer server = new ApiServer();
-                ConfigurableApplicationContext _ = run(server, port)) {
+                ConfigurableApplicationContext ignored = run(server, port)) {
             KubernetesClient client = server.client();
             assertThat(client.admissionRegistration()
                             .v1()

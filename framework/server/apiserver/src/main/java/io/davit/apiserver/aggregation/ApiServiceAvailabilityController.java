@@ -3,6 +3,7 @@ package io.davit.apiserver.aggregation;
 import io.davit.apiserver.discovery.AggregatedVersion;
 import io.davit.model.GroupVersion;
 import io.davit.model.GroupVersionResource;
+import io.davit.model.concurrent.Concurrently;
 import io.davit.model.error.ApiException;
 import io.davit.model.json.Json;
 import io.davit.registry.meta.Conditions;
@@ -28,7 +29,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
-import java.util.stream.Gatherers;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -161,10 +161,10 @@ public final class ApiServiceAvailabilityController implements AutoCloseable {
         changes.seen();
         follow();
         Instant now = clock.instant();
-        extensions.values().stream().filter(each -> !now.isBefore(each.next())).toList().stream()
-                .gather(Gatherers.mapConcurrent(AT_ONCE, this::ask))
-                .toList()
-                .forEach(this::learn);
+        List<ExtensionServerState> due = extensions.values().stream()
+                .filter(each -> !now.isBefore(each.next()))
+                .toList();
+        Concurrently.map(due, AT_ONCE, this::ask).forEach(this::learn);
         extensions.values().stream()
                 .map(ExtensionServerState::next)
                 .min(Comparator.naturalOrder())

@@ -48,8 +48,8 @@ final class WebhookAuthorizer implements ChainedAuthorizer {
     public Opinion opinion(NodeAuthorizer usual, User user, Action action) {
         ObjectNode spec = AccessReview.spec(user, action);
         return switch (MatchCondition.all(settings.conditions(), spec)) {
-            case MatchConditionResult.Hold _ -> answer(spec);
-            case MatchConditionResult.DoNotHold _ -> new Opinion.None("", "");
+            case MatchConditionResult.Hold ignored -> answer(spec);
+            case MatchConditionResult.DoNotHold ignored -> new Opinion.None("", "");
             case MatchConditionResult.Fail fail -> failed(fail.why());
         };
     }

@@ -91,7 +91,8 @@ final class AuthenticationExpression {
         return switch (program.evaluate(Map.of(variable, input), budget)) {
             case Outcome.Result result -> result.value();
             case Outcome.Failed failed -> throw new InvalidTokenException("an expression failed: " + failed.message());
-            case Outcome.OverBudget _ -> throw new InvalidTokenException("the expressions exceeded the cost limit");
+            case Outcome.OverBudget ignored ->
+                throw new InvalidTokenException("the expressions exceeded the cost limit");
         };
     }
 }

@@ -125,7 +125,7 @@ final class PortForward extends ChannelDuplexHandler {
                 socket.writeOutbound(new PongWebSocketFrame(ping.content().retain()));
                 flush(node, node.newPromise());
             }
-            case CloseWebSocketFrame _ -> node.close();
+            case CloseWebSocketFrame ignored -> node.close();
             case BinaryWebSocketFrame data -> take(node, data.content());
             default -> {
                 // the protocol has no other streams

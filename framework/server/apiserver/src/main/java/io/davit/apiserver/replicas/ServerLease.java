@@ -6,13 +6,13 @@ import io.davit.apiserver.published.PublishedObject;
 import io.davit.model.GroupVersionResource;
 import io.davit.model.error.ApiException;
 import io.davit.model.meta.Meta;
+import io.davit.model.name.Ip;
 import io.davit.model.text.Timestamp;
 import io.davit.pki.AccountKeys;
 import io.davit.registry.Registry;
 import io.davit.registry.resource.StoredResource;
 import io.davit.registry.watchcache.CachedObject;
 import io.davit.storage.StoreException;
-import java.net.InetAddress;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -187,9 +187,11 @@ public final class ServerLease implements AutoCloseable {
     private static Optional<Address> address(String text) {
         String[] parts = text.split(" ", 2);
         try {
-            InetAddress ip = InetAddress.ofLiteral(parts[0]);
+            Ip ip = Ip.lenient(parts[0]);
             int port = Integer.parseInt(parts[parts.length - 1]);
-            return port > 0 && port < 65536 ? Optional.of(new Address(ip.getHostAddress(), port)) : Optional.empty();
+            return ip != null && port > 0 && port < 65536
+                    ? Optional.of(new Address(ip.toInetAddress().getHostAddress(), port))
+                    : Optional.empty();
         } catch (IllegalArgumentException e) {
             return Optional.empty();
         }

@@ -23,7 +23,7 @@ public final class CachingTokenAuthenticator implements Authenticator, AutoClose
 
     /** One lock for each token in flight: Caffeine's own loading would also block other tokens during a slow call. */
     private final LoadingCache<Key, Object> locks =
-            Caffeine.newBuilder().weakValues().build(_ -> new Object());
+            Caffeine.newBuilder().weakValues().build(unused -> new Object());
 
     public CachingTokenAuthenticator(Authenticator delegate, Duration successTtl, Duration failureTtl, Clock clock) {
         this.delegate = delegate;

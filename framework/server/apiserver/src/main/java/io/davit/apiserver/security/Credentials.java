@@ -44,7 +44,7 @@ public final class Credentials {
                 request.info().path(),
                 bearer(request.authorization()),
                 Identity.HERE,
-                _ -> {});
+                unused -> {});
     }
 
     /** Creates credentials for the token of a TokenReview. */

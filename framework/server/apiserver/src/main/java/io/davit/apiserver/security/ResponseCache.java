@@ -18,7 +18,7 @@ public final class ResponseCache<K, V> {
     public ResponseCache(int maximumSize, Clock clock) {
         this.cache = Caffeine.newBuilder()
                 .maximumSize(maximumSize)
-                .expireAfter(Expiry.<K, Entry<V>>writing((_, entry) -> entry.ttl()))
+                .expireAfter(Expiry.<K, Entry<V>>writing((unused, entry) -> entry.ttl()))
                 .ticker(() -> TimeUnit.MILLISECONDS.toNanos(clock.millis()))
                 .executor(Runnable::run)
                 .build();

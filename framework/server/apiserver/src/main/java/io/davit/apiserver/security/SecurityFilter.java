@@ -108,7 +108,7 @@ public final class SecurityFilter implements WebFilter {
                 .then(Mono.just(true))
                 .onErrorResume(failure -> Responses.refuse(request.exchange(), Statuses.refusal(failure))
                         .then(Mono.empty()))
-                .flatMap(_ -> identify(request, chain));
+                .flatMap(unused -> identify(request, chain));
     }
 
     private Mono<Void> identify(ApiRequest request, WebFilterChain chain) {

@@ -58,7 +58,7 @@ public final class LocalCalls implements AutoCloseable {
                         answer.completeExceptionally(new IOException("the request ended without a response"));
                     }
                 });
-        var _ = answer.whenComplete((_, failure) -> {
+        var unused = answer.whenComplete((result, failure) -> {
             if (failure != null) {
                 running.dispose();
             }

@@ -294,7 +294,7 @@ public final class WatchStream {
             } else if (wait == 0) {
                 handOver();
             } else {
-                var _ = Schedulers.parallel().schedule(this::handOver, wait, TimeUnit.NANOSECONDS);
+                var unused = Schedulers.parallel().schedule(this::handOver, wait, TimeUnit.NANOSECONDS);
             }
         }
 
@@ -303,7 +303,7 @@ public final class WatchStream {
                 if (wait == 0) {
                     loop.execute(sendLittle);
                 } else {
-                    var _ = loop.schedule(sendLittle, wait, TimeUnit.NANOSECONDS);
+                    var unused = loop.schedule(sendLittle, wait, TimeUnit.NANOSECONDS);
                 }
             } catch (RejectedExecutionException stopped) {
                 cancel();

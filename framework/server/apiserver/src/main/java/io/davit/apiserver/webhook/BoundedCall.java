@@ -1,5 +1,6 @@
 package io.davit.apiserver.webhook;
 
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -24,14 +25,15 @@ public final class BoundedCall {
      * @throws IOException on timeout, or if the status is not 200 or 201; the message identifies the request
      */
     public static byte[] send(HttpClient client, HttpRequest request, Duration patience) throws IOException {
-        CompletableFuture<HttpResponse<byte[]>> sent =
-                client.sendAsync(request, BodyHandlers.limiting(BodyHandlers.ofByteArray(), MOST));
+        ByteArrayOutputStream body = new ByteArrayOutputStream();
+        CompletableFuture<HttpResponse<Void>> sent = client.sendAsync(
+                request, BodyHandlers.ofByteArrayConsumer(chunk -> chunk.ifPresent(bytes -> append(bytes, body))));
         try {
-            HttpResponse<byte[]> answer = sent.get(patience.toMillis(), TimeUnit.MILLISECONDS);
+            HttpResponse<Void> answer = sent.get(patience.toMillis(), TimeUnit.MILLISECONDS);
             if (answer.statusCode() != 200 && answer.statusCode() != 201) {
                 throw new IOException(request.uri() + " answered " + answer.statusCode());
             }
-            return answer.body();
+            return body.toByteArray();
         } catch (TimeoutException e) {
             sent.cancel(true);
             throw new IOException("timed out waiting for a response from " + request.uri(), e);
@@ -42,6 +44,13 @@ public final class BoundedCall {
             Thread.currentThread().interrupt();
             throw new IOException("interrupted", e);
         }
+    }
+
+    private static void append(byte[] chunk, ByteArrayOutputStream body) {
+        if (body.size() + chunk.length > MOST) {
+            throw new IllegalStateException("the response is larger than 1 MiB");
+        }
+        body.writeBytes(chunk);
     }
 
     private static String reason(ExecutionException e) {

@@ -122,7 +122,7 @@ class ServiceAccountTokenIssuerTest {
         assertThat(rejection(token))
                 .isEqualTo(
                         "token audiences [\"vault\"] is invalid for the target audiences [\"https://kubernetes.default.svc\"]");
-        assertThat(tokens.caller(token, List.of("vault"), _ -> {})).isNotNull();
+        assertThat(tokens.caller(token, List.of("vault"), unused -> {})).isNotNull();
     }
 
     @Test
@@ -158,7 +158,7 @@ class ServiceAccountTokenIssuerTest {
     }
 
     private @Nullable Caller caller(String token) {
-        return tokens.caller(read(token), HERE, _ -> {});
+        return tokens.caller(read(token), HERE, unused -> {});
     }
 
     private String token(String account, String spec) {

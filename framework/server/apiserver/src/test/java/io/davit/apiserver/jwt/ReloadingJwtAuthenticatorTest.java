@@ -207,7 +207,7 @@ class ReloadingJwtAuthenticatorTest {
     private @Nullable Caller user(ObjectNode entry, String... claims) {
         UnionAuthenticator all = new UnionAuthenticator(
                 List.of(AuthenticationConfiguration.parse(TestIssuer.configuration(entry), Clock.systemUTC())));
-        Owner owner = all.owner(issuer.token(claims), List.of(), _ -> {});
+        Owner owner = all.owner(issuer.token(claims), List.of(), unused -> {});
         return owner == null ? null : owner.caller();
     }
 
@@ -216,7 +216,7 @@ class ReloadingJwtAuthenticatorTest {
     }
 
     private static @Nullable String owner(ReloadingJwtAuthenticator users, String token) {
-        Owner owner = new UnionAuthenticator(List.of(users)).owner(token, List.of(), _ -> {});
+        Owner owner = new UnionAuthenticator(List.of(users)).owner(token, List.of(), unused -> {});
         return owner == null ? null : owner.caller().name();
     }
 

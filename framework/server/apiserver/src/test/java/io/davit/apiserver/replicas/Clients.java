@@ -141,7 +141,7 @@ final class Clients {
     }
 
     private void note(String name, Step step) {
-        notes.compute(name, (_, steps) -> {
+        notes.compute(name, (unused, steps) -> {
             List<Step> all = steps == null ? new ArrayList<>() : steps;
             all.add(step);
             return all;

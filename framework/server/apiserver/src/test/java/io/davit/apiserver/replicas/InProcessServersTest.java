@@ -191,7 +191,7 @@ class InProcessServersTest {
     void makesWhatEveryClusterHasOnceThoughAllStartTogether() throws Exception {
         Queue<Change> all = new ConcurrentLinkedQueue<>();
         try (MemoryStore shared = MemoryStore.create();
-                Subscription _ = shared.watch("/registry/", 0, all::add)) {
+                Subscription ignored = shared.watch("/registry/", 0, all::add)) {
             List<Registry> started = atOnce(
                     SERVERS,
                     i -> () -> Registry.open(new ReplicaStore(shared, Duration.ofMillis(20)), Clock.systemUTC()));

@@ -22,7 +22,7 @@ class ReviewsTest {
     private static final Caller ALICE = new Caller("alice", "u-1", List.of("developers"), java.util.Map.of());
 
     private final Reviews reviews = new Reviews(
-            (token, audiences, _) ->
+            (token, audiences, unused) ->
                     token.equals("t") && (audiences.isEmpty() || audiences.contains("https://kubernetes.default.svc"))
                             ? new TokenReviewer.Owner(ALICE, List.of("https://kubernetes.default.svc"))
                             : null,

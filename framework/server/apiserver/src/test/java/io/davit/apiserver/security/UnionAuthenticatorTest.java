@@ -54,10 +54,10 @@ class UnionAuthenticatorTest {
         Authenticator forVault = shown -> new Identity(Caller.of("v"), List.of("vault", "safe"));
         UnionAuthenticator all = new UnionAuthenticator(List.of(KNOWS_T, forVault));
 
-        assertThat(all.owner("x", List.of(), _ -> {})).isNull();
-        assertThat(all.owner("x", List.of("bank", "vault"), _ -> {}))
+        assertThat(all.owner("x", List.of(), unused -> {})).isNull();
+        assertThat(all.owner("x", List.of("bank", "vault"), unused -> {}))
                 .isEqualTo(new Owner(Caller.of("v", "system:authenticated"), List.of("vault")));
-        assertThat(all.owner("t", List.of("bank"), _ -> {})).isNull();
+        assertThat(all.owner("t", List.of("bank"), unused -> {})).isNull();
     }
 
     @Test
@@ -96,7 +96,7 @@ class UnionAuthenticatorTest {
     }
 
     private static @Nullable String owner(String token, Authenticator... all) {
-        Owner owner = new UnionAuthenticator(List.of(all)).owner(token, List.of(), _ -> {});
+        Owner owner = new UnionAuthenticator(List.of(all)).owner(token, List.of(), unused -> {});
         return owner == null ? null : owner.caller().name();
     }
 }

@@ -47,7 +47,7 @@ public final class SemanticEquality {
                     MAPS.add(field.name());
                 } else if (canBeEmpty(field.type())) {
                     STRUCT_SIBLINGS
-                            .computeIfAbsent(field.name(), _ -> new ArrayList<>())
+                            .computeIfAbsent(field.name(), unused -> new ArrayList<>())
                             .add(names);
                 }
             });
@@ -63,7 +63,8 @@ public final class SemanticEquality {
             return switch (type) {
                 case GoType.Pointer pointer -> canBeEmpty(pointer.target());
                 case StructType struct -> struct.fields().stream().allMatch(field -> ZeroValues.ofField(field) == null);
-                case GoType.Custom _, GoType.Any _ -> true;
+                case GoType.Custom ignored -> true;
+                case GoType.Any ignored -> true;
                 default -> false;
             };
         }

@@ -67,7 +67,7 @@ final class StorageClassStrategy extends KindStrategy {
             }
             seen.stream()
                     .filter(meaning::equals)
-                    .forEach(_ -> fieldValidator.errors().duplicate(expressions.path(), ""));
+                    .forEach(unused -> fieldValidator.errors().duplicate(expressions.path(), ""));
             seen.add(meaning);
         }
     }

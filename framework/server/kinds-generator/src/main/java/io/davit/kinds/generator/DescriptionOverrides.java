@@ -22,7 +22,7 @@ final class DescriptionOverrides {
                 .properties()
                 .forEach(text -> texts.put(text.getKey(), text.getValue().asString()));
         overlay.path("gaps").properties().forEach(entry -> {
-            Map<Integer, String> ofText = gaps.computeIfAbsent(entry.getKey(), _ -> new HashMap<>());
+            Map<Integer, String> ofText = gaps.computeIfAbsent(entry.getKey(), unused -> new HashMap<>());
             entry.getValue()
                     .properties()
                     .forEach(gap -> ofText.put(

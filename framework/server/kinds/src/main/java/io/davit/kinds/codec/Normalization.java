@@ -112,7 +112,7 @@ enum Normalization {
 
     private static boolean holdsStructs(GoType type) {
         return switch (type) {
-            case StructType _ -> true;
+            case StructType ignored -> true;
             case GoType.Pointer pointer -> holdsStructs(pointer.target());
             case GoType.ListOf list -> holdsStructs(list.element());
             case GoType.MapOf map -> holdsStructs(map.value());
@@ -126,12 +126,13 @@ enum Normalization {
             return true;
         }
         return switch (type) {
-            case GoType.Basic _ ->
+            case GoType.Basic ignored ->
                 value.isString()
                         ? value.stringValue().isEmpty()
                         : value.isBoolean() ? !value.booleanValue() : value.isNumber() && value.doubleValue() == 0;
-            case GoType.Bytes _ -> value.isString() && value.stringValue().isEmpty();
-            case GoType.ListOf _, GoType.MapOf _ -> value.isEmpty();
+            case GoType.Bytes ignored -> value.isString() && value.stringValue().isEmpty();
+            case GoType.ListOf ignored -> value.isEmpty();
+            case GoType.MapOf ignored -> value.isEmpty();
             default -> false;
         };
     }

@@ -98,7 +98,7 @@ final class TypedReader {
             case GoType.MapOf map -> map(map, token, existing);
             case GoType.Bytes bytes -> bytes(bytes, token);
             case GoType.Custom custom -> custom(custom, token, existing);
-            case GoType.Any _ -> token == JsonToken.VALUE_NULL ? null : parser.readValueAsTree();
+            case GoType.Any ignored -> token == JsonToken.VALUE_NULL ? null : parser.readValueAsTree();
         };
     }
 

@@ -55,9 +55,9 @@ final class UnstructuredConverter {
             }
             case GoType.ListOf list -> list(value, list);
             case GoType.MapOf map -> map(value, map);
-            case GoType.Bytes _ -> bytes(value);
+            case GoType.Bytes ignored -> bytes(value);
             case GoType.Custom custom -> custom(value, custom);
-            case GoType.Any _ -> value;
+            case GoType.Any ignored -> value;
         };
     }
 

@@ -31,8 +31,11 @@ public final class ZeroValues {
                     case STRING -> StringNode.valueOf("");
                     case INT32, INT64, FLOAT64 -> IntNode.valueOf(0);
                 };
-            case GoType.Bytes _, GoType.ListOf _, GoType.MapOf _, GoType.Pointer _, GoType.Any _ ->
-                NullNode.getInstance();
+            case GoType.Bytes ignored -> NullNode.getInstance();
+            case GoType.ListOf ignored -> NullNode.getInstance();
+            case GoType.MapOf ignored -> NullNode.getInstance();
+            case GoType.Pointer ignored -> NullNode.getInstance();
+            case GoType.Any ignored -> NullNode.getInstance();
             case StructType struct -> struct(struct);
             case GoType.Custom custom ->
                 switch (custom.form()) {
@@ -55,9 +58,9 @@ public final class ZeroValues {
     /** Returns the JSON of a pointer to a zero value. */
     public static JsonNode pointedTo(GoType type) {
         return switch (type) {
-            case GoType.ListOf _ -> Json.array();
-            case GoType.MapOf _ -> Json.object();
-            case GoType.Bytes _ -> StringNode.valueOf("");
+            case GoType.ListOf ignored -> Json.array();
+            case GoType.MapOf ignored -> Json.object();
+            case GoType.Bytes ignored -> StringNode.valueOf("");
             default -> ofType(type);
         };
     }

@@ -153,7 +153,7 @@ final class BuiltInDefinitions {
                 schema.remove("default");
             }
             case GoType.Basic basic -> basic(basic.primitive(), schema);
-            case GoType.Bytes _ -> schema.put("type", "string").put("format", "byte");
+            case GoType.Bytes ignored -> schema.put("type", "string").put("format", "byte");
             case GoType.ListOf list ->
                 schema.put("type", "array").set("items", element(list.element(), facts.path("elementEnum")));
             case GoType.MapOf map ->
@@ -166,7 +166,7 @@ final class BuiltInDefinitions {
                 refer(struct.name(), schema, true);
             }
             case GoType.Custom custom -> refer(custom.name(), schema, property);
-            case GoType.Any _ -> {}
+            case GoType.Any ignored -> {}
         }
     }
 

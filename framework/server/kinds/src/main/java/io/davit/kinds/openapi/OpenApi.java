@@ -98,7 +98,7 @@ public final class OpenApi {
     private static Map<String, Part> parts(List<ResourceDefinition> served, Map<String, Part> known) {
         Map<GroupVersion, List<ResourceDefinition>> byVersion = new LinkedHashMap<>();
         served.forEach(definition -> byVersion
-                .computeIfAbsent(definition.groupVersion(), _ -> new ArrayList<>())
+                .computeIfAbsent(definition.groupVersion(), unused -> new ArrayList<>())
                 .add(definition));
         Map<String, Part> parts = new TreeMap<>();
         keep(parts, known, new Part("api", List.of()));

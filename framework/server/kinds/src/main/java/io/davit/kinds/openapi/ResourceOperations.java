@@ -394,7 +394,7 @@ final class ResourceOperations {
     }
 
     private void add(String path, Operation operation) {
-        paths.computeIfAbsent(path, _ -> new ArrayList<>()).add(operation);
+        paths.computeIfAbsent(path, unused -> new ArrayList<>()).add(operation);
     }
 
     private String names() {

@@ -94,7 +94,7 @@ final class MessageReader {
                 yield value == null ? ZeroValues.pointedTo(pointer.target()) : value;
             }
             case GoType.Basic basic -> basic(basic.primitive(), in);
-            case GoType.Bytes _ -> {
+            case GoType.Bytes ignored -> {
                 byte[] bytes = bytes(in);
                 yield StringNode.valueOf(Base64.getEncoder().encodeToString(bytes));
             }
@@ -102,7 +102,7 @@ final class MessageReader {
             case GoType.ListOf list -> list.message() ? texts(nested(in)) : list(list.element(), in, before);
             case GoType.MapOf map -> map(map, nested(in), before);
             case GoType.Custom custom -> custom(custom.form(), nested(in));
-            case GoType.Any _ -> throw new MalformedException("proto: a value of any type");
+            case GoType.Any ignored -> throw new MalformedException("proto: a value of any type");
         };
     }
 

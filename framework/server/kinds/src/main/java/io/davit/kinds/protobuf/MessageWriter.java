@@ -73,8 +73,8 @@ final class MessageWriter {
         switch (type) {
             case StructType struct -> message(value, struct);
             case GoType.Custom custom -> custom(custom.form(), value);
-            case GoType.Bytes _ -> out.raw(Base64.getDecoder().decode(json.text(value)));
-            case GoType.ListOf _ -> {
+            case GoType.Bytes ignored -> out.raw(Base64.getDecoder().decode(json.text(value)));
+            case GoType.ListOf ignored -> {
                 int[] elements = json.children(value);
                 for (int i = elements.length - 1; i >= 0; i--) {
                     text(1, elements[i]);

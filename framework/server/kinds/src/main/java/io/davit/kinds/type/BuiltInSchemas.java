@@ -97,7 +97,7 @@ public final class BuiltInSchemas {
     private static Schema.Builder typed(GoType type) {
         return switch (type) {
             case GoType.Basic basic -> basic(basic.primitive());
-            case GoType.Bytes _ -> Schema.builder().type("string").format("byte");
+            case GoType.Bytes ignored -> Schema.builder().type("string").format("byte");
             case GoType.ListOf list ->
                 Schema.builder().type("array").items(typed(list.element()).build());
             case GoType.MapOf map ->
@@ -105,7 +105,7 @@ public final class BuiltInSchemas {
                         .type("object")
                         .additionalProperties(typed(map.value()).build());
             case GoType.Pointer pointer -> typed(pointer.target());
-            case GoType.Any _ -> Schema.builder();
+            case GoType.Any ignored -> Schema.builder();
             case StructType struct -> Schema.builder().reference(struct.name(), () -> definition(struct));
             case GoType.Custom custom -> {
                 Schema form = form(custom.form());

@@ -2,6 +2,7 @@ package io.davit.registry.write;
 
 import io.davit.kinds.DeletionRules;
 import io.davit.model.GroupResource;
+import io.davit.model.concurrent.Concurrently;
 import io.davit.model.error.ApiException;
 import io.davit.model.json.Json;
 import io.davit.model.meta.Meta;
@@ -16,7 +17,6 @@ import io.davit.storage.Outcome;
 import java.time.Clock;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Gatherers;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Deletes objects as {@link DeletionPlan} decides. */
@@ -124,9 +124,7 @@ public final class Deleter {
     public void deleteAll(
             ResourceTarget collection, List<CachedObject> objects, DeleteRequest deletion, WriteOptions options) {
         warn(collection, deletion, options);
-        objects.stream()
-                .gather(Gatherers.mapConcurrent(AT_ONCE, object -> deletes(collection, object, deletion, options)))
-                .forEach(any -> {});
+        Concurrently.map(objects, AT_ONCE, object -> deletes(collection, object, deletion, options));
     }
 
     /** Returns whether the object still existed. */

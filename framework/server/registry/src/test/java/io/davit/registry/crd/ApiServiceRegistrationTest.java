@@ -116,7 +116,7 @@ class ApiServiceRegistrationTest {
                     "",
                     "");
             WatchCache restarted = served.served().stored().cache();
-            try (CacheWatcher _ = restarted.watch(restarted.revision(), changed::release)) {
+            try (CacheWatcher ignored = restarted.watch(restarted.revision(), changed::release)) {
                 until(() -> restarted.get(target("v1").key()) != null
                         && restarted.get(target("v2").key()) == null);
             }

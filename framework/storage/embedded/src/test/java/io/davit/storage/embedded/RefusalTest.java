@@ -371,7 +371,7 @@ class RefusalTest {
                 .ignoreExceptionsMatching(e -> e instanceof StoreException
                         && String.valueOf(e.getMessage()).contains("is full")
                         && String.valueOf(e.getMessage()).contains("shortly after space is freed"))
-                .until(write::get, _ -> true);
+                .until(write::get, unused -> true);
     }
 
     // A disk that fails

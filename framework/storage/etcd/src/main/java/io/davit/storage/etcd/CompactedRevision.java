@@ -88,7 +88,7 @@ final class CompactedRevision {
     /* etcd still shows the compacted revision itself, so the oldest that it shows is the compacted one. */
     private boolean isKept(long at) {
         try {
-            var _ = members.read(KVGrpc.getRangeMethod(), at(at));
+            var unused = members.read(KVGrpc.getRangeMethod(), at(at));
             return true;
         } catch (RevisionRefusedException e) {
             return !e.isCompacted();

@@ -52,7 +52,7 @@ final class EtcdCompactor implements AutoCloseable {
     static EtcdCompactor start(Members members, CompactedRevision compaction, Duration keep) {
         EtcdCompactor turns = new EtcdCompactor(members, compaction, keep, Clock.systemUTC());
         long pause = Math.clamp(keep.toMillis() / 10, 10, LONGEST_PAUSE);
-        var _ = turns.timer.scheduleWithFixedDelay(turns::run, 0, pause, TimeUnit.MILLISECONDS);
+        var unused = turns.timer.scheduleWithFixedDelay(turns::run, 0, pause, TimeUnit.MILLISECONDS);
         return turns;
     }
 

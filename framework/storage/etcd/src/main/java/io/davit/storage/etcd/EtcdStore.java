@@ -150,7 +150,7 @@ public final class EtcdStore implements Store {
      * missed. The store then rejects all calls, and state derived from it must be rebuilt.
      */
     public void whenLost(Consumer<StoreException> then) {
-        var _ = lost.thenAccept(then);
+        var unused = lost.thenAccept(then);
     }
 
     /**
@@ -275,7 +275,7 @@ public final class EtcdStore implements Store {
         try {
             Path file = Files.createDirectory(directory).resolve(SNAPSHOT);
             var responses = members.stream(MaintenanceGrpc.getSnapshotMethod(), SnapshotRequest.getDefaultInstance());
-            SnapshotDownload.save(responses, file, _ -> {}, _ -> {});
+            SnapshotDownload.save(responses, file, unused -> {}, unused -> {});
         } catch (FileAlreadyExistsException e) {
             throw new StoreException(directory + " already exists: specify a new directory", e);
         } catch (IOException e) {

@@ -171,7 +171,7 @@ final class SharedWatch implements AutoCloseable {
 
     private void after(Duration pause, Runnable what) {
         try {
-            var _ = timer.schedule(() -> guarded(what), pause.toMillis(), TimeUnit.MILLISECONDS);
+            var unused = timer.schedule(() -> guarded(what), pause.toMillis(), TimeUnit.MILLISECONDS);
         } catch (RejectedExecutionException e) {
             if (!closed) {
                 throw e;

@@ -41,7 +41,7 @@ final class WatchProgress {
     /** Waits until the revision has been delivered to the watches; returns false on timeout. */
     boolean await(long wanted, Duration patience) {
         if (told < wanted) {
-            CompletableFuture<Void> arrival = waiting.computeIfAbsent(wanted, _ -> new CompletableFuture<>());
+            CompletableFuture<Void> arrival = waiting.computeIfAbsent(wanted, unused -> new CompletableFuture<>());
             if (told < wanted) {
                 arrival.copy()
                         .completeOnTimeout(null, patience.toMillis(), TimeUnit.MILLISECONDS)

@@ -260,7 +260,7 @@ class FailingEtcdTest {
         }
 
         private void note(String key, Step step) {
-            history.compute(key, (_, steps) -> {
+            history.compute(key, (unused, steps) -> {
                 List<Step> all = steps == null ? new ArrayList<>() : steps;
                 all.add(step);
                 return all;

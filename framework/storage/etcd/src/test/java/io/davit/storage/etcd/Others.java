@@ -70,7 +70,7 @@ final class Others implements AutoCloseable {
         Await.atMost(Duration.ofMinutes(1))
                 .ignoreExceptionsInstanceOf(UnavailableException.class)
                 .alias("etcd has a leader")
-                .until(() -> members.read(KVGrpc.getRangeMethod(), any), _ -> true);
+                .until(() -> members.read(KVGrpc.getRangeMethod(), any), unused -> true);
     }
 
     /** Whether the member that is asked leads the others. */
@@ -91,7 +91,7 @@ final class Others implements AutoCloseable {
     }
 
     void compact(long revision) {
-        var _ = members.write(
+        var unused = members.write(
                 KVGrpc.getCompactMethod(),
                 CompactionRequest.newBuilder().setRevision(revision).build());
     }

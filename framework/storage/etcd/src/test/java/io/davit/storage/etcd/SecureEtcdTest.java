@@ -31,7 +31,7 @@ class SecureEtcdTest {
     @BeforeAll
     static void startEtcd() {
         certificates = scratch.resolve("pki");
-        var _ = Keyring.in(certificates, HostNames.ofThisMachine(), Clock.systemUTC());
+        var unused = Keyring.in(certificates, HostNames.ofThisMachine(), Clock.systemUTC());
         CertificateDirectory.open(certificates, Clock.systemUTC()).makeForEtcd(HostNames.ofThisMachine());
         etcd = LocalEtcd.startSecure(scratch.resolve("etcd"), certificates);
     }

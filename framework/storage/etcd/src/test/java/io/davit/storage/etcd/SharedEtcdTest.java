@@ -137,8 +137,8 @@ class SharedEtcdTest {
     @Test
     void oneOfAllServersCompacts() throws Exception {
         try (EtcdStore other = EtcdStore.open(EtcdOptions.at(etcd.url()));
-                AutoCloseable _ = store.compactKeeping(Duration.ofMillis(300));
-                AutoCloseable _ = other.compactKeeping(Duration.ofMillis(300))) {
+                AutoCloseable firstCompactor = store.compactKeeping(Duration.ofMillis(300));
+                AutoCloseable secondCompactor = other.compactKeeping(Duration.ofMillis(300))) {
             long old = others.put("/registry/turns/a", "1");
             Await.atMost(Duration.ofSeconds(20))
                     .alias("both stores are compacted")
@@ -153,7 +153,7 @@ class SharedEtcdTest {
         long old = others.put("/registry/restarts/a", "1");
         long deadline = System.nanoTime() + Duration.ofSeconds(40).toNanos();
         while (store.compactedRevision() < old && System.nanoTime() < deadline) {
-            try (AutoCloseable _ = store.compactKeeping(Duration.ofSeconds(2))) {
+            try (AutoCloseable ignored = store.compactKeeping(Duration.ofSeconds(2))) {
                 Thread.sleep(500);
             }
         }

@@ -52,7 +52,8 @@ public final class FirstState {
                 steps.add(() -> flag.set(first));
             }
             case AtomicReference<?> reference -> noteReference(reference);
-            case Record _, Enum<?> _ -> {}
+            case Record ignored -> {}
+            case Enum<?> ignored -> {}
             default -> OutsideWorld.fields(value.getClass()).forEach(field -> noteField(field, value));
         }
     }

@@ -104,7 +104,12 @@ public final class OutsideWorld {
                         .collect(Collectors.joining(", ", "{", "}"));
             case Collection<?> all ->
                 all.stream().map(each -> text(each, depth - 1)).collect(Collectors.joining(", ", "[", "]"));
-            case CharSequence _, Number _, Boolean _, Character _, Enum<?> _, Record _ -> value.toString();
+            case CharSequence ignored -> value.toString();
+            case Number ignored -> value.toString();
+            case Boolean ignored -> value.toString();
+            case Character ignored -> value.toString();
+            case Enum<?> ignored -> value.toString();
+            case Record ignored -> value.toString();
             default -> {
                 if (value.getClass().isArray()) {
                     yield Stream.iterate(0, i -> i < Array.getLength(value), i -> i + 1)

@@ -92,7 +92,7 @@ final class OidcLogin implements Login {
     public synchronized Optional<String> end(String returnUri) {
         revoke();
         return Discovery.endpoint(registration, "end_session_endpoint")
-                .filter(_ -> logout)
+                .filter(unused -> logout)
                 .map(endpoint -> UriComponentsBuilder.fromUriString(endpoint)
                         .queryParam("id_token_hint", idToken.getTokenValue())
                         .queryParam("client_id", UriUtils.encode(registration.getClientId(), UTF_8))

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.davit.controllers.garbage.OwnerResolver.UnknownKindException;
 import io.davit.controllers.resources.MetadataClient;
 import io.davit.controllers.resources.MetadataInformers;
+import io.davit.model.concurrent.Concurrently;
 import io.davit.operator.runtime.controller.Cluster;
 import io.davit.operator.runtime.controller.Controller.Next;
 import io.davit.operator.runtime.event.EventRecorder;
@@ -21,7 +22,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
-import java.util.stream.Gatherers;
 
 /** Processes individual objects: deletes each, waits for its dependents, or orphans them. */
 final class GarbageCollectorWorker {
@@ -132,9 +132,7 @@ final class GarbageCollectorWorker {
 
     private void orphan(GraphNode owner) {
         graph.orphans(owner.uid());
-        graph.dependents(owner.uid()).stream()
-                .gather(Gatherers.mapConcurrent(AT_ONCE, dependent -> part(dependent, owner.uid())))
-                .forEach(parted -> {});
+        Concurrently.map(graph.dependents(owner.uid()), AT_ONCE, dependent -> part(dependent, owner.uid()));
         change(owner, present -> removeFinalizer(present, GraphNode.ORPHAN));
     }
 

@@ -1,6 +1,7 @@
 package io.davit.controllers.namespaces;
 
 import io.davit.controllers.resources.MetadataClient;
+import io.davit.model.concurrent.Concurrently;
 import io.davit.operator.runtime.discovery.ServerResource;
 import io.fabric8.kubernetes.api.model.DeleteOptions;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
@@ -13,7 +14,6 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.stream.Gatherers;
 
 /** Deletes the contents of a namespace: first the pods and, once none remain, everything else. */
 final class NamespacedResourcesDeleter {
@@ -84,8 +84,7 @@ final class NamespacedResourcesDeleter {
     private Map<ServerResource, List<ObjectMeta>> each(
             Collection<ServerResource> resources, int atOnce, Function<ServerResource, List<ObjectMeta>> action) {
         Map<ServerResource, List<ObjectMeta>> left = new HashMap<>();
-        resources.stream()
-                .gather(Gatherers.mapConcurrent(atOnce, resource -> Map.entry(resource, attempt(resource, action))))
+        Concurrently.map(resources, atOnce, resource -> Map.entry(resource, attempt(resource, action))).stream()
                 .filter(each -> !each.getValue().isEmpty())
                 .forEach(each -> left.put(each.getKey(), each.getValue()));
         return left;

@@ -105,7 +105,7 @@ class CascadeTest {
             return;
         }
         CountDownLatch gone = new CountDownLatch(1);
-        try (var _ = client.apps()
+        try (var ignored = client.apps()
                 .deployments()
                 .inNamespace("default")
                 .withName(name)

@@ -44,7 +44,7 @@ class PvcProtectionControllerTest {
         PersistentVolumeClaim claim =
                 (PersistentVolumeClaim) client.resource(CLAIM).create();
         Pod pod = (Pod) client.resource(POD).create();
-        try (ControlPlane _ = ControlPlane.start(
+        try (ControlPlane ignored = ControlPlane.start(
                 davit.config("admin"), List.of(new PvcProtectionController(new MetadataInformers())))) {
             client.resource(claim).delete();
             assertThat(client.resource(claim).get().getMetadata().getFinalizers())
@@ -70,7 +70,7 @@ class PvcProtectionControllerTest {
                                         "persistentVolumeClaim: {claimName: data}",
                                         "ephemeral: {volumeClaimTemplate: {spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}}}"))
                 .create();
-        try (ControlPlane _ = ControlPlane.start(
+        try (ControlPlane ignored = ControlPlane.start(
                 davit.config("admin"), List.of(new PvcProtectionController(new MetadataInformers())))) {
             client.resource(claim).delete();
             client.resource(pod).withGracePeriod(0).delete();

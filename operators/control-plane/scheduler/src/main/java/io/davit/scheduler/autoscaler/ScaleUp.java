@@ -118,7 +118,7 @@ record ScaleUp(Optional<Added> added, List<Pod> helped, Map<Pod, String> refused
                 }
                 simulation.remove(name);
             }
-            Map<String, Integer> counts = lacking.computeIfAbsent(pod, _ -> new TreeMap<>());
+            Map<String, Integer> counts = lacking.computeIfAbsent(pod, unused -> new TreeMap<>());
             reasons.forEach(reason -> counts.merge(reason, 1, Integer::sum));
         }
         if (added.isEmpty()) {

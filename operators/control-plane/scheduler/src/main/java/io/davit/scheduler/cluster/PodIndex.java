@@ -83,7 +83,7 @@ public final class PodIndex {
         if (pod.controller().isEmpty() || pod.isLeaving()) {
             return;
         }
-        Map<String, Siblings> nodes = kept.computeIfAbsent(pod.controller(), _ -> new HashMap<>());
+        Map<String, Siblings> nodes = kept.computeIfAbsent(pod.controller(), unused -> new HashMap<>());
         String name = located.node().name();
         Siblings before = nodes.get(name);
         int count = (before == null ? 0 : before.count()) + difference;
@@ -150,7 +150,7 @@ public final class PodIndex {
     }
 
     private static void put(Map<String, Map<String, Located>> index, String label, Located located) {
-        index.computeIfAbsent(label, _ -> new LinkedHashMap<>())
+        index.computeIfAbsent(label, unused -> new LinkedHashMap<>())
                 .put(located.pod().uid(), located);
     }
 

@@ -21,7 +21,7 @@ public final class Topology {
     public Set<String> domains(String key, List<String> labels) {
         List<String> question = new ArrayList<>(labels);
         question.addFirst(key);
-        return domains.computeIfAbsent(question, _ -> find(key, labels));
+        return domains.computeIfAbsent(question, unused -> find(key, labels));
     }
 
     private Set<String> find(String key, List<String> labels) {

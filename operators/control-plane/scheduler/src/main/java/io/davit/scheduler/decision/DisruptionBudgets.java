@@ -28,7 +28,7 @@ public final class DisruptionBudgets {
             boolean allowed = true;
             for (PodDisruptionBudget budget : budgets) {
                 if (isAbout(budget, pod)) {
-                    allowed &= left.merge(budget, allowed(budget) - 1, (before, _) -> before - 1) >= 0;
+                    allowed &= left.merge(budget, allowed(budget) - 1, (before, unused) -> before - 1) >= 0;
                 }
             }
             if (!allowed) {

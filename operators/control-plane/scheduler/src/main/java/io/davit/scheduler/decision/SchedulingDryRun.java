@@ -56,7 +56,9 @@ public final class SchedulingDryRun {
                 schedulerCache.place(demand, preempting.node());
                 yield Optional.of(preempting.node());
             }
-            case Decision.Unschedulable _, Decision.Waiting _, Decision.Failed _ -> Optional.empty();
+            case Decision.Unschedulable ignored -> Optional.empty();
+            case Decision.Waiting ignored -> Optional.empty();
+            case Decision.Failed ignored -> Optional.empty();
         };
     }
 

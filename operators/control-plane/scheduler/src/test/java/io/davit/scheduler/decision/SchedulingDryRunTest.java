@@ -21,7 +21,7 @@ class SchedulingDryRunTest {
         SchedulingDryRun schedulingDryRun =
                 new SchedulingDryRun(SchedulerConfiguration.usual(Scheduler.DEFAULT), nodes, List.of(), seed);
         return IntStream.range(0, pods)
-                .mapToObj(_ -> schedulingDryRun.place(
+                .mapToObj(unused -> schedulingDryRun.place(
                         clusterFixture.pod("", ClusterFixture.cpu("3")).pod()))
                 .toList();
     }

@@ -96,7 +96,8 @@ final class WebSocketChannels implements ExecChannels {
                 case CloseWebSocketFrame close ->
                     context.writeAndFlush(close.retain()).addListener(ChannelFutureListener.CLOSE);
                 // some clients send input as text frames
-                case BinaryWebSocketFrame _, TextWebSocketFrame _ -> take(frame.content());
+                case BinaryWebSocketFrame ignored -> take(frame.content());
+                case TextWebSocketFrame ignored -> take(frame.content());
                 default -> {
                     // ignores unsolicited pongs
                 }

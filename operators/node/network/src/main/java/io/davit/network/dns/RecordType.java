@@ -15,12 +15,12 @@ public enum RecordType {
     boolean wants(DnsRecord record) {
         return switch (record) {
             case DnsRecord.Address address -> this == (address.address().indexOf(':') < 0 ? A : AAAA);
-            case DnsRecord.Alias _ -> this == A || this == AAAA || this == CNAME;
-            case DnsRecord.Location _ -> this == SRV;
-            case DnsRecord.Pointer _ -> this == PTR;
-            case DnsRecord.Text _ -> this == TXT;
-            case DnsRecord.Server _ -> this == NS;
-            case DnsRecord.Zone _ -> this == SOA;
+            case DnsRecord.Alias ignored -> this == A || this == AAAA || this == CNAME;
+            case DnsRecord.Location ignored -> this == SRV;
+            case DnsRecord.Pointer ignored -> this == PTR;
+            case DnsRecord.Text ignored -> this == TXT;
+            case DnsRecord.Server ignored -> this == NS;
+            case DnsRecord.Zone ignored -> this == SOA;
         };
     }
 }

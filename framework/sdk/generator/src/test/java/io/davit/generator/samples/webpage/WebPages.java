@@ -99,6 +99,6 @@ class WebPages {
     @Reported
     WebPage.Status status(WebPage page, Service address, Optional<Ingress> door) {
         return new WebPage.Status(
-                "http://" + door.map(_ -> page.getSpec().host()).orElse(name(address)));
+                "http://" + door.map(unused -> page.getSpec().host()).orElse(name(address)));
     }
 }

@@ -89,8 +89,8 @@ public final class KubernetesJson {
 
     /** Introspects a class ahead of its first use, which takes a tenth of a second for one as large as Deployment. */
     public void prefetch(Class<?> type) {
-        var _ = mapper.readerFor(type);
-        var _ = mapper.writerFor(type);
+        var unusedReader = mapper.readerFor(type);
+        var unusedWriter = mapper.writerFor(type);
     }
 
     /** Sets unknown status fields aside while a custom resource is read. */

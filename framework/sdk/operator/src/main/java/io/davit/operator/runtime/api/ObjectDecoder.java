@@ -216,7 +216,7 @@ final class ObjectDecoder<T extends HasMetadata> {
         return field + " is not valid: "
                 + switch (cause) {
                     case JsonProcessingException jackson -> jackson.getOriginalMessage();
-                    case StackOverflowError _ -> "it is nested too deeply";
+                    case StackOverflowError ignored -> "it is nested too deeply";
                     default ->
                         Objects.requireNonNullElse(
                                 cause.getMessage(), cause.getClass().getSimpleName());

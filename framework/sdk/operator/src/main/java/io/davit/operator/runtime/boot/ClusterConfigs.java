@@ -69,7 +69,7 @@ final class ClusterConfigs {
         try {
             return KubeconfigFiles.read(List.of(kubeconfig))
                     .context(context, "", Clock.systemUTC())
-                    .config(_ -> {});
+                    .config(unused -> {});
         } catch (KubeconfigException e) {
             throw failure(e);
         }

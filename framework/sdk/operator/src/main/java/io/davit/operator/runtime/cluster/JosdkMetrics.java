@@ -26,7 +26,7 @@ final class JosdkMetrics implements Metrics, AutoCloseable {
 
     @Override
     public void controllerRegistered(Controller<? extends HasMetadata> controller) {
-        var _ = queue(controller.getConfiguration().getName());
+        var unused = queue(controller.getConfiguration().getName());
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.davit.operator.runtime.cluster;
 
+import io.davit.model.concurrent.Concurrently;
 import io.davit.operator.plan.OperatorPlan;
 import io.davit.operator.runtime.api.Kind;
 import io.fabric8.kubernetes.api.model.APIResource;
@@ -10,7 +11,6 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
-import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 
 /** Detects kinds that operators need but the cluster does not serve, before a watch fails on them. */
@@ -28,9 +28,9 @@ public final class MissingKinds {
                 .<Kind<?>>map(Kind::of)
                 .toList();
         List<String> versions = kinds.stream().map(Kind::apiVersion).distinct().toList();
-        Map<String, List<APIResource>> served = versions.stream()
-                .gather(Gatherers.mapConcurrent(AT_ONCE, version -> Map.entry(version, served(version, client))))
-                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
+        Map<String, List<APIResource>> served =
+                Concurrently.map(versions, AT_ONCE, version -> Map.entry(version, served(version, client))).stream()
+                        .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
         return kinds.stream()
                 .filter(kind -> served.getOrDefault(kind.apiVersion(), List.of()).stream()
                         .noneMatch(resource -> resource.getName().equals(kind.plural())))

@@ -28,11 +28,11 @@ final class Heartbeat extends IdleStateHandler {
 
     /** Starts the heartbeat once HTTP/2 has been negotiated. */
     static void of(SslHandler tls, Duration silence) {
-        var _ = tls.handshakeFuture().addListener((Future<Channel> handshake) -> {
+        var unusedListener = tls.handshakeFuture().addListener((Future<Channel> handshake) -> {
             if (handshake.isSuccess() && ApplicationProtocolNames.HTTP_2.equals(tls.applicationProtocol())) {
                 Channel channel = handshake.getNow();
                 // Deferred, because Vert.x has yet to replace the pipeline's handlers with its own.
-                var _ = channel.eventLoop()
+                var unusedTimer = channel.eventLoop()
                         .schedule(() -> begin(channel, tls, silence), silence.toMillis(), TimeUnit.MILLISECONDS);
             }
         });
@@ -48,9 +48,9 @@ final class Heartbeat extends IdleStateHandler {
     @Override
     protected void channelIdle(ChannelHandlerContext context, IdleStateEvent silence) {
         if (silence.isFirst()) {
-            var _ = context.writeAndFlush(Unpooled.wrappedBuffer(PING));
+            var unusedWrite = context.writeAndFlush(Unpooled.wrappedBuffer(PING));
         } else {
-            var _ = context.close();
+            var unusedClose = context.close();
         }
     }
 }

@@ -34,7 +34,7 @@ public final class HeapShrinker implements SmartLifecycle {
         if (enabled && usesSerialCollector()) {
             ScheduledExecutorService started = Executors.newSingleThreadScheduledExecutor(
                     Thread.ofPlatform().daemon().name("heap-shrinker").factory());
-            var _ = started.scheduleWithFixedDelay(
+            var unused = started.scheduleWithFixedDelay(
                     this::check, INTERVAL.toMillis(), INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
             timer = started;
         }

@@ -58,7 +58,8 @@ final class JsonCompressor implements AutoCloseable {
         ByteBuffer input = ByteBuffer.wrap(compressed);
         byte[] dictionary = dictionaries.get(input.get());
         byte[] json = new byte[input.getInt()];
-        try (Inflater inflater = new Inflater(true)) {
+        Inflater inflater = new Inflater(true);
+        try {
             inflater.setDictionary(dictionary);
             inflater.setInput(input);
             if (inflater.inflate(json) != json.length) {
@@ -67,6 +68,8 @@ final class JsonCompressor implements AutoCloseable {
             return json;
         } catch (DataFormatException e) {
             throw new IllegalStateException("a cached object is corrupt", e);
+        } finally {
+            inflater.end();
         }
     }
 

@@ -292,8 +292,8 @@ public final class Reflector<T extends HasMetadata> implements AutoCloseable {
 
     private boolean needsRelist(Exception failure, int code) {
         return switch (failure) {
-            case IOException _ -> false;
-            case KubernetesClientException _ ->
+            case IOException ignored -> false;
+            case KubernetesClientException ignored ->
                 code == GONE || (code > 0 && code != TOO_MANY_REQUESTS && failures >= FAILURES_BEFORE_RELIST);
             default -> true;
         };

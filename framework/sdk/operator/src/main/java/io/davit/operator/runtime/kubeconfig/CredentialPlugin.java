@@ -139,7 +139,7 @@ final class CredentialPlugin {
         JsonNode status;
         try {
             status = Json.parse(answer).path("status");
-        } catch (ApiException _) {
+        } catch (ApiException ignored) {
             throw new KubeconfigException(plugin + " did not return JSON");
         }
         if (!status.hasNonNull("token")

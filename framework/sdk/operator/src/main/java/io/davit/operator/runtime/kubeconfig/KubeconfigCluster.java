@@ -26,8 +26,8 @@ public final class KubeconfigCluster {
         String name = serverName();
         if (!name.isEmpty() && !name.contains(":")) {
             try {
-                var _ = new SNIHostName(name);
-            } catch (IllegalArgumentException _) {
+                var unused = new SNIHostName(name);
+            } catch (IllegalArgumentException ignored) {
                 throw source.problem("has an invalid tls-server-name: " + name, "");
             }
         }
@@ -64,7 +64,7 @@ public final class KubeconfigCluster {
         try {
             URI url = new URI(text);
             return url.getScheme() == null || url.getHost() == null ? null : url;
-        } catch (URISyntaxException _) {
+        } catch (URISyntaxException ignored) {
             return null;
         }
     }

@@ -116,7 +116,7 @@ public final class KubeconfigFiles {
                             && Objects.equals(
                                     each.entry().getExec(), user.entry().getExec())
                             && now.cluster(context).server().equals(cluster.server()));
-        } catch (KubeconfigException _) {
+        } catch (KubeconfigException ignored) {
             return Optional.empty(); // the file may be half written
         }
     }

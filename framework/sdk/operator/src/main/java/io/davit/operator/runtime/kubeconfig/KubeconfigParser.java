@@ -20,6 +20,7 @@ import org.snakeyaml.engine.v2.api.YamlUnicodeReader;
 import org.snakeyaml.engine.v2.exceptions.MarkedYamlEngineException;
 import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
 import org.snakeyaml.engine.v2.schema.CoreSchema;
+import org.springframework.util.FileCopyUtils;
 import tools.jackson.core.JacksonException;
 
 /**
@@ -81,7 +82,7 @@ final class KubeconfigParser {
      */
     static String text(String name, Path file) {
         try (Reader reader = new YamlUnicodeReader(Files.newInputStream(file))) {
-            return reader.readAllAsString();
+            return FileCopyUtils.copyToString(reader);
         } catch (NoSuchFileException e) {
             throw new KubeconfigException(name + " does not exist", "", e);
         } catch (CharacterCodingException e) {

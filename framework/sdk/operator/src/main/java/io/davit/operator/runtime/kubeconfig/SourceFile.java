@@ -31,7 +31,7 @@ record SourceFile(Path path) {
             return data.contains("-----BEGIN")
                     ? data
                     : new String(Base64.getMimeDecoder().decode(data), StandardCharsets.UTF_8);
-        } catch (IllegalArgumentException _) {
+        } catch (IllegalArgumentException ignored) {
             throw problem("has " + field + "-data that is not valid base64", "");
         }
     }

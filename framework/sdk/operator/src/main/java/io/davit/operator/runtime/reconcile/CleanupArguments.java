@@ -100,7 +100,7 @@ final class CleanupArguments<P extends HasMetadata> {
     private Object[] arguments(Step step) throws Exception {
         Map<String, StepResult> results = new HashMap<>();
         step.takes().forEach(source -> results.put(source, result(source)));
-        return new ArgumentResolver(operator, resource, now, results, _ -> List.of()).of(step);
+        return new ArgumentResolver(operator, resource, now, results, unused -> List.of()).of(step);
     }
 
     private StepResult result(String method) {

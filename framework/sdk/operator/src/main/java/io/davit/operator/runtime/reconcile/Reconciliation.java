@@ -181,7 +181,7 @@ final class Reconciliation<P extends HasMetadata> {
         String method = operator.methods().describe(step);
         return switch (operator.related().find(key, step, returned(step, arguments), method)) {
             case RelatedObjects.Found.Objects(var objects) -> new StepResult.Objects(objects);
-            case RelatedObjects.Found.Missing(var object, var _) -> {
+            case RelatedObjects.Found.Missing(var object, var ignored) -> {
                 Problem missing = new Problem(step.name(), Severity.WAITING, "Missing", object + " does not exist");
                 if (step.related().required()) {
                     problems.add(missing);

@@ -88,13 +88,14 @@ public final class Readiness {
         }
         String phase = status.path("phase").asText();
         return switch (object) {
-            case Job _ -> condition(status, "Failed", "True").map(failed -> "it failed: " + describe(failed));
-            case Deployment _ ->
+            case Job ignored -> condition(status, "Failed", "True").map(failed -> "it failed: " + describe(failed));
+            case Deployment ignored ->
                 condition(status, "Progressing", "False")
                         .filter(it -> it.path("reason").asText().equals("ProgressDeadlineExceeded"))
                         .map(Readiness::describe);
-            case Pod _ -> phase.equals("Failed") ? Optional.of("it failed") : Optional.empty();
-            case PersistentVolumeClaim _ -> phase.equals("Lost") ? Optional.of("its volume is lost") : Optional.empty();
+            case Pod ignored -> phase.equals("Failed") ? Optional.of("it failed") : Optional.empty();
+            case PersistentVolumeClaim ignored ->
+                phase.equals("Lost") ? Optional.of("its volume is lost") : Optional.empty();
             default -> condition(status, ResourceConditions.STALLED, "True").map(Readiness::describe);
         };
     }

@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.springframework.util.FileCopyUtils;
 
 class HeapShrinkerTest {
 
@@ -28,7 +29,7 @@ class HeapShrinkerTest {
                 .redirectErrorStream(true)
                 .start();
 
-        String output = jvm.inputReader().readAllAsString();
+        String output = FileCopyUtils.copyToString(jvm.inputReader());
 
         assertThat(jvm.waitFor()).as(output).isZero();
     }
@@ -38,7 +39,7 @@ class HeapShrinkerTest {
 
         private Burst() {}
 
-        static void main() {
+        public static void main(String[] arguments) {
             HeapShrinker shrinker = new HeapShrinker(true);
             List<byte[]> retained = new ArrayList<>();
             while (retained.size() < 128) {

@@ -55,14 +55,14 @@ class KubeconfigFilesTest {
     void acceptsTabsBetweenTokensAndUnknownExtensions() throws IOException {
         Path file = write(SERVER + ", extensions: [{name: info, extension: {provider: minikube}}]", "token:\tabc\t");
 
-        assertThat(context(file).config(_ -> {}).getAutoOAuthToken()).isEqualTo("abc");
+        assertThat(context(file).config(unused -> {}).getAutoOAuthToken()).isEqualTo("abc");
     }
 
     @Test
     void leavesAnAuthProviderToFabric8() throws IOException {
         Path file = write(SERVER, "auth-provider: {name: oidc, config: {id-token: abc}}");
 
-        Config config = context(file).config(_ -> {});
+        Config config = context(file).config(unused -> {});
 
         assertThat(config.getAutoOAuthToken()).isEqualTo("abc");
         assertThat(config.getFileWithAuthInfo())
@@ -87,7 +87,7 @@ class KubeconfigFilesTest {
         Path file = write(SERVER + ", " + cluster, user);
 
         assertThatExceptionOfType(KubeconfigException.class)
-                .isThrownBy(() -> context(file).config(_ -> {}))
+                .isThrownBy(() -> context(file).config(unused -> {}))
                 .withMessageContaining(message)
                 .satisfies(e -> assertThat(List.of(e.toString(), String.valueOf(e.getCause())))
                         .noneMatch(text -> text.contains("s3cret")));

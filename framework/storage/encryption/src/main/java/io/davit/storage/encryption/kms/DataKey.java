@@ -4,9 +4,8 @@ import io.davit.storage.encryption.provider.AesGcm;
 import java.security.GeneralSecurityException;
 import java.security.SecureRandom;
 import java.util.Arrays;
-import javax.crypto.KDF;
+import javax.crypto.Mac;
 import javax.crypto.SecretKey;
-import javax.crypto.spec.HKDFParameterSpec;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
@@ -49,6 +48,10 @@ record DataKey(SecretKey key, boolean derives) {
     }
 
     private SecretKey derived(byte[] info) throws GeneralSecurityException {
-        return KDF.getInstance("HKDF-SHA256").deriveKey("AES", HKDFParameterSpec.expandOnly(key, info, LENGTH));
+        // HKDF-Expand is a single HMAC when the key is as long as the hash.
+        Mac hmac = Mac.getInstance("HmacSHA256");
+        hmac.init(key);
+        hmac.update(info);
+        return new SecretKeySpec(hmac.doFinal(new byte[] {1}), "AES");
     }
 }

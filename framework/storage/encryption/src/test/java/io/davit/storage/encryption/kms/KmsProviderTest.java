@@ -70,7 +70,7 @@ class KmsProviderTest {
                         .addMethod(method(
                                 "Status",
                                 StatusRequest.getDefaultInstance(),
-                                _ -> StatusResponse.newBuilder()
+                                unused -> StatusResponse.newBuilder()
                                         .setHealthz("ok")
                                         .setKeyId("k1")
                                         .build()))
@@ -101,7 +101,7 @@ class KmsProviderTest {
     @AfterEach
     void stopPlugin() {
         plugin.shutdownNow();
-        var _ = threads.shutdownGracefully();
+        var unused = threads.shutdownGracefully();
     }
 
     private <Q extends Message> ServerMethodDefinition<Q, Message> method(

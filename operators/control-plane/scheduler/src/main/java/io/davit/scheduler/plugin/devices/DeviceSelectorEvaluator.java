@@ -58,7 +58,7 @@ final class DeviceSelectorEvaluator {
                     case Outcome.Result(Value value) -> value.isTrue();
                     case Outcome.Failed(String message) ->
                         throw failure("%s on device %s: CEL runtime error: %s".formatted(place, device.id(), message));
-                    case Outcome.OverBudget _ ->
+                    case Outcome.OverBudget ignored ->
                         throw failure("%s on device %s: CEL runtime error: %s"
                                 .formatted(place, device.id(), Outcome.OverBudget.STOPPED));
                 };

@@ -135,7 +135,7 @@ public final class TopologyScores {
         void add(PodAffinityTerm term, long weight, PodInfo says, PodInfo meant, NodeInfo node) {
             String value = node.label(term.getTopologyKey());
             if (value != null && AffinityTerms.mean(term, says, meant, cluster)) {
-                weights.computeIfAbsent(term.getTopologyKey(), _ -> new HashMap<>())
+                weights.computeIfAbsent(term.getTopologyKey(), unused -> new HashMap<>())
                         .merge(value, weight, Long::sum);
             }
         }

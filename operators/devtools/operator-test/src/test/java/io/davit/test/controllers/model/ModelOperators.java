@@ -54,7 +54,7 @@ final class ModelOperators {
 
         @Desired
         Optional<Monitor> monitor(Thing thing) {
-            return Optional.of(new Monitor()).filter(_ -> thing.value().equals("monitored"));
+            return Optional.of(new Monitor()).filter(unused -> thing.value().equals("monitored"));
         }
     }
 

@@ -1,0 +1,5 @@
+/** Runs blocking calls concurrently. */
+@NullMarked
+package io.davit.model.concurrent;
+
+import org.jspecify.annotations.NullMarked;
