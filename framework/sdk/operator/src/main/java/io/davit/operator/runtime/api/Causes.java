@@ -1,5 +1,9 @@
 package io.davit.operator.runtime.api;
 
+import java.net.ConnectException;
+import java.net.UnknownHostException;
+import java.nio.channels.ClosedChannelException;
+import java.nio.channels.UnresolvedAddressException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -20,16 +24,50 @@ public final class Causes {
     /** Joins the distinct messages of the cause chain, using the class name for a root cause without a message. */
     public static String describe(Throwable failure) {
         List<String> messages = new ArrayList<>();
-        chain(failure).forEach(each -> {
-            String message = each.getMessage();
-            Throwable cause = each.getCause();
-            boolean wrapsOnly = cause != null && (message == null || message.equals(cause.toString()));
-            String text = Objects.requireNonNullElse(message, each.getClass().getSimpleName());
-            if (!wrapsOnly && messages.stream().noneMatch(earlier -> earlier.contains(text))) {
-                messages.add(text);
-            }
-        });
+        boolean connecting = chain(failure).anyMatch(ConnectException.class::isInstance);
+        chain(failure)
+                .filter(each -> !wrapsOnly(each))
+                .map(each -> message(each, connecting))
+                .forEach(text -> {
+                    if (messages.stream().noneMatch(earlier -> earlier.contains(text))) {
+                        messages.add(text);
+                    }
+                });
         return String.join(": ", messages);
+    }
+
+    /** Like {@link #describe}, after the class name of the first exception that is more than a wrapper. */
+    public static String summarize(Throwable failure) {
+        String type = chain(failure)
+                .filter(each -> !wrapsOnly(each) || each instanceof ConnectException)
+                .findFirst()
+                .orElse(failure)
+                .getClass()
+                .getSimpleName();
+        String description = describe(failure);
+        return description.equals(type) ? type : type + ": " + description;
+    }
+
+    private static boolean wrapsOnly(Throwable failure) {
+        String message = failure.getMessage();
+        Throwable cause = failure.getCause();
+        return cause != null && (message == null || message.equals(cause.toString()));
+    }
+
+    /** The JDK's HTTP client reports connection failures without any message, which Spring's clients print as "null". */
+    private static String message(Throwable failure, boolean connecting) {
+        String message = failure.getMessage();
+        if (message != null) {
+            return failure instanceof UnknownHostException
+                    ? "unknown host " + message
+                    : failure.getCause() == null ? message : message.replaceFirst(": null$", "");
+        }
+        if (failure instanceof UnresolvedAddressException) {
+            return "the host name cannot be resolved";
+        }
+        return connecting && (failure instanceof ConnectException || failure instanceof ClosedChannelException)
+                ? "connection refused or host unreachable"
+                : failure.getClass().getSimpleName();
     }
 
     public static Optional<Throwable> outOfMemory(Throwable failure) {

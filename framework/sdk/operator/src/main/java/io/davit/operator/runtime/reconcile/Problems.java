@@ -2,6 +2,7 @@ package io.davit.operator.runtime.reconcile;
 
 import io.davit.operator.Stalled;
 import io.davit.operator.Waiting;
+import io.davit.operator.runtime.api.Causes;
 import io.davit.operator.runtime.apply.InvalidResultException;
 import io.davit.operator.runtime.apply.StaleObjectException;
 import io.davit.operator.runtime.apply.WriteLoopException;
@@ -87,7 +88,7 @@ final class Problems {
                         reason == null || reason.isEmpty() ? "ApiError" : reason,
                         // fabric8's own message dumps the whole Status.
                         refused.getStatus() == null || refused.getStatus().getMessage() == null
-                                ? message(refused)
+                                ? Causes.describe(refused)
                                 : refused.getStatus().getMessage());
             }
             default -> {
@@ -95,8 +96,7 @@ final class Problems {
                 Throwable cause =
                         thrown instanceof MethodError && thrown.getCause() != null ? thrown.getCause() : thrown;
                 CredentialRedactor.warn(LOG, resource + ": " + method + " failed", cause);
-                yield new Problem(
-                        method, Severity.FAILED, "Failed", cause.getClass().getSimpleName() + ": " + message(cause));
+                yield new Problem(method, Severity.FAILED, "Failed", Causes.summarize(cause));
             }
         };
         // Methods that wait for the same cause report it only once.
@@ -111,6 +111,6 @@ final class Problems {
     }
 
     private static String message(Throwable thrown) {
-        return thrown.getMessage() == null ? "no message" : thrown.getMessage();
+        return thrown.getMessage() == null ? Causes.describe(thrown) : thrown.getMessage();
     }
 }
