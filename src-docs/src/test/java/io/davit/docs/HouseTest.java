@@ -17,7 +17,13 @@ import com.tngtech.archunit.lang.ArchCondition;
 import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.lang.ConditionEvents;
 import com.tngtech.archunit.lang.SimpleConditionEvent;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
@@ -25,6 +31,10 @@ import org.jspecify.annotations.NullMarked;
 /** Keeps the picture of the architecture true. Each rule says why it is one. */
 @AnalyzeClasses(packages = "io.davit", importOptions = ImportOption.DoNotIncludeTests.class)
 class HouseTest {
+
+    /** What the public {@code ReviewEndpoint} returns and throws. */
+    private static final Set<String> REVIEW_ENDPOINT_TYPES = Set.of(
+            "io.davit.webhook.review.AdmissionReviews$Answer", "io.davit.webhook.review.MalformedReviewException");
 
     @ArchTest
     static final ArchRule roomsImportOnlyDownward = classes()
@@ -40,6 +50,9 @@ class HouseTest {
     static final ArchRule deprecatedClassesAreUnused = noClasses()
             .that()
             .areNotAnnotatedWith(Deprecated.class)
+            .and(DescribedPredicate.describe(
+                    "have no deprecated method",
+                    type -> type.getMethods().stream().noneMatch(annotatedWith(Deprecated.class))))
             .should()
             .dependOnClassesThat(resideInAPackage("io.davit..").and(annotatedWith(Deprecated.class)))
             .because("they are there for programs that were compiled against an earlier release");
@@ -102,10 +115,10 @@ class HouseTest {
                     Room.BACKUP.packages(),
                     Room.ETCD_SNAPSHOT.packages(),
                     Room.COPIES.packages(),
-                    Room.REPOSITORY.packages())
+                    Room.REPOSITORY.packages(),
+                    Room.ADMISSION_WEBHOOKS.packages())
             .should()
-            .dependOnClassesThat()
-            .resideInAnyPackage(Room.OPERATOR.packages(), "io.davit.operator.plan..")
+            .dependOnClassesThat(areInternalToTheSdk())
             .because("what Davit's own operators need, users' operators need too");
 
     @ArchTest
@@ -149,6 +162,23 @@ class HouseTest {
             .dependOnClassesThat()
             .resideInAnyPackage("picocli..")
             .because("only the application has a command line");
+
+    /** As in Spring Boot, the name of an auto-configuration class is public, and its content is not. */
+    private static DescribedPredicate<JavaClass> areInternalToTheSdk() {
+        List<String> published;
+        try {
+            published = Files.readAllLines(Path.of("../.ci/public-api"));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return JavaClass.Predicates.resideInAnyPackage(
+                        Room.OPERATOR.packages(), "io.davit.operator.plan..", Room.WEBHOOK.packages())
+                .and(DescribedPredicate.describe(
+                        "are not public API",
+                        type -> !published.contains(type.getName())
+                                && !type.getName().endsWith("AutoConfiguration")
+                                && !REVIEW_ENDPOINT_TYPES.contains(type.getName())));
+    }
 
     /** The packages of these rooms and of the clients' half, for rules about the server's. */
     private static String[] outsideOf(Room... others) {

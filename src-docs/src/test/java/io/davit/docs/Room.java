@@ -35,15 +35,14 @@ enum Room {
     GENERATOR("io.davit.generator", ANNOTATIONS, MODEL),
     MAVEN_PLUGIN("io.davit.maven"),
     OPERATOR("io.davit.operator.runtime", ANNOTATIONS, MODEL),
-    CLIENT("io.davit.operator.client", OPERATOR),
     WEBHOOK("io.davit.webhook", OPERATOR, PKI),
     ADMISSION_WEBHOOKS("io.davit.admission", APISERVER, WEBHOOK),
     CRDS("io.davit.crds", ANNOTATIONS),
     REPOSITORY("io.davit.repository", MODEL, PKI, STORAGE_ENCRYPTION),
-    COPIES("io.davit.copies", CLIENT, CRDS, REPOSITORY),
+    COPIES("io.davit.copies", OPERATOR, CRDS, REPOSITORY),
     BACKUP("io.davit.backup", COPIES, APISERVER),
     ETCD_SNAPSHOT("io.davit.etcd", COPIES, SNAPSHOT, STORAGE_ETCD),
-    TEST("io.davit.test", APISERVER, CLIENT, WEBHOOK, GENERATOR),
+    TEST("io.davit.test", APISERVER, OPERATOR, WEBHOOK, GENERATOR),
     BENCH("io.davit.bench", PKI),
     SCHEDULER("io.davit.scheduler", OPERATOR, CEL),
     HPA("io.davit.hpa", OPERATOR, CRDS, PKI),
@@ -78,6 +77,10 @@ enum Room {
             DNS,
             BALANCER);
 
+    /** The public packages of the operator runtime, which implements them. */
+    static final Set<String> OPERATOR_API =
+            Set.of("io.davit.operator.cache", "io.davit.operator.client", "io.davit.operator.controller");
+
     private final String packageName;
     private final Set<Room> below;
 
@@ -88,6 +91,9 @@ enum Room {
 
     /** The room a package belongs to: the one with the longest matching name. */
     static Optional<Room> of(String packageName) {
+        if (OPERATOR_API.contains(packageName)) {
+            return Optional.of(OPERATOR);
+        }
         return Arrays.stream(values())
                 .filter(room -> packageName.equals(room.packageName) || packageName.startsWith(room.packageName + "."))
                 .max(Comparator.comparingInt(room -> room.packageName.length()));
@@ -104,7 +110,6 @@ enum Room {
                         ANNOTATIONS,
                         GENERATOR,
                         OPERATOR,
-                        CLIENT,
                         WEBHOOK,
                         ADMISSION_WEBHOOKS,
                         OPERATOR_BENCH,

@@ -14,13 +14,7 @@ import io.davit.admission.verdict.PolicySet;
 import io.davit.admission.webhook.DenialRecorder;
 import io.davit.admission.webhook.PolicyWebhook;
 import io.davit.admission.webhook.PolicyWebhook.Phase;
-import io.davit.operator.runtime.api.ApiClient;
-import io.davit.operator.runtime.api.KubernetesJson;
-import io.davit.operator.runtime.boot.OperatorProperties;
-import io.davit.operator.runtime.boot.StartFailure;
-import io.davit.operator.runtime.event.EventRecorder;
-import io.davit.operator.runtime.schedule.OperatorClock;
-import io.fabric8.kubernetes.client.KubernetesClient;
+import io.davit.operator.client.ClusterClient;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Clock;
 import java.time.Duration;
@@ -34,6 +28,7 @@ import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.boot.diagnostics.FailureAnalyzedException;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
 
@@ -88,21 +83,16 @@ public class AdmissionApplication {
         return meters;
     }
 
-    @Bean
-    ApiClient policyClient(KubernetesClient client, KubernetesJson json, OperatorProperties properties) {
-        return new ApiClient(client, json, properties.requestTimeout());
-    }
-
     /** Syncs the caches before any review is served, because a missing parameter would change the results. */
     @Bean
-    WatchedObjects watchedObjects(ApiClient api, ActivePolicies policies) {
+    WatchedObjects watchedObjects(ClusterClient api, ActivePolicies policies) {
         WatchedObjects watched = new WatchedObjects(api);
         try {
             watched.watch(policies.get().needed());
             return watched;
         } catch (ClusterReader.Refused e) {
             watched.close();
-            throw new StartFailure(
+            throw new FailureAnalyzedException(
                     "Cannot read the objects that the policies reference: " + e.getMessage(),
                     "For parameters and lookups in the cluster, add their resource to the chart value policies.reads.");
         }
@@ -120,7 +110,7 @@ public class AdmissionApplication {
     @Bean
     @ConditionalOnBooleanProperty(name = "davit.admission.resources", matchIfMissing = true)
     PolicyController policyController(
-            ApiClient api, ActivePolicies policies, WatchedObjects watched, AdmissionProperties properties) {
+            ClusterClient api, ActivePolicies policies, WatchedObjects watched, AdmissionProperties properties) {
         PolicyController controller = new PolicyController(
                 api,
                 policies,
@@ -132,7 +122,7 @@ public class AdmissionApplication {
             return controller;
         } catch (ClusterReader.Refused e) {
             controller.close();
-            throw new StartFailure(
+            throw new FailureAnalyzedException(
                     "Cannot read the cluster's policies and exceptions: " + e.getMessage(),
                     "Grant the permission, or set the chart value policies.resources to false.");
         }
@@ -147,7 +137,7 @@ public class AdmissionApplication {
     }
 
     @Bean
-    PolicyWebhook.Lookups lookups(ApiClient api, WatchedObjects watched) {
+    PolicyWebhook.Lookups lookups(ClusterClient api, WatchedObjects watched) {
         return new PolicyWebhook.Lookups(
                 watched.known(),
                 watched::namespace,
@@ -169,8 +159,8 @@ public class AdmissionApplication {
     }
 
     @Bean
-    DenialRecorder denialRecorder(ApiClient api, OperatorClock clock) {
-        return new DenialRecorder(new EventRecorder(api, clock));
+    DenialRecorder denialRecorder(ClusterClient api) {
+        return new DenialRecorder(api.eventRecorder("davit-admission-webhooks", Clock.systemUTC()));
     }
 
     @Bean
@@ -192,7 +182,7 @@ public class AdmissionApplication {
     @Bean
     BackgroundScan scan(
             ActivePolicies policies,
-            ApiClient api,
+            ClusterClient api,
             AdmissionProperties properties,
             MeterRegistry meters,
             @Value("${davit.webhook.name:${spring.application.name:davit}}") String name) {

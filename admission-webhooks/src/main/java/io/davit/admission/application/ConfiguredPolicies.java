@@ -12,7 +12,6 @@ import io.davit.admission.verdict.PolicyObjects;
 import io.davit.admission.verdict.PolicyResources;
 import io.davit.admission.verdict.PolicySet;
 import io.davit.model.meta.Meta;
-import io.davit.operator.runtime.boot.StartFailure;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.springframework.boot.diagnostics.FailureAnalyzedException;
 
 /** Loads the configured policies. Any error fails startup, so that a bad upgrade leaves the old replicas running. */
 final class ConfiguredPolicies {
@@ -54,7 +54,7 @@ final class ConfiguredPolicies {
                     Stream.concat(BuiltInPolicies.JAVA.stream(), beans.stream()).toList();
             return new PolicySet(validated(manifests, properties, java), java, clock);
         } catch (UnreadableManifestException e) {
-            throw new StartFailure(
+            throw new FailureAnalyzedException(
                     String.valueOf(e.getMessage()),
                     "Fix the policies; ./davit policy check validates them without a cluster.");
         }

@@ -1,6 +1,5 @@
 package io.davit.admission.application;
 
-import io.davit.operator.runtime.boot.StartFailure;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -9,6 +8,7 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.boot.diagnostics.FailureAnalyzedException;
 import org.springframework.context.SmartLifecycle;
 
 /** Runs a task periodically on a dedicated thread. A failure is logged and retried within a minute. */
@@ -31,7 +31,7 @@ final class PeriodicTask implements SmartLifecycle {
     /** @param shortestPause limits how often a {@link #trigger} runs the task */
     PeriodicTask(String name, Duration pause, Duration shortestPause, Runnable task) {
         if (!pause.isPositive()) {
-            throw new StartFailure(
+            throw new FailureAnalyzedException(
                     "The interval of the " + name + " is " + pause.toSeconds() + "s.",
                     "Set a positive interval, such as 10m.");
         }

@@ -2,7 +2,7 @@ package io.davit.admission.cluster;
 
 import io.davit.cel.Authorizer;
 import io.davit.model.json.Json;
-import io.davit.operator.runtime.api.ApiClient;
+import io.davit.operator.client.ClusterClient;
 import io.fabric8.kubernetes.api.model.authorization.v1.SubjectAccessReview;
 import io.fabric8.kubernetes.api.model.authorization.v1.SubjectAccessReviewStatus;
 import io.fabric8.kubernetes.client.KubernetesClientException;
@@ -15,7 +15,7 @@ import tools.jackson.databind.node.ObjectNode;
  *
  * @param user the {@code userInfo} of an AdmissionReview
  */
-public record AccessReviews(ApiClient api, ObjectNode user) implements Authorizer {
+public record AccessReviews(ClusterClient api, ObjectNode user) implements Authorizer {
 
     private static final String PATH = "/apis/authorization.k8s.io/v1/subjectaccessreviews";
 

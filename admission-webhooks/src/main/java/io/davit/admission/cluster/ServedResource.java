@@ -3,7 +3,7 @@ package io.davit.admission.cluster;
 import io.davit.model.GroupVersion;
 import io.davit.model.GroupVersionKind;
 import io.davit.model.GroupVersionResource;
-import io.davit.operator.runtime.discovery.Discovery;
+import io.davit.operator.client.ApiResources;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -19,8 +19,8 @@ public record ServedResource(GroupVersionResource resource, GroupVersionKind kin
     public static List<ServedResource> discover(ClusterReader cluster) {
         List<ServedResource> all = new ArrayList<>();
         for (String root : List.of("/api", "/apis")) {
-            ObjectNode groups = cluster.get(root, Discovery.ACCEPT);
-            Discovery.requireAggregated(groups.path("kind").asString(""));
+            ObjectNode groups = cluster.get(root, ApiResources.ACCEPT);
+            ApiResources.requireAggregated(groups.path("kind").asString(""));
             for (JsonNode group : groups.path("items")) {
                 for (JsonNode version : group.path("versions")) {
                     GroupVersion in = new GroupVersion(

@@ -8,8 +8,8 @@ import io.davit.model.error.ApiException;
 import io.davit.model.json.Json;
 import io.davit.model.name.Names;
 import io.davit.operator.RbacRule;
-import io.davit.operator.runtime.api.ApiClient;
-import io.davit.operator.runtime.informer.Reflector;
+import io.davit.operator.cache.Informer;
+import io.davit.operator.client.ClusterClient;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.io.IOException;
@@ -39,19 +39,19 @@ public final class WatchedObjects implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(WatchedObjects.class);
     private static final Duration FIRST_LIST = Duration.ofMinutes(2);
 
-    private final ApiClient api;
+    private final ClusterClient api;
     private final ClusterReader cluster;
     private final KnownObjects known = new KnownObjects();
-    private final Map<RequiredObjects, Reflector<GenericKubernetesResource>> watches = new HashMap<>();
+    private final Map<RequiredObjects, Informer<GenericKubernetesResource>> watches = new HashMap<>();
     private final Set<GroupVersionKind> unserved = ConcurrentHashMap.newKeySet();
     private volatile Runnable listener = () -> {};
 
-    public WatchedObjects(ApiClient api) {
+    public WatchedObjects(ClusterClient api) {
         this.api = api;
         this.cluster = reader(api);
     }
 
-    public static ClusterReader reader(ApiClient api) {
+    public static ClusterReader reader(ClusterClient api) {
         return (path, accept) -> {
             try {
                 return Json.parseObject(api.readBytes(path, accept));
@@ -131,7 +131,7 @@ public final class WatchedObjects implements AutoCloseable {
         String version =
                 cluster.get(path + "?limit=1").at("/metadata/resourceVersion").asString("");
         try {
-            api.open(path + "?watch=true&timeoutSeconds=1&resourceVersion=" + version, "application/json")
+            api.open(path + "?watch=true&timeoutSeconds=1&resourceVersion=" + version)
                     .close();
         } catch (KubernetesClientException e) {
             throw new ClusterReader.Refused(e.getCode(), String.valueOf(e.getMessage()));
@@ -140,15 +140,14 @@ public final class WatchedObjects implements AutoCloseable {
         }
     }
 
-    private Reflector<GenericKubernetesResource> watch(ServedResource resource, String namespace) {
-        Reflector<GenericKubernetesResource> watch = new Reflector<>(
-                api,
+    private Informer<GenericKubernetesResource> watch(ServedResource resource, String namespace) {
+        Informer<GenericKubernetesResource> watch = api.informer(
                 resource.path(namespace),
                 GenericKubernetesResource.class,
                 WatchedObjects::withoutManagedFields,
                 change -> {
                     ObjectNode object = resource.typed(Json.parseObject(
-                            api.tree(change.object()).toString().getBytes(StandardCharsets.UTF_8)));
+                            api.toTree(change.object()).toString().getBytes(StandardCharsets.UTF_8)));
                     if (change.after() == null) {
                         known.remove(object);
                     } else {
@@ -196,6 +195,6 @@ public final class WatchedObjects implements AutoCloseable {
 
     @Override
     public synchronized void close() {
-        watches.values().forEach(Reflector::close);
+        watches.values().forEach(Informer::close);
     }
 }

@@ -11,7 +11,7 @@ import io.davit.admission.verdict.PolicyResources;
 import io.davit.admission.verdict.PolicySet;
 import io.davit.model.GroupVersionKind;
 import io.davit.model.meta.Meta;
-import io.davit.operator.runtime.api.ApiClient;
+import io.davit.operator.client.ClusterClient;
 import java.time.Clock;
 import java.util.HashMap;
 import java.util.List;
@@ -52,7 +52,7 @@ public final class PolicyController implements AutoCloseable {
      * @param read the cache of the objects that policies read
      */
     public PolicyController(
-            ApiClient api,
+            ClusterClient api,
             ActivePolicies active,
             Function<Manifest, PolicySet> compiler,
             WatchedObjects read,

@@ -4,7 +4,7 @@ import io.davit.admission.manifest.Manifest;
 import io.davit.model.GroupVersionKind;
 import io.davit.model.json.Json;
 import io.davit.model.meta.Meta;
-import io.davit.operator.runtime.api.ApiClient;
+import io.davit.operator.client.ClusterClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.net.HttpURLConnection;
 import java.time.Clock;
@@ -29,7 +29,7 @@ final class StatusWriter {
     /** Keeps replicas that disagree, as during a rollout, from overwriting each other in a loop. */
     private static final Duration REPEAT_AFTER = Duration.ofSeconds(20);
 
-    private final ApiClient api;
+    private final ClusterClient api;
     private final Map<GroupVersionKind, String> plurals;
     private final Clock clock;
     private final Map<String, Written> written = new HashMap<>();
@@ -37,7 +37,7 @@ final class StatusWriter {
     private record Written(
             long generation, Readiness readiness, @Nullable Revision lastValid, Instant at) {}
 
-    StatusWriter(ApiClient api, Map<GroupVersionKind, String> plurals, Clock clock) {
+    StatusWriter(ClusterClient api, Map<GroupVersionKind, String> plurals, Clock clock) {
         this.api = api;
         this.plurals = plurals;
         this.clock = clock;
@@ -58,7 +58,7 @@ final class StatusWriter {
         ObjectNode updated = Json.object().setAll(resource);
         updated.set("status", status);
         try {
-            api.tell(
+            api.send(
                     "PUT",
                     "/apis/%s/%s/%s/status".formatted(kind.apiVersion(), plurals.get(kind), meta.name()),
                     "application/json",

@@ -6,7 +6,7 @@ import io.davit.admission.cluster.WatchedObjects;
 import io.davit.model.GroupVersion;
 import io.davit.model.json.Json;
 import io.davit.model.meta.Meta;
-import io.davit.operator.runtime.api.ApiClient;
+import io.davit.operator.client.ClusterClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.net.HttpURLConnection;
 import java.util.HashMap;
@@ -39,12 +39,12 @@ public final class PolicyReportWriter {
     private static final ServedResource CLUSTER =
             new ServedResource(VERSION.resource("clusterpolicyreports"), VERSION.kind("ClusterPolicyReport"), false);
 
-    private final ApiClient api;
+    private final ClusterClient api;
     private final ClusterReader cluster;
     private final String name;
 
     /** @param name the name of the reports, which distinguishes installations */
-    public PolicyReportWriter(ApiClient api, String name) {
+    public PolicyReportWriter(ClusterClient api, String name) {
         this.api = api;
         this.cluster = WatchedObjects.reader(api);
         this.name = name;
@@ -141,7 +141,7 @@ public final class PolicyReportWriter {
     private void send(String method, String namespace, String query, @Nullable ObjectNode report) {
         String path = (namespace.isEmpty() ? CLUSTER : NAMESPACED).path(namespace) + "/" + name;
         try {
-            api.tell(
+            api.send(
                     method,
                     path + query,
                     report == null ? "application/json" : "application/apply-patch+yaml",

@@ -5,9 +5,9 @@ import io.davit.admission.verdict.Result;
 import io.davit.admission.verdict.ReviewedRequest;
 import io.davit.model.json.Json;
 import io.davit.model.meta.Meta;
+import io.davit.operator.Events;
 import io.davit.operator.RbacRule;
-import io.davit.operator.runtime.event.CredentialRedactor;
-import io.davit.operator.runtime.event.EventRecorder;
+import io.davit.operator.client.Messages;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import java.util.Objects;
@@ -29,9 +29,9 @@ public final class DenialRecorder implements BiConsumer<ReviewedRequest, Result>
     private static final Logger LOG = LoggerFactory.getLogger(DenialRecorder.class);
     private static final int LONGEST_MESSAGE = 2_000;
 
-    private final EventRecorder events;
+    private final Events events;
 
-    public DenialRecorder(EventRecorder events) {
+    public DenialRecorder(Events events) {
         this.events = events;
     }
 
@@ -55,18 +55,21 @@ public final class DenialRecorder implements BiConsumer<ReviewedRequest, Result>
                 Json.quote(name),
                 Json.quote(user),
                 request.dryRun(),
-                Json.quote(
-                        CredentialRedactor.redact(message.substring(0, Math.min(message.length(), LONGEST_MESSAGE)))));
+                Json.quote(Messages.redact(message.substring(0, Math.min(message.length(), LONGEST_MESSAGE)))));
         // An Event about a denied Event would be denied in turn.
         if (!request.dryRun() && !object.getKind().equals("Event")) {
-            events.recordWithLimit(
-                    request.namespace() + "/" + result.policy(),
-                    object,
-                    "davit-admission-webhooks",
-                    EventRecorder.Type.Warning,
-                    "PolicyViolation",
-                    "Policy %s denied %s of %s %s by %s: %s"
-                            .formatted(result.policy(), request.operation(), object.getKind(), name, user, message));
+            events.rateLimitedBy(request.namespace() + "/" + result.policy())
+                    .warning(
+                            object,
+                            "PolicyViolation",
+                            "Policy %s denied %s of %s %s by %s: %s"
+                                    .formatted(
+                                            result.policy(),
+                                            request.operation(),
+                                            object.getKind(),
+                                            name,
+                                            user,
+                                            message));
         }
     }
 

@@ -16,8 +16,7 @@ import io.davit.await.Await;
 import io.davit.model.GroupVersionKind;
 import io.davit.model.json.Json;
 import io.davit.model.meta.Meta;
-import io.davit.operator.runtime.api.ApiClient;
-import io.davit.operator.runtime.api.KubernetesJson;
+import io.davit.operator.client.ClusterClient;
 import io.davit.pki.HostNames;
 import io.davit.pki.Keyring;
 import io.davit.pki.Pem;
@@ -142,7 +141,7 @@ final class Cluster implements AutoCloseable {
     }
 
     ClusterReader reader() {
-        return WatchedObjects.reader(new ApiClient(client, new KubernetesJson(), PATIENCE));
+        return WatchedObjects.reader(ClusterClient.of(client, PATIENCE));
     }
 
     static List<Manifest> manifests(String yaml) {

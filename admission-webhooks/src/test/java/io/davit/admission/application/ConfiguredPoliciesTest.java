@@ -10,7 +10,6 @@ import io.davit.admission.verdict.Result;
 import io.davit.admission.verdict.ReviewedRequest;
 import io.davit.model.GroupVersionResource;
 import io.davit.operator.Webhook.FailurePolicy;
-import io.davit.operator.runtime.boot.StartFailure;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,6 +27,7 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.source.MapConfigurationPropertySource;
+import org.springframework.boot.diagnostics.FailureAnalyzedException;
 
 class ConfiguredPoliciesTest {
 
@@ -81,7 +81,7 @@ class ConfiguredPoliciesTest {
     void aMistakeInAFileStopsTheStart(String text, String where, String what) throws IOException {
         Files.writeString(directory.resolve("own"), text);
         assertThatThrownBy(() -> read(Map.of("ready.image-tags", "true"), Clock.systemUTC()))
-                .isInstanceOf(StartFailure.class)
+                .isInstanceOf(FailureAnalyzedException.class)
                 .hasMessageContainingAll(where, what);
     }
 

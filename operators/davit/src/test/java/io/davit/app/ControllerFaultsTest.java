@@ -5,7 +5,7 @@ import static io.davit.test.OptionalFault.UNREADABLE_NEIGHBOR;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.davit.app.up.flags.ControllerNames;
-import io.davit.operator.runtime.controller.Controller;
+import io.davit.operator.controller.Controller;
 import io.davit.test.ExploreFaults;
 import io.davit.test.OperatorTest;
 import io.davit.test.TestCluster;

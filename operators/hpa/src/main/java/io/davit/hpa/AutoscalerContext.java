@@ -5,7 +5,7 @@ import io.davit.hpa.metrics.MetricsSource;
 import io.davit.hpa.metrics.RestMapper;
 import io.davit.hpa.scale.PodIndex;
 import io.davit.hpa.scale.SelectorTracker;
-import io.davit.operator.runtime.controller.Cluster;
+import io.davit.operator.controller.Cluster;
 
 /** The dependencies shared by all autoscalers of a cluster. */
 record AutoscalerContext(

@@ -1,7 +1,7 @@
 package io.davit.hpa;
 
+import io.davit.operator.cache.Key;
 import io.davit.operator.runtime.metrics.Telemetry;
-import io.davit.operator.runtime.watch.Key;
 import io.fabric8.kubernetes.api.model.autoscaling.v2.HorizontalPodAutoscalerCondition;
 import io.fabric8.kubernetes.api.model.autoscaling.v2.HorizontalPodAutoscalerStatus;
 import io.micrometer.core.instrument.Counter;

@@ -1,8 +1,8 @@
 package io.davit.hpa;
 
-import io.davit.operator.runtime.api.ApiClient;
+import io.davit.operator.cache.Key;
+import io.davit.operator.client.ClusterClient;
 import io.davit.operator.runtime.api.Kind;
-import io.davit.operator.runtime.watch.Key;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ReplicationControllerBuilder;
 import io.fabric8.kubernetes.api.model.authorization.v1.SelfSubjectAccessReview;
@@ -54,7 +54,7 @@ final class Canary {
     }
 
     /** Resets the status and stores the time in {@code lastScaleTime}, which the canary does not otherwise use. */
-    static void reset(ApiClient api, HorizontalPodAutoscaler canary, Instant time) {
+    static void reset(ClusterClient api, HorizontalPodAutoscaler canary, Instant time) {
         String timestamp = time.truncatedTo(ChronoUnit.SECONDS).toString();
         HpaReconciler.writeStatus(
                 api,
@@ -85,7 +85,7 @@ final class Canary {
      *
      * @return false without the permission, which the chart does not grant
      */
-    static boolean install(ApiClient api, Key key) {
+    static boolean install(ClusterClient api, Key key) {
         String target = key.name() + SUFFIX;
         List<HasMetadata> objects = List.of(
                 new ReplicationControllerBuilder()
@@ -121,11 +121,11 @@ final class Canary {
         if (!objects.stream().allMatch(object -> isAllowed(api, "create", object) && isAllowed(api, "patch", object))) {
             return false;
         }
-        objects.forEach(object -> api.apply(Kind.of(object), api.tree(object), MANAGER, ApiClient.Mode.WRITE));
+        objects.forEach(object -> api.apply(object, MANAGER));
         return true;
     }
 
-    private static boolean isAllowed(ApiClient api, String verb, HasMetadata object) {
+    private static boolean isAllowed(ClusterClient api, String verb, HasMetadata object) {
         SelfSubjectAccessReview review = new SelfSubjectAccessReviewBuilder()
                 .withNewSpec()
                 .withNewResourceAttributes()

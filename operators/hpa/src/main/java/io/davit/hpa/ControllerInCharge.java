@@ -1,8 +1,7 @@
 package io.davit.hpa;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.davit.operator.runtime.api.ApiClient;
-import io.davit.operator.runtime.api.Kind;
+import io.davit.operator.client.ClusterClient;
 import io.fabric8.kubernetes.api.model.autoscaling.v2.HorizontalPodAutoscaler;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.time.Instant;
@@ -28,10 +27,10 @@ public enum ControllerInCharge {
     }
 
     /** Determines the controller from the operator's canary, if there is one, and from the API server's version. */
-    public static ControllerInCharge detect(ApiClient api, Instant now) {
+    public static ControllerInCharge detect(ClusterClient api, Instant now) {
         Set<OwnershipCheck.Finding> findings;
         try {
-            findings = api.list(Kind.of(HorizontalPodAutoscaler.class), Set.of())
+            findings = api.list(HorizontalPodAutoscaler.class, null)
                     .filter(Canary::is)
                     .map(canary -> OwnershipCheck.finding(canary, now))
                     .collect(Collectors.toSet());
@@ -47,10 +46,8 @@ public enum ControllerInCharge {
         if (findings.equals(Set.of(OwnershipCheck.Finding.EARLY))) {
             return DETECTING;
         }
-        boolean isDavit = api.read("/version", "application/json", JsonNode.class)
-                .path("compiler")
-                .asText()
-                .startsWith("java");
+        boolean isDavit =
+                api.read("/version", JsonNode.class).path("compiler").asText().startsWith("java");
         return isDavit ? CONTROL_PLANE : OTHER;
     }
 }

@@ -7,11 +7,13 @@ import io.davit.hpa.metrics.RestMapper;
 import io.davit.hpa.scale.PodIndex;
 import io.davit.hpa.scale.SelectorTracker;
 import io.davit.operator.RbacRule;
-import io.davit.operator.runtime.controller.Cluster;
-import io.davit.operator.runtime.controller.Controller;
-import io.davit.operator.runtime.informer.InformerCache;
-import io.davit.operator.runtime.watch.Key;
+import io.davit.operator.cache.Cache;
+import io.davit.operator.cache.Key;
+import io.davit.operator.controller.Cluster;
+import io.davit.operator.controller.Controller;
+import io.davit.operator.runtime.metrics.Telemetry;
 import io.fabric8.kubernetes.api.model.autoscaling.v2.HorizontalPodAutoscaler;
+import io.micrometer.observation.ObservationRegistry;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
@@ -72,15 +74,16 @@ public final class HpaController implements Controller {
     }
 
     @Override
-    public Reconcile start(Cluster cluster) {
-        InformerCache<HorizontalPodAutoscaler> autoscalers = cluster.watch(HorizontalPodAutoscaler.class, Key::of);
+    public Reconciler start(Cluster cluster) {
+        Cache<HorizontalPodAutoscaler> autoscalers = cluster.watch(HorizontalPodAutoscaler.class);
         PodIndex pods = new PodIndex(cluster);
         RestMapper restMapper = new RestMapper(cluster.api());
         MetricsApis metrics = new MetricsApis(cluster.api(), restMapper, cluster::now);
         AutoscalerContext around =
                 new AutoscalerContext(cluster, restMapper, metrics, source, pods, new SelectorTracker());
         Map<Key, HpaReconciler> known = new ConcurrentHashMap<>();
-        AutoscalerMeters meters = new AutoscalerMeters(cluster.telemetry());
+        AutoscalerMeters meters =
+                new AutoscalerMeters(new Telemetry(ObservationRegistry.NOOP, cluster.meters(), cluster.meterTags()));
         cluster.onStop(meters);
         OwnershipCheck others = canary == null ? null : new OwnershipCheck(cluster, canary);
         Pause pause = new Pause(cluster);
@@ -91,7 +94,7 @@ public final class HpaController implements Controller {
             // other HPAs.
             boolean mine = others == null || others.isAlone();
             if (others != null && others.is(key)) {
-                return Next.after(PERIOD);
+                return Result.requeueAfter(PERIOD);
             }
             Optional<HorizontalPodAutoscaler> found = autoscalers.get(key);
             if (found.isEmpty()) {
@@ -103,11 +106,11 @@ public final class HpaController implements Controller {
                 known.remove(key);
                 around.claims().remove(key);
                 meters.removed(key);
-                return found.isEmpty() ? Next.change() : Next.after(PERIOD);
+                return found.isEmpty() ? Result.done() : Result.requeueAfter(PERIOD);
             }
             if (Pause.isWanted(found.get())) {
                 pause.tell(found.get());
-                return Next.after(PERIOD);
+                return Result.requeueAfter(PERIOD);
             }
             HpaReconciler autoscaler = known.compute(
                     key,
@@ -123,7 +126,7 @@ public final class HpaController implements Controller {
                     meters.reconciled(key, autoscaler.status(), Duration.ofNanos(System.nanoTime() - began));
                 }
             }
-            return Next.after(Duration.between(now, autoscaler.next()));
+            return Result.requeueAfter(Duration.between(now, autoscaler.next()));
         };
     }
 }

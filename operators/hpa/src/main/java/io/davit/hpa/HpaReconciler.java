@@ -7,10 +7,9 @@ import io.davit.hpa.decision.HpaSettings;
 import io.davit.hpa.decision.Workload;
 import io.davit.hpa.recording.Recording;
 import io.davit.hpa.scale.ScaleTarget;
-import io.davit.operator.runtime.api.ApiClient;
+import io.davit.operator.cache.Key;
+import io.davit.operator.client.ClusterClient;
 import io.davit.operator.runtime.api.Kind;
-import io.davit.operator.runtime.event.EventRecorder;
-import io.davit.operator.runtime.watch.Key;
 import io.fabric8.kubernetes.api.model.LabelSelector;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -213,7 +212,7 @@ final class HpaReconciler {
         if (decision.replicas() == 0 || hpaConditions.has("ScaledToZero")) {
             hpaConditions.tell(Condition.toZero(decision.replicas() == 0));
         }
-        around.cluster().events().record(autoscaler, EVENTS_FROM, EventRecorder.Type.Normal, "SuccessfulRescale", size);
+        around.cluster().events().from(EVENTS_FROM).normal(autoscaler, "SuccessfulRescale", size);
         past = past.with(past.history()
                 .changed(
                         decision.replicas() - decision.current(),
@@ -222,7 +221,7 @@ final class HpaReconciler {
     }
 
     private void resize(HorizontalPodAutoscaler autoscaler, ScaleTarget target, int replicas) {
-        ApiClient api = around.cluster().api();
+        ClusterClient api = around.cluster().api();
         try {
             target.scale(api, replicas);
         } catch (KubernetesClientException e) {
@@ -235,7 +234,7 @@ final class HpaReconciler {
     }
 
     private void warn(HorizontalPodAutoscaler autoscaler, String reason, String message) {
-        around.cluster().events().record(autoscaler, EVENTS_FROM, EventRecorder.Type.Warning, reason, message);
+        around.cluster().events().from(EVENTS_FROM).warning(autoscaler, reason, message);
     }
 
     private static String reason(KubernetesClientException e) {
@@ -262,9 +261,9 @@ final class HpaReconciler {
     }
 
     /** Writes the status. A conflict or deletion is ignored, because the HPA is then reconciled again. */
-    static void writeStatus(ApiClient api, HorizontalPodAutoscaler told) {
+    static void writeStatus(ClusterClient api, HorizontalPodAutoscaler told) {
         try {
-            api.tell("PUT", statusPath(told), JSON, told);
+            api.send("PUT", statusPath(told), JSON, told);
         } catch (KubernetesClientException e) {
             if (e.getCode() != 404 && e.getCode() != 409) {
                 throw e;

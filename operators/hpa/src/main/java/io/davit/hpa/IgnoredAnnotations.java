@@ -3,9 +3,8 @@ package io.davit.hpa;
 import io.davit.hpa.prometheus.DirectMetrics;
 import io.davit.hpa.recording.Load;
 import io.davit.hpa.recording.Recording;
-import io.davit.operator.runtime.controller.Cluster;
-import io.davit.operator.runtime.event.EventRecorder;
-import io.davit.operator.runtime.watch.Key;
+import io.davit.operator.cache.Key;
+import io.davit.operator.controller.Cluster;
 import io.fabric8.kubernetes.api.model.autoscaling.v2.HorizontalPodAutoscaler;
 import java.time.Duration;
 import java.time.Instant;
@@ -89,7 +88,9 @@ public final class IgnoredAnnotations {
             reports.put(Key.of(hpa), report);
             report.messages()
                     .forEach(message -> cluster.events()
-                            .recordApart(hpa, "davit-hpa", EventRecorder.Type.Warning, "AnnotationIgnored", message));
+                            .from("davit-hpa")
+                            .rateLimitedBy(hpa.getMetadata().getUid() + "/" + "AnnotationIgnored")
+                            .warning(hpa, "AnnotationIgnored", message));
         }
     }
 

@@ -1,11 +1,13 @@
 package io.davit.hpa;
 
+import io.davit.operator.cache.Key;
+import io.davit.operator.controller.Cluster;
 import io.davit.operator.runtime.api.Kind;
-import io.davit.operator.runtime.controller.Cluster;
 import io.davit.operator.runtime.metrics.Gauges;
-import io.davit.operator.runtime.watch.Key;
+import io.davit.operator.runtime.metrics.Telemetry;
 import io.fabric8.kubernetes.api.model.autoscaling.v2.HorizontalPodAutoscaler;
 import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.micrometer.observation.ObservationRegistry;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -54,7 +56,7 @@ final class OwnershipCheck {
     OwnershipCheck(Cluster cluster, Key key) {
         this.cluster = cluster;
         this.key = key;
-        Gauges gauges = new Gauges(cluster.telemetry());
+        Gauges gauges = new Gauges(new Telemetry(ObservationRegistry.NOOP, cluster.meters(), cluster.meterTags()));
         cluster.onStop(gauges);
         gauges.add(
                 "davit.hpa.active",
@@ -63,7 +65,7 @@ final class OwnershipCheck {
                 key.name(),
                 this,
                 each -> each.alone ? 1 : 0);
-        cluster.wake(key);
+        cluster.enqueue(key);
     }
 
     boolean is(Key autoscaler) {
@@ -93,7 +95,7 @@ final class OwnershipCheck {
     }
 
     private void look(Instant now) {
-        Optional<HorizontalPodAutoscaler> canary = cluster.api().get(KIND, key.namespace(), key.name());
+        Optional<HorizontalPodAutoscaler> canary = cluster.api().get(KIND.type(), key.namespace(), key.name());
         if (canary.isEmpty()) {
             alone = false;
             if (!Canary.install(cluster.api(), key)) {

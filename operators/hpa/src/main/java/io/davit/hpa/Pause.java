@@ -1,6 +1,6 @@
 package io.davit.hpa;
 
-import io.davit.operator.runtime.controller.Cluster;
+import io.davit.operator.controller.Cluster;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.autoscaling.v2.HorizontalPodAutoscaler;
 import io.fabric8.kubernetes.api.model.autoscaling.v2.HorizontalPodAutoscalerBuilder;

@@ -41,4 +41,9 @@ public interface Events {
     default Events from(String component) {
         return this;
     }
+
+    /** Returns a recorder whose Events share one rate limit with all others of this key, instead of one per object. */
+    default Events rateLimitedBy(String key) {
+        return this;
+    }
 }

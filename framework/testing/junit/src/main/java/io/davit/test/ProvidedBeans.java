@@ -2,7 +2,7 @@ package io.davit.test;
 
 import io.davit.operator.Operator;
 import io.davit.operator.client.ResourceController;
-import io.davit.operator.runtime.controller.Controller;
+import io.davit.operator.controller.Controller;
 import io.javaoperatorsdk.operator.api.reconciler.Reconciler;
 import java.lang.reflect.Field;
 import java.util.Arrays;

@@ -1,6 +1,6 @@
 package io.davit.controllers;
 
-import io.davit.operator.runtime.controller.Controller;
+import io.davit.operator.controller.Controller;
 import io.fabric8.kubernetes.api.model.ServiceAccountBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;

@@ -3,7 +3,7 @@ package io.davit.metrics;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import io.davit.model.concurrent.Concurrently;
-import io.davit.operator.runtime.api.ApiClient;
+import io.davit.operator.client.ClusterClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.time.Duration;
 import java.time.Instant;
@@ -23,11 +23,11 @@ final class KubeletScraper {
     private static final Duration FRESH = Duration.ofSeconds(10);
     private static final int AT_ONCE = 16;
 
-    private final ApiClient api;
+    private final ClusterClient api;
     private final Supplier<Instant> clock;
     private final Map<String, Answer> answers = new ConcurrentHashMap<>();
 
-    KubeletScraper(ApiClient api, Supplier<Instant> clock) {
+    KubeletScraper(ClusterClient api, Supplier<Instant> clock) {
         this.api = api;
         this.clock = clock;
     }
@@ -56,7 +56,7 @@ final class KubeletScraper {
     private Answer ask(String node) {
         JsonNode summary;
         try {
-            summary = api.read("/api/v1/nodes/" + node + "/proxy/stats/summary", "application/json", JsonNode.class);
+            summary = api.read("/api/v1/nodes/" + node + "/proxy/stats/summary", JsonNode.class);
         } catch (KubernetesClientException e) {
             LOG.warn("cannot scrape node {}: {}", node, e.getMessage());
             summary = MissingNode.getInstance();

@@ -3,9 +3,9 @@ package io.davit.metrics;
 import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsParameters;
 import com.sun.net.httpserver.HttpsServer;
-import io.davit.operator.runtime.controller.Cluster;
-import io.davit.operator.runtime.controller.Controller;
-import io.davit.operator.runtime.watch.Key;
+import io.davit.operator.cache.Key;
+import io.davit.operator.controller.Cluster;
+import io.davit.operator.controller.Controller;
 import io.davit.pki.ClientTls;
 import io.davit.pki.HostNames;
 import io.davit.pki.Keyring;
@@ -35,14 +35,14 @@ public final class MetricsServer implements Controller {
     }
 
     @Override
-    public Reconcile start(Cluster cluster) {
-        cluster.wake(ONLY);
+    public Reconciler start(Cluster cluster) {
+        cluster.enqueue(ONLY);
         return key -> {
             ApiServiceRegistration registration = new ApiServiceRegistration(cluster.client());
             if (registration.isFree()) {
                 serve(cluster, registration);
             }
-            return Next.change();
+            return Result.done();
         };
     }
 

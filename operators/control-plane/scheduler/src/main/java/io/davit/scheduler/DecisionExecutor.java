@@ -1,6 +1,6 @@
 package io.davit.scheduler;
 
-import io.davit.operator.runtime.controller.Controller.Next;
+import io.davit.operator.controller.Controller.Result;
 import io.davit.scheduler.binding.Binder;
 import io.davit.scheduler.binding.PodStatusPatch;
 import io.davit.scheduler.binding.VictimEvictor;
@@ -27,7 +27,7 @@ record DecisionExecutor(
 
     private static final Duration SOON = Duration.ofMillis(50);
 
-    Next of(Pod pod, Profile profile, Decision decision) {
+    Result of(Pod pod, Profile profile, Decision decision) {
         return switch (decision) {
             case Decision.Chosen(String node) -> chosen(pod, profile, node);
             case Decision.Unschedulable(String message) -> {
@@ -44,17 +44,17 @@ record DecisionExecutor(
         };
     }
 
-    private Next chosen(Pod pod, Profile profile, String node) {
+    private Result chosen(Pod pod, Profile profile, String node) {
         VolumePlan plan = placement.volumes(pod, node);
         if (!plan.isDone()) {
             queue.waitsForClaims(pod);
             volumes.ask(plan, node);
             nominate(pod, node);
-            return Next.change(); // the message is about a claim
+            return Result.done(); // the message is about a claim
         }
         if (!devices.write(placement.promised(pod))) {
             placement.undo(pod);
-            return Next.after(SOON);
+            return Result.requeueAfter(SOON);
         }
         placement.kept(pod);
         try {
@@ -62,13 +62,13 @@ record DecisionExecutor(
             if (preparation.isPresent()) {
                 queue.waitsForClaims(pod);
                 nominate(pod, node);
-                return Next.after(preparation.get());
+                return Result.requeueAfter(preparation.get());
             }
             if (!binder.bind(pod, profile, node)) {
                 placement.undo(pod);
-                return Next.after(SOON); // retried unless it is deleted or bound by then
+                return Result.requeueAfter(SOON); // retried unless it is deleted or bound by then
             }
-            return Next.change();
+            return Result.done();
         } catch (SchedulingException e) {
             placement.undo(pod);
             return later(pod, "SchedulerError", String.valueOf(e.getMessage()), "");
@@ -82,9 +82,9 @@ record DecisionExecutor(
         }
     }
 
-    private Next later(Pod pod, String reason, String message, String nominated) {
+    private Result later(Pod pod, String reason, String message, String nominated) {
         queue.failed(pod, reason.equals("SchedulerError"));
         binder.report(pod, reason, message, nominated);
-        return Next.after(queue.pause(pod));
+        return Result.requeueAfter(queue.pause(pod));
     }
 }

@@ -2,10 +2,10 @@ package io.davit.scheduler;
 
 import static java.util.stream.Collectors.toMap;
 
-import io.davit.operator.runtime.controller.Cluster;
-import io.davit.operator.runtime.controller.Controller;
-import io.davit.operator.runtime.informer.InformerCache;
-import io.davit.operator.runtime.watch.Key;
+import io.davit.operator.cache.Cache;
+import io.davit.operator.cache.Key;
+import io.davit.operator.controller.Cluster;
+import io.davit.operator.controller.Controller;
 import io.davit.scheduler.binding.Binder;
 import io.davit.scheduler.binding.PodStatusPatch;
 import io.davit.scheduler.binding.VictimEvictor;
@@ -53,10 +53,10 @@ public final class Scheduler implements Controller {
     }
 
     @Override
-    public Reconcile start(Cluster cluster) {
-        InformerCache<Pod> pods = cluster.watch(Pod.class, pod -> waits(pod) ? Key.of(pod) : null);
+    public Reconciler start(Cluster cluster) {
+        Cache<Pod> pods = cluster.watch(Pod.class, pod -> waits(pod) ? Key.of(pod) : null);
         SchedulingQueue queue = new SchedulingQueue(cluster, configuration.firstPause(), configuration.longestPause());
-        InformerCache<ResourceClaim> claims = cluster.watch(ResourceClaim.class, claim -> null);
+        Cache<ResourceClaim> claims = cluster.cache(ResourceClaim.class);
         SchedulingLoop schedulingLoop =
                 new SchedulingLoop(cluster, pods, claims, queue, new SchedulerRandom(new Random().nextLong()));
         PodStatusPatch status = new PodStatusPatch(cluster);
@@ -72,20 +72,20 @@ public final class Scheduler implements Controller {
             Pod pod = pods.get(key).filter(this::waits).orElse(null);
             if (pod == null) {
                 queue.forget(key);
-                return Next.change();
+                return Result.done();
             }
             if (!queue.isDue(pod)) {
-                return Next.after(queue.pause(pod));
+                return Result.requeueAfter(queue.pause(pod));
             }
             queue.begin(pod);
             try {
                 if (!schedulingLoop.waitsForClaims(pod).isEmpty()) {
                     queue.waitsForClaims(pod);
-                    return Next.change();
+                    return Result.done();
                 }
                 Profile profile = profiles.get(pod.getSpec().getSchedulerName());
                 return profile == null
-                        ? Next.change()
+                        ? Result.done()
                         : decisionExecutor.of(pod, profile, schedulingLoop.decide(pod, profile));
             } finally {
                 queue.end(pod);

@@ -1,8 +1,8 @@
 package io.davit.scheduler;
 
-import io.davit.operator.runtime.controller.Cluster;
-import io.davit.operator.runtime.informer.InformerCache;
-import io.davit.operator.runtime.informer.ObjectChange;
+import io.davit.operator.cache.Cache;
+import io.davit.operator.cache.ObjectChange;
+import io.davit.operator.controller.Cluster;
 import io.davit.scheduler.cluster.ClusterSnapshot;
 import io.davit.scheduler.cluster.Listers;
 import io.davit.scheduler.cluster.NodeInfo;
@@ -35,8 +35,8 @@ import java.util.concurrent.locks.ReentrantLock;
 /** Runs the scheduling cycle for one pod at a time, against an up-to-date cache of the cluster. */
 final class SchedulingLoop {
 
-    private final InformerCache<Pod> pods;
-    private final InformerCache<Node> nodes;
+    private final Cache<Pod> pods;
+    private final Cache<Node> nodes;
     private final ClaimAssumeCache promised;
     private final Listers known;
     private final SchedulingQueue queue;
@@ -54,23 +54,22 @@ final class SchedulingLoop {
      */
     SchedulingLoop(
             Cluster cluster,
-            InformerCache<Pod> pods,
-            InformerCache<ResourceClaim> deviceClaims,
+            Cache<Pod> pods,
+            Cache<ResourceClaim> deviceClaims,
             SchedulingQueue queue,
             SchedulerRandom schedulerRandom) {
         this.pods = pods;
         this.promised = new ClaimAssumeCache(ObjectLister.of(deviceClaims));
-        this.nodes = cluster.watch(Node.class, node -> null);
+        this.nodes = cluster.cache(Node.class);
         this.known = Listers.of(cluster).withResourceClaims(promised);
         this.queue = queue;
         this.schedulerRandom = schedulerRandom;
         pods.onChange(this::podChanged);
         nodes.onChange(this::nodeChanged);
-        cluster.watch(PersistentVolume.class, volume -> null).onChange(change -> queue.roomChanged());
-        cluster.watch(PersistentVolumeClaim.class, claim -> null)
-                .onChange(change -> queue.claimChanged(change.object()));
-        cluster.watch(ResourceSlice.class, slice -> null).onChange(change -> queue.devicesChanged());
-        cluster.watch(DeviceClass.class, type -> null).onChange(change -> queue.devicesChanged());
+        cluster.cache(PersistentVolume.class).onChange(change -> queue.roomChanged());
+        cluster.cache(PersistentVolumeClaim.class).onChange(change -> queue.claimChanged(change.object()));
+        cluster.cache(ResourceSlice.class).onChange(change -> queue.devicesChanged());
+        cluster.cache(DeviceClass.class).onChange(change -> queue.devicesChanged());
         deviceClaims.onChange(change -> queue.deviceClaimChanged(change.object()));
     }
 

@@ -1,7 +1,7 @@
 package io.davit.scheduler;
 
-import io.davit.operator.runtime.controller.Cluster;
-import io.davit.operator.runtime.watch.Key;
+import io.davit.operator.cache.Key;
+import io.davit.operator.controller.Cluster;
 import io.davit.scheduler.cluster.AffinityTerms;
 import io.davit.scheduler.cluster.PvcReference;
 import io.davit.scheduler.plugin.devices.PodResourceClaims;
@@ -99,7 +99,7 @@ final class SchedulingQueue {
         Key key = Key.of(pod);
         tries.put(key, new Try(pod, 0, cluster.now(), cluster.now()));
         if (helped.contains(key)) {
-            cluster.wake(key);
+            cluster.enqueue(key);
         }
     }
 
@@ -144,7 +144,7 @@ final class SchedulingQueue {
             if (!concerned.test(last.pod())) {
                 return last;
             }
-            cluster.wake(key);
+            cluster.enqueue(key);
             return last.sooner(cluster.now());
         });
     }
@@ -156,7 +156,7 @@ final class SchedulingQueue {
             if (!soon.isBefore(last.again()) || !helps.test(last.pod())) {
                 return last;
             }
-            cluster.wake(key);
+            cluster.enqueue(key);
             return last.sooner(soon);
         });
     }

@@ -2,8 +2,8 @@ package io.davit.scheduler;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.davit.operator.runtime.controller.Cluster;
-import io.davit.operator.runtime.watch.Key;
+import io.davit.operator.cache.Key;
+import io.davit.operator.controller.Cluster;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaimBuilder;
 import io.fabric8.kubernetes.api.model.Pod;

@@ -2,7 +2,6 @@ package io.davit.app.cli;
 
 import io.davit.app.client.ClientConfig;
 import io.davit.operator.client.ClusterClient;
-import io.davit.operator.runtime.api.ApiClient;
 import io.davit.operator.runtime.api.KubernetesJson;
 import io.davit.operator.runtime.connection.Connections;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -14,19 +13,19 @@ public final class OperatorClient implements AutoCloseable {
     private static final Duration PATIENCE = Duration.ofSeconds(30);
 
     private final KubernetesClient client;
-    private final ApiClient api;
+    private final ClusterClient api;
 
     public OperatorClient(ClientConfig clientConfig) {
         KubernetesJson json = new KubernetesJson();
         this.client = Connections.to(clientConfig.fabric8(), json).build();
-        this.api = new ApiClient(client, json, PATIENCE);
+        this.api = ClusterClient.of(client, PATIENCE);
     }
 
     public KubernetesClient client() {
         return client;
     }
 
-    public ApiClient api() {
+    public ClusterClient api() {
         return api;
     }
 

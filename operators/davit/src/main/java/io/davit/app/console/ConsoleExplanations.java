@@ -122,7 +122,7 @@ public record ConsoleExplanations(
     private Optional<String> autoscaler(String namespace, String name) {
         try (OperatorClient client = new OperatorClient(access)) {
             return client.api()
-                    .get(Kind.of(HorizontalPodAutoscaler.class), namespace, name)
+                    .get(HorizontalPodAutoscaler.class, namespace, name)
                     .map(new DecisionDryRun(client.api(), HpaSettings.USUAL, Instant.now())::explain);
         }
     }
@@ -130,7 +130,7 @@ public record ConsoleExplanations(
     private Optional<String> davitAutoscaler(String namespace, String name) {
         try (OperatorClient client = new OperatorClient(access)) {
             return client.api()
-                    .get(Kind.of(Autoscaler.class), namespace, name)
+                    .get(Autoscaler.class, namespace, name)
                     .map(new AutoscalerDryRun(client.api(), HpaSettings.USUAL, Instant.now())::explain);
         }
     }

@@ -15,7 +15,7 @@ import io.davit.hpa.replay.Comparison;
 import io.davit.hpa.replay.Replay;
 import io.davit.hpa.replay.ReplayException;
 import io.davit.hpa.replay.SpecChange;
-import io.davit.operator.runtime.api.ApiClient;
+import io.davit.operator.client.ClusterClient;
 import io.davit.operator.runtime.api.Kind;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.autoscaling.v2.HorizontalPodAutoscaler;
@@ -124,7 +124,7 @@ public final class HpaCommand implements Runnable {
         print(output.equals("svg") ? comparison.svg() : comparison.text() + "\n" + comparison.sentence() + "\n");
     }
 
-    private <T> T with(Named named, BiFunction<ApiClient, HasMetadata, T> use) {
+    private <T> T with(Named named, BiFunction<ClusterClient, HasMetadata, T> use) {
         Logging.verbosity(0);
         ClientConfig clientConfig = named.kubeconfig.access();
         String namespace = named.namespace.or(clientConfig);
@@ -142,7 +142,7 @@ public final class HpaCommand implements Runnable {
         Kind<?> kind = find(clientConfig, kinds, namespace, name);
         try (OperatorClient client = new OperatorClient(clientConfig)) {
             return use.apply(
-                    client.api(), client.api().get(kind, namespace, name).orElseThrow());
+                    client.api(), client.api().get(kind.type(), namespace, name).orElseThrow());
         } catch (KubernetesClientException | ReplayException e) {
             throw new CommandException(String.valueOf(e.getMessage()), e);
         }

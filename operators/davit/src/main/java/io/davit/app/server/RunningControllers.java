@@ -8,7 +8,7 @@ import io.davit.controllers.ControlPlane;
 import io.davit.controllers.ControllerAccounts;
 import io.davit.node.KubeletController;
 import io.davit.node.NodeAccounts;
-import io.davit.operator.runtime.controller.Controller;
+import io.davit.operator.controller.Controller;
 import io.davit.pki.Pem;
 import io.davit.registry.request.Caller;
 import java.util.ArrayList;

@@ -9,7 +9,7 @@ import io.davit.app.cli.CommandException;
 import io.davit.app.cluster.ClusterMember;
 import io.davit.controllers.certificates.CsrSigningController;
 import io.davit.copies.location.DefaultLocation;
-import io.davit.operator.runtime.controller.Controller;
+import io.davit.operator.controller.Controller;
 import io.davit.pki.HostNames;
 import io.davit.pki.Keyring;
 import io.davit.storage.Store;

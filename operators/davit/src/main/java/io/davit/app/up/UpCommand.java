@@ -30,7 +30,7 @@ import io.davit.app.up.flags.ScalingFlags;
 import io.davit.app.up.flags.SharedStoreFlags;
 import io.davit.app.up.flags.TracingFlags;
 import io.davit.dns.ClusterDns;
-import io.davit.operator.runtime.controller.Controller;
+import io.davit.operator.controller.Controller;
 import io.davit.pki.Kubeconfig;
 import io.fabric8.kubernetes.api.model.Node;
 import java.io.PrintWriter;

@@ -10,7 +10,7 @@ import io.davit.await.Await;
 import io.davit.controllers.ControlPlane;
 import io.davit.node.KubeletController;
 import io.davit.node.simulation.SimulatedRuntime;
-import io.davit.operator.runtime.controller.Controller;
+import io.davit.operator.controller.Controller;
 import io.davit.scheduler.Scheduler;
 import io.davit.storage.compaction.CompactionSchedule;
 import io.fabric8.kubernetes.api.model.Event;

@@ -6,8 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.davit.apiserver.discovery.Health;
 import io.davit.apiserver.files.UnusableFileException;
 import io.davit.app.cli.CommandException;
-import io.davit.operator.runtime.controller.Cluster;
-import io.davit.operator.runtime.controller.Controller;
+import io.davit.operator.controller.Cluster;
+import io.davit.operator.controller.Controller;
+import io.davit.operator.runtime.controller.ControlPlaneCluster;
 import io.davit.storage.compaction.CompactionSchedule;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -88,9 +89,10 @@ public class RunningServerTest {
             }
 
             @Override
-            public Reconcile start(Cluster cluster) {
-                cluster.addStartupCheck(() -> created.get() ? Optional.empty() : Optional.of("an object"));
-                return key -> Next.change();
+            public Reconciler start(Cluster cluster) {
+                ControlPlaneCluster.of(cluster)
+                        .addStartupCheck(() -> created.get() ? Optional.empty() : Optional.of("an object"));
+                return key -> Result.done();
             }
         };
         RunningServer.Plan plan = new RunningServer.Plan(

@@ -6,7 +6,7 @@ import io.davit.controllers.diagnosis.Diagnosis;
 import io.davit.model.error.ApiException;
 import io.davit.model.error.Reason;
 import io.davit.model.json.Json;
-import io.davit.operator.runtime.api.ApiClient;
+import io.davit.operator.client.ClusterClient;
 import io.davit.operator.runtime.api.KubernetesJson;
 import io.davit.operator.runtime.api.ObjectSource;
 import io.davit.operator.runtime.connection.Connections;
@@ -54,9 +54,9 @@ final class DevelopmentConsole implements AutoCloseable {
     private JsonNode explain(String topic, Query query) {
         KubernetesJson json = new KubernetesJson();
         try (KubernetesClient client = Connections.to(config, json).build()) {
-            ApiClient api = new ApiClient(client, json, Duration.ofMillis(config.getRequestTimeout()));
+            ClusterClient api = ClusterClient.of(client, Duration.ofMillis(config.getRequestTimeout()));
             String name = query.first("name");
-            String text = explain(topic, query.first("namespace"), name, path -> api.open(path, "application/json"))
+            String text = explain(topic, query.first("namespace"), name, path -> api.open(path))
                     .orElseThrow(() -> new ApiException(Reason.NOT_FOUND, Json.quote(name) + " not found"));
             return Json.object().put("text", text);
         }

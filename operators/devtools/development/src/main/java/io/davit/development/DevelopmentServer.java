@@ -7,7 +7,7 @@ import io.davit.controllers.certificates.CsrSigningController;
 import io.davit.node.KubeletController;
 import io.davit.node.simulation.SimulatedRuntime;
 import io.davit.node.volumes.LocalVolumeProvisioner;
-import io.davit.operator.runtime.controller.Controller;
+import io.davit.operator.controller.Controller;
 import io.davit.pki.HostNames;
 import io.davit.pki.Keyring;
 import io.davit.pki.Kubeconfig;

@@ -6,7 +6,7 @@ import io.davit.hpa.operator.AutoscalerOperator;
 import io.davit.hpa.operator.ClusterViews;
 import io.davit.hpa.trigger.TriggerReader;
 import io.davit.hpa.trigger.TriggerSource;
-import io.davit.operator.runtime.api.ApiClient;
+import io.davit.operator.client.ClusterClient;
 import io.davit.operator.runtime.api.Kind;
 import io.davit.operator.runtime.api.KubernetesJson;
 import io.davit.operator.runtime.boot.OperatorProperties;
@@ -53,7 +53,7 @@ class AutoscalerConfiguration {
     ClusterViews clusterViews(KubernetesClient client, KubernetesJson json, OperatorProperties operators) {
         String namespace = operators.namespaces().stream().sorted().findFirst().orElse(null);
         try {
-            new ApiClient(client, json, TIMEOUT)
+            ClusterClient.of(client, TIMEOUT)
                     .readBytes(Kind.of(Autoscaler.class).path(namespace) + "?limit=1", "application/json");
         } catch (KubernetesClientException e) {
             if (e.getCode() == 404 || e.getCode() == 403) {

@@ -5,8 +5,7 @@ import io.davit.hpa.explanation.DecisionDryRun;
 import io.davit.hpa.replay.Replay;
 import io.davit.hpa.replay.ReplayException;
 import io.davit.hpa.replay.SpecChange;
-import io.davit.operator.runtime.api.ApiClient;
-import io.davit.operator.runtime.api.Kind;
+import io.davit.operator.client.ClusterClient;
 import io.fabric8.kubernetes.api.model.autoscaling.v2.HorizontalPodAutoscaler;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.time.Instant;
@@ -27,15 +26,14 @@ import org.springframework.util.MimeTypeUtils;
 @Endpoint(id = "autoscalers")
 final class AutoscalersEndpoint {
 
-    private static final Kind<HorizontalPodAutoscaler> AUTOSCALERS = Kind.of(HorizontalPodAutoscaler.class);
     private static final String RECORDED = "recorded";
     private static final MimeType SVG = MimeType.valueOf("image/svg+xml");
 
-    private final ApiClient api;
+    private final ClusterClient api;
     private final HpaSettings settings;
     private final Supplier<Instant> now;
 
-    AutoscalersEndpoint(ApiClient api, HpaSettings settings, Supplier<Instant> now) {
+    AutoscalersEndpoint(ClusterClient api, HpaSettings settings, Supplier<Instant> now) {
         this.api = api;
         this.settings = settings;
         this.now = now;
@@ -44,7 +42,7 @@ final class AutoscalersEndpoint {
     @ReadOperation(produces = "text/plain;charset=UTF-8")
     @Nullable
     String explain(@Selector String namespace, @Selector String name) {
-        return api.get(AUTOSCALERS, namespace, name)
+        return api.get(HorizontalPodAutoscaler.class, namespace, name)
                 .map(autoscaler -> new DecisionDryRun(api, settings, now.get()).explain(autoscaler))
                 .orElse(null);
     }
@@ -66,7 +64,7 @@ final class AutoscalersEndpoint {
                     ? List.of()
                     : set.stream().map(SpecChange::parse).toList();
             Replay replay = new Replay(api, settings, now.get());
-            return api.get(AUTOSCALERS, namespace, name)
+            return api.get(HorizontalPodAutoscaler.class, namespace, name)
                     .map(autoscaler -> replay.compare(autoscaler, changes, load.equals(RECORDED) ? null : load))
                     .map(comparison -> new WebEndpointResponse<>(comparison.svg(), SVG))
                     .orElseGet(() -> new WebEndpointResponse<>(WebEndpointResponse.STATUS_NOT_FOUND));

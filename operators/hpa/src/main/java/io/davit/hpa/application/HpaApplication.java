@@ -3,12 +3,12 @@ package io.davit.hpa.application;
 import io.davit.hpa.HpaController;
 import io.davit.hpa.prometheus.DirectMetrics;
 import io.davit.hpa.trigger.TriggerSource;
-import io.davit.operator.runtime.api.ApiClient;
+import io.davit.operator.cache.Key;
+import io.davit.operator.client.ClusterClient;
+import io.davit.operator.controller.Controller;
 import io.davit.operator.runtime.api.KubernetesJson;
 import io.davit.operator.runtime.boot.OperatorProperties;
-import io.davit.operator.runtime.controller.Controller;
 import io.davit.operator.runtime.schedule.OperatorClock;
-import io.davit.operator.runtime.watch.Key;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.time.Duration;
@@ -64,6 +64,6 @@ public class HpaApplication {
     @ConditionalOnAvailableEndpoint
     AutoscalersEndpoint autoscalersEndpoint(
             KubernetesClient client, KubernetesJson json, HpaProperties properties, OperatorClock clock) {
-        return new AutoscalersEndpoint(new ApiClient(client, json, PATIENCE), properties.settings(), clock::now);
+        return new AutoscalersEndpoint(ClusterClient.of(client, PATIENCE), properties.settings(), clock::now);
     }
 }

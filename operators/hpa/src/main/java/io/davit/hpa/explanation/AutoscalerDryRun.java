@@ -14,16 +14,14 @@ import io.davit.hpa.decision.Tolerances;
 import io.davit.hpa.metrics.MetricsApis;
 import io.davit.hpa.metrics.RestMapper;
 import io.davit.hpa.scale.ScaleTarget;
-import io.davit.operator.runtime.api.ApiClient;
-import io.davit.operator.runtime.api.Kind;
-import io.davit.operator.runtime.watch.Key;
+import io.davit.operator.cache.Key;
+import io.davit.operator.client.ClusterClient;
 import io.fabric8.kubernetes.api.model.autoscaling.v2.HorizontalPodAutoscaler;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 
 /**
  * Computes the decision that the operator would make now for an Autoscaler, without changing anything. The values of
@@ -31,11 +29,11 @@ import java.util.Set;
  */
 public final class AutoscalerDryRun {
 
-    private final ApiClient api;
+    private final ClusterClient api;
     private final HpaSettings settings;
     private final Instant now;
 
-    public AutoscalerDryRun(ApiClient api, HpaSettings settings, Instant now) {
+    public AutoscalerDryRun(ClusterClient api, HpaSettings settings, Instant now) {
         this.api = api;
         this.settings = settings;
         this.now = now;
@@ -59,11 +57,11 @@ public final class AutoscalerDryRun {
         } catch (KubernetesClientException e) {
             return "%s, whose scale cannot be read: %s%n".formatted(of, e.getMessage());
         }
-        Set<String> namespace = Set.of(autoscaler.getMetadata().getNamespace());
+        String namespace = autoscaler.getMetadata().getNamespace();
         Optional<String> rival = TargetOwnership.rival(
                 autoscaler,
-                api.list(Kind.of(HorizontalPodAutoscaler.class), namespace).toList(),
-                api.list(Kind.of(Autoscaler.class), namespace).toList());
+                api.list(HorizontalPodAutoscaler.class, namespace).toList(),
+                api.list(Autoscaler.class, namespace).toList());
         if (rival.isPresent() && !spec.recommendOnly()) {
             return "%s, but changes nothing until the conflict is resolved.%nIn charge: %s.%n"
                     .formatted(of, rival.get());

@@ -13,10 +13,10 @@ import io.davit.hpa.metrics.RestMapper;
 import io.davit.hpa.recording.Load;
 import io.davit.hpa.recording.Recording;
 import io.davit.hpa.scale.ScaleTarget;
-import io.davit.operator.runtime.api.ApiClient;
+import io.davit.operator.cache.Key;
+import io.davit.operator.client.ClusterClient;
 import io.davit.operator.runtime.api.Kind;
 import io.davit.operator.runtime.match.Selectors;
-import io.davit.operator.runtime.watch.Key;
 import io.fabric8.kubernetes.api.model.LabelSelector;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.autoscaling.v2.CrossVersionObjectReference;
@@ -31,7 +31,6 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -39,17 +38,15 @@ import org.jspecify.annotations.Nullable;
 /** Computes the decision that the controller would make now, without changing anything. */
 public final class DecisionDryRun {
 
-    private static final Kind<HorizontalPodAutoscaler> AUTOSCALERS = Kind.of(HorizontalPodAutoscaler.class);
-
     /** The request assumed if no pod has one, in milli-units. */
     private static final long USUAL_REQUEST = 1000;
 
-    private final ApiClient api;
+    private final ClusterClient api;
     private final RestMapper restMapper;
     private final HpaSettings settings;
     private final Instant now;
 
-    public DecisionDryRun(ApiClient api, HpaSettings settings, Instant now) {
+    public DecisionDryRun(ClusterClient api, HpaSettings settings, Instant now) {
         this.api = api;
         this.restMapper = new RestMapper(api);
         this.settings = settings;
@@ -136,9 +133,9 @@ public final class DecisionDryRun {
         return requests;
     }
 
-    static List<Pod> pods(ApiClient api, String namespace, LabelSelector selector) {
+    static List<Pod> pods(ClusterClient api, String namespace, LabelSelector selector) {
         String query = "?labelSelector=" + URLEncoder.encode(Selectors.format(selector), StandardCharsets.UTF_8);
-        return api.list(Kind.of(Pod.class).path(namespace) + query, Pod.class).items();
+        return api.list(Kind.of(Pod.class).path(namespace) + query, Pod.class);
     }
 
     private ScalingHistory past(HorizontalPodAutoscaler autoscaler) {
@@ -164,7 +161,9 @@ public final class DecisionDryRun {
         public List<String> autoscalers(List<Pod> pods) {
             return pods.isEmpty()
                     ? List.of()
-                    : api.list(AUTOSCALERS, Set.of(autoscaler.getMetadata().getNamespace()))
+                    : api.list(
+                                    HorizontalPodAutoscaler.class,
+                                    autoscaler.getMetadata().getNamespace())
                             .filter(each -> hasOneOf(each, pods))
                             .map(each -> Key.of(each).toString())
                             .sorted()

@@ -3,8 +3,8 @@ package io.davit.hpa.metrics;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.davit.hpa.decision.Metrics;
 import io.davit.hpa.decision.Sample;
-import io.davit.operator.runtime.api.ApiClient;
-import io.davit.operator.runtime.match.SelectorKeys;
+import io.davit.operator.cache.SelectorKeys;
+import io.davit.operator.client.ClusterClient;
 import io.davit.operator.runtime.match.Selectors;
 import io.fabric8.kubernetes.api.model.LabelSelector;
 import io.fabric8.kubernetes.api.model.Quantity;
@@ -36,7 +36,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class MetricsApis implements Metrics {
 
-    private static final String JSON = "application/json";
     private static final String CUSTOM = "/apis/custom.metrics.k8s.io/v1beta2/namespaces/";
     private static final String EXTERNAL = "/apis/external.metrics.k8s.io/v1beta1/namespaces/";
 
@@ -46,7 +45,7 @@ public final class MetricsApis implements Metrics {
     private static final int USUAL_WINDOW = 60;
     private static final Pattern DURATION = Pattern.compile("([0-9.]+)(ms|h|m|s)");
 
-    private final ApiClient api;
+    private final ClusterClient api;
     private final Supplier<Instant> clock;
     private final RestMapper restMapper;
     private Map<String, List<JsonNode>> used = Map.of();
@@ -55,7 +54,7 @@ public final class MetricsApis implements Metrics {
     /** The last error, cached for one period so that not every HPA waits for an unresponsive server. */
     private @Nullable String problem;
 
-    public MetricsApis(ApiClient api, RestMapper restMapper, Supplier<Instant> clock) {
+    public MetricsApis(ClusterClient api, RestMapper restMapper, Supplier<Instant> clock) {
         this.api = api;
         this.restMapper = restMapper;
         this.clock = clock;
@@ -230,10 +229,7 @@ public final class MetricsApis implements Metrics {
      */
     private List<JsonNode> items(String path, String what) throws MissingException {
         try {
-            return api.read(path, JSON, JsonNode.class)
-                    .path("items")
-                    .valueStream()
-                    .toList();
+            return api.read(path, JsonNode.class).path("items").valueStream().toList();
         } catch (KubernetesClientException e) {
             throw new MissingException(
                     switch (e.getCode()) {

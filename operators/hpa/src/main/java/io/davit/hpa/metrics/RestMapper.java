@@ -1,7 +1,7 @@
 package io.davit.hpa.metrics;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.davit.operator.runtime.api.ApiClient;
+import io.davit.operator.client.ClusterClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -9,10 +9,10 @@ import java.util.concurrent.ConcurrentHashMap;
 /** Maps kinds to resources, like a RESTMapper. */
 public final class RestMapper {
 
-    private final ApiClient api;
+    private final ClusterClient api;
     private final Map<String, String> known = new ConcurrentHashMap<>();
 
-    public RestMapper(ApiClient api) {
+    public RestMapper(ClusterClient api) {
         this.api = api;
     }
 
@@ -36,7 +36,7 @@ public final class RestMapper {
         String id = apiVersion + "/" + kind;
         String found = known.get(id);
         if (found == null) {
-            found = api.read(base(apiVersion), "application/json", JsonNode.class)
+            found = api.read(base(apiVersion), JsonNode.class)
                     .path("resources")
                     .valueStream()
                     .filter(each -> each.path("kind").asText().equals(kind)

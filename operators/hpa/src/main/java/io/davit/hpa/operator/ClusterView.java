@@ -9,11 +9,11 @@ import io.davit.hpa.metrics.MetricsApis;
 import io.davit.hpa.metrics.RestMapper;
 import io.davit.hpa.scale.PodIndex;
 import io.davit.hpa.scale.ScaleTarget;
-import io.davit.operator.runtime.api.ApiClient;
+import io.davit.operator.cache.Cache;
+import io.davit.operator.cache.Key;
+import io.davit.operator.client.ClusterClient;
+import io.davit.operator.controller.Cluster;
 import io.davit.operator.runtime.api.Unreadable;
-import io.davit.operator.runtime.controller.Cluster;
-import io.davit.operator.runtime.informer.InformerCache;
-import io.davit.operator.runtime.watch.Key;
 import io.fabric8.kubernetes.api.model.autoscaling.v2.HorizontalPodAutoscaler;
 import java.util.List;
 import java.util.Optional;
@@ -23,11 +23,11 @@ final class ClusterView {
 
     private static final String BY_TARGET = "scale-target";
 
-    private final ApiClient api;
+    private final ClusterClient api;
     private final Metrics metrics;
     private final PodIndex pods;
-    private final InformerCache<HorizontalPodAutoscaler> hpas;
-    private final InformerCache<Autoscaler> autoscalers;
+    private final Cache<HorizontalPodAutoscaler> hpas;
+    private final Cache<Autoscaler> autoscalers;
 
     ClusterView(Cluster cluster) {
         this.api = cluster.api();
@@ -40,7 +40,7 @@ final class ClusterView {
                 each -> Unreadable.of(each).isPresent() ? List.of() : List.of(TargetOwnership.key(each)));
     }
 
-    ApiClient api() {
+    ClusterClient api() {
         return api;
     }
 

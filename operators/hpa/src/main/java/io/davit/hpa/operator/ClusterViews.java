@@ -2,8 +2,8 @@ package io.davit.hpa.operator;
 
 import io.davit.crds.autoscaling.Autoscaler;
 import io.davit.operator.Waiting;
-import io.davit.operator.runtime.controller.Cluster;
-import io.davit.operator.runtime.controller.Controller;
+import io.davit.operator.controller.Cluster;
+import io.davit.operator.controller.Controller;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
@@ -21,11 +21,11 @@ public final class ClusterViews implements Controller {
     }
 
     @Override
-    public Reconcile start(Cluster cluster) {
+    public Reconciler start(Cluster cluster) {
         ClusterView view = new ClusterView(cluster);
         views.add(view);
         cluster.onStop(() -> views.remove(view));
-        return unused -> Next.change();
+        return unused -> Result.done();
     }
 
     /** Returns the view of the cluster that contains the Autoscaler. */

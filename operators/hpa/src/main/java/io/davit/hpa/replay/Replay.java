@@ -11,9 +11,9 @@ import io.davit.hpa.explanation.DecisionDryRun;
 import io.davit.hpa.recording.Load;
 import io.davit.hpa.recording.Load.Point;
 import io.davit.hpa.recording.Recording;
-import io.davit.operator.runtime.api.ApiClient;
+import io.davit.operator.cache.Key;
+import io.davit.operator.client.ClusterClient;
 import io.davit.operator.runtime.api.Kind;
-import io.davit.operator.runtime.watch.Key;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.autoscaling.v2.HorizontalPodAutoscaler;
 import io.fabric8.kubernetes.api.model.autoscaling.v2.HorizontalPodAutoscalerSpec;
@@ -36,11 +36,11 @@ public final class Replay {
     /** The names of the synthetic loads. */
     public static final Set<String> MADE_UP = Set.of("steps", "spike", "daily");
 
-    private final ApiClient api;
+    private final ClusterClient api;
     private final HpaSettings settings;
     private final Instant now;
 
-    public Replay(ApiClient api, HpaSettings settings, Instant now) {
+    public Replay(ClusterClient api, HpaSettings settings, Instant now) {
         this.api = api;
         this.settings = settings;
         this.now = now;
@@ -87,7 +87,7 @@ public final class Replay {
 
     /** Uses a patch, because an update of a custom resource would conflict with the operator's status updates. */
     private Autoscaler changed(Autoscaler autoscaler, List<SpecChange> changes) {
-        ObjectNode spec = (ObjectNode) api.tree(autoscaler).path("spec");
+        ObjectNode spec = (ObjectNode) api.toTree(autoscaler).path("spec");
         changes.forEach(change -> change.apply(spec));
         Key key = Key.of(autoscaler);
         return api.send(
@@ -104,7 +104,7 @@ public final class Replay {
 
     /** Applies the changes, with the API server's defaulting and validation. */
     private HorizontalPodAutoscaler changed(HorizontalPodAutoscaler autoscaler, List<SpecChange> changes) {
-        ObjectNode tree = api.tree(autoscaler);
+        ObjectNode tree = (ObjectNode) api.toTree(autoscaler);
         changes.forEach(change -> change.apply((ObjectNode) tree.path("spec")));
         ((ObjectNode) tree.path("metadata")).remove(List.of("resourceVersion", "managedFields"));
         Key key = Key.of(autoscaler);

@@ -1,8 +1,8 @@
 package io.davit.hpa.scale;
 
-import io.davit.operator.runtime.controller.Cluster;
-import io.davit.operator.runtime.informer.InformerCache;
-import io.davit.operator.runtime.match.SelectorKeys;
+import io.davit.operator.cache.Cache;
+import io.davit.operator.cache.SelectorKeys;
+import io.davit.operator.controller.Cluster;
 import io.davit.operator.runtime.match.Selectors;
 import io.fabric8.kubernetes.api.model.LabelSelector;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -14,10 +14,10 @@ public final class PodIndex {
     /** The name of the pod label index, which is shared with other controllers. */
     private static final String LABELS = "labels";
 
-    private final InformerCache<Pod> pods;
+    private final Cache<Pod> pods;
 
     public PodIndex(Cluster cluster) {
-        this.pods = cluster.indexed(Pod.class, LABELS, SelectorKeys::ofObject);
+        this.pods = cluster.indexed(Pod.class, LABELS, SelectorKeys.INDEX);
     }
 
     public List<Pod> selected(String namespace, LabelSelector selector) {

@@ -2,7 +2,7 @@ package io.davit.hpa.scale;
 
 import io.davit.hpa.decision.Workload;
 import io.davit.hpa.metrics.RestMapper;
-import io.davit.operator.runtime.api.ApiClient;
+import io.davit.operator.client.ClusterClient;
 import io.davit.operator.runtime.match.Selectors;
 import io.fabric8.kubernetes.api.model.LabelSelector;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -41,7 +41,7 @@ public record ScaleTarget(String path, Scale scale) {
     /**
      * @throws KubernetesClientException if the target does not exist or is not scalable
      */
-    public static ScaleTarget read(ApiClient api, RestMapper restMapper, HorizontalPodAutoscaler autoscaler) {
+    public static ScaleTarget read(ClusterClient api, RestMapper restMapper, HorizontalPodAutoscaler autoscaler) {
         CrossVersionObjectReference target = autoscaler.getSpec().getScaleTargetRef();
         String path = restMapper.path(
                         Objects.requireNonNullElse(target.getApiVersion(), "v1"),
@@ -53,8 +53,8 @@ public record ScaleTarget(String path, Scale scale) {
     }
 
     /** Reads the scale subresource at an API path. */
-    public static ScaleTarget read(ApiClient api, String path) {
-        return new ScaleTarget(path, api.read(path, JSON, Scale.class));
+    public static ScaleTarget read(ClusterClient api, String path) {
+        return new ScaleTarget(path, api.read(path, Scale.class));
     }
 
     /** Returns the desired replica count. */
@@ -106,7 +106,7 @@ public record ScaleTarget(String path, Scale scale) {
      * Updates the replica count, and retries a conflict unless another client has changed that count. A workload's
      * status updates also cause conflicts.
      */
-    public void scaleUnlessChanged(ApiClient api, int replicas) {
+    public void scaleUnlessChanged(ClusterClient api, int replicas) {
         int expected = replicas();
         ScaleTarget latest = this;
         for (int attempt = 1; latest.replicas() != replicas; attempt++) {
@@ -126,8 +126,8 @@ public record ScaleTarget(String path, Scale scale) {
     }
 
     /** Updates the replica count. */
-    public void scale(ApiClient api, int replicas) {
+    public void scale(ClusterClient api, int replicas) {
         scale.setSpec(new ScaleSpec(replicas));
-        api.tell("PUT", path + AS_CONTROLLER_MANAGER, JSON, scale);
+        api.send("PUT", path + AS_CONTROLLER_MANAGER, JSON, scale);
     }
 }

@@ -1,8 +1,8 @@
 package io.davit.hpa.scale;
 
-import io.davit.operator.runtime.match.SelectorKeys;
+import io.davit.operator.cache.Key;
+import io.davit.operator.cache.SelectorKeys;
 import io.davit.operator.runtime.match.Selectors;
-import io.davit.operator.runtime.watch.Key;
 import io.fabric8.kubernetes.api.model.LabelSelector;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.util.HashMap;

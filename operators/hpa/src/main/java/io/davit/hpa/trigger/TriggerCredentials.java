@@ -4,8 +4,7 @@ import io.davit.crds.autoscaling.Trigger;
 import io.davit.hpa.decision.Metrics.MissingException;
 import io.davit.hpa.http.Endpoint;
 import io.davit.operator.Resources;
-import io.davit.operator.runtime.api.ApiClient;
-import io.davit.operator.runtime.api.Kind;
+import io.davit.operator.client.ClusterClient;
 import io.fabric8.kubernetes.api.model.LocalObjectReference;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.client.KubernetesClientException;
@@ -34,7 +33,7 @@ final class TriggerCredentials {
     }
 
     /** Reads the Secret uncached, so that the operator needs no permission to list Secrets and sees rotations at once. */
-    static TriggerCredentials read(ApiClient api, String namespace, @Nullable LocalObjectReference reference)
+    static TriggerCredentials read(ClusterClient api, String namespace, @Nullable LocalObjectReference reference)
             throws MissingException {
         if (reference == null) {
             return new TriggerCredentials("", Map.of());
@@ -42,7 +41,7 @@ final class TriggerCredentials {
         String name = reference.getName();
         Secret secret;
         try {
-            secret = api.get(Kind.of(Secret.class), namespace, name)
+            secret = api.get(Secret.class, namespace, name)
                     .filter(found -> "true"
                             .equals(Objects.requireNonNullElse(
                                             found.getMetadata().getLabels(), Map.<String, String>of())

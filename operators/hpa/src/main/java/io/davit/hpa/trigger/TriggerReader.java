@@ -13,7 +13,7 @@ import io.davit.hpa.http.EndpointAllowlist;
 import io.davit.hpa.prometheus.Prometheus;
 import io.davit.hpa.prometheus.PrometheusApi;
 import io.davit.hpa.prometheus.QueryResult;
-import io.davit.operator.runtime.api.ApiClient;
+import io.davit.operator.client.ClusterClient;
 import io.davit.operator.runtime.event.CredentialRedactor;
 import java.io.IOException;
 import java.math.BigDecimal;
@@ -62,7 +62,7 @@ public final class TriggerReader implements AutoCloseable {
     }
 
     /** Reads all triggers concurrently. A failure is reported in the trigger's status. */
-    public List<TriggerStatus> read(ApiClient api, String namespace, List<Trigger> triggers) {
+    public List<TriggerStatus> read(ClusterClient api, String namespace, List<Trigger> triggers) {
         List<FutureTask<TriggerStatus>> tasks = triggers.stream()
                 .map(trigger -> new FutureTask<>(() -> read(api, namespace, trigger)))
                 .toList();
@@ -80,7 +80,7 @@ public final class TriggerReader implements AutoCloseable {
         return statuses;
     }
 
-    private TriggerStatus read(ApiClient api, String namespace, Trigger trigger) throws Exception {
+    private TriggerStatus read(ClusterClient api, String namespace, Trigger trigger) throws Exception {
         TriggerCredentials credentials = TriggerCredentials.read(api, namespace, trigger.secretRef());
         Request request = new Request(namespace, trigger, credentials);
         if (trigger.prometheus() != null) {

@@ -2,8 +2,8 @@ package io.davit.hpa.scale;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.davit.operator.cache.Key;
 import io.davit.operator.runtime.match.Selectors;
-import io.davit.operator.runtime.watch.Key;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
 import java.util.List;

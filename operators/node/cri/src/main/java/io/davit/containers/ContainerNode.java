@@ -10,11 +10,11 @@ import io.davit.network.state.NetworkState;
 import io.davit.node.access.ClusterView;
 import io.davit.node.server.KubeletApi;
 import io.davit.node.server.KubeletServer;
-import io.davit.operator.runtime.api.ApiClient;
-import io.davit.operator.runtime.controller.Cluster;
-import io.davit.operator.runtime.controller.Controller;
-import io.davit.operator.runtime.informer.InformerCache;
-import io.davit.operator.runtime.watch.Key;
+import io.davit.operator.cache.Cache;
+import io.davit.operator.cache.Key;
+import io.davit.operator.client.ClusterClient;
+import io.davit.operator.controller.Cluster;
+import io.davit.operator.controller.Controller;
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.PersistentVolume;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -58,10 +58,10 @@ public final class ContainerNode implements Controller {
     }
 
     @Override
-    public Reconcile start(Cluster cluster) {
+    public Reconciler start(Cluster cluster) {
         Work work = new Work(cluster);
-        cluster.wake(STATUS);
-        cluster.wake(NodeNetwork.KEY);
+        cluster.enqueue(STATUS);
+        cluster.enqueue(NodeNetwork.KEY);
         return key -> key.equals(STATUS)
                 ? work.heartbeat()
                 : key.equals(NodeNetwork.KEY) ? work.network.reconcile() : work.pods.reconcile(key);
@@ -73,7 +73,7 @@ public final class ContainerNode implements Controller {
         private final NodeNetwork network;
         private final NodeContext node;
         private final CriRuntime runtime;
-        private final InformerCache<Node> nodes;
+        private final Cache<Node> nodes;
         private final NodePods pods;
         private final PressureMonitor pressure = new PressureMonitor(settings);
         private final NodeStatusReporter report;
@@ -99,10 +99,10 @@ public final class ContainerNode implements Controller {
             cluster.onStop(server);
             this.report = new NodeStatusReporter(node, pressure, server, runtime.version());
             this.staticPods = settings.staticPods().map(directory -> new StaticPods(cluster, directory));
-            cluster.watch(PersistentVolume.class, any -> null).onChange(change -> reclaim(change.object()));
+            cluster.cache(PersistentVolume.class).onChange(change -> reclaim(change.object()));
         }
 
-        Next heartbeat() throws IOException {
+        Result heartbeat() throws IOException {
             if (!begun) {
                 begun = true;
                 runtime.begin();
@@ -121,7 +121,7 @@ public final class ContainerNode implements Controller {
             if (staticPods.isPresent() && own.isPresent()) {
                 staticPods.get().sync(own.get(), pods.all());
             }
-            return Next.after(unready > 0 && unready < QUICK_TRIES ? SOON : NodeStatusReporter.INTERVAL);
+            return Result.requeueAfter(unready > 0 && unready < QUICK_TRIES ? SOON : NodeStatusReporter.INTERVAL);
         }
 
         /** Deletes the data of a released volume. A volume that is merely missing keeps its data. */
@@ -154,7 +154,7 @@ public final class ContainerNode implements Controller {
         }
 
         @Override
-        public ApiClient api(String name) {
+        public ClusterClient api(String name) {
             return cluster.api();
         }
 
@@ -180,7 +180,7 @@ public final class ContainerNode implements Controller {
 
         @Override
         public void changed(Pod pod) {
-            cluster.wake(Key.of(pod));
+            cluster.enqueue(Key.of(pod));
         }
     }
 }

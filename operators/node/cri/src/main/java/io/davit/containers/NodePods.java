@@ -10,9 +10,9 @@ import io.davit.node.admission.Rejection;
 import io.davit.node.eviction.CriticalPodPreemption;
 import io.davit.node.eviction.CriticalPods;
 import io.davit.node.eviction.TerminationReason;
-import io.davit.operator.runtime.controller.Controller.Next;
-import io.davit.operator.runtime.informer.InformerCache;
-import io.davit.operator.runtime.watch.Key;
+import io.davit.operator.cache.Cache;
+import io.davit.operator.cache.Key;
+import io.davit.operator.controller.Controller.Result;
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.io.IOException;
@@ -35,7 +35,7 @@ final class NodePods {
 
     private final NodeContext node;
     private final CriRuntime runtime;
-    private final InformerCache<Pod> pods;
+    private final Cache<Pod> pods;
     private final PodAdmitter podAdmitter;
     private final PodSynchronizer podSynchronizer;
 
@@ -45,7 +45,7 @@ final class NodePods {
      */
     private final Map<String, TerminationReason> ending = new ConcurrentHashMap<>();
 
-    NodePods(NodeContext node, CriRuntime runtime, InformerCache<Node> nodes) {
+    NodePods(NodeContext node, CriRuntime runtime, Cache<Node> nodes) {
         this.node = node;
         this.runtime = runtime;
         this.pods = node.cluster().watch(Pod.class, pod -> isHere(pod) ? Key.of(pod) : null);
@@ -61,11 +61,11 @@ final class NodePods {
         return pods.all().stream().filter(this::isHere).toList();
     }
 
-    Next reconcile(Key key) throws IOException {
+    Result reconcile(Key key) throws IOException {
         Pod pod = get(key).orElse(null);
         runtime.removeOthers(key, pod == null ? "" : pod.getMetadata().getUid());
         if (pod == null) {
-            return Next.change();
+            return Result.done();
         }
         String address = node.settings().address();
         if (IpAddresses.hasEnded(pod)) {
@@ -79,19 +79,19 @@ final class NodePods {
         if (reason != null) {
             runtime.finish(pod);
             podSynchronizer.end(pod, address, reason);
-            return Next.change();
+            return Result.done();
         }
         Optional<Rejection> rejection = podAdmitter.check(pod);
         if (rejection.isPresent()) {
-            return makeRoom(pod) ? Next.after(MAKING_ROOM) : podSynchronizer.reject(pod, rejection.get());
+            return makeRoom(pod) ? Result.requeueAfter(MAKING_ROOM) : podSynchronizer.reject(pod, rejection.get());
         }
-        Next next;
+        Result next;
         try {
             next = podSynchronizer.attend(pod, address);
         } finally {
             runtime.recordStarts(pod);
         }
-        return new Next(Stream.concat(next.after().stream(), left.stream()).min(Comparator.naturalOrder()));
+        return new Result(Stream.concat(next.after().stream(), left.stream()).min(Comparator.naturalOrder()));
     }
 
     /** Evicts one pod, unless an eviction is still in progress. */
@@ -125,7 +125,7 @@ final class NodePods {
 
     private void end(Pod pod, TerminationReason why) {
         ending.put(pod.getMetadata().getUid(), why);
-        node.cluster().wake(Key.of(pod));
+        node.cluster().enqueue(Key.of(pod));
     }
 
     private List<Pod> running() {

@@ -9,7 +9,7 @@ import io.davit.containers.settings.NodeSettings;
 import io.davit.node.NodeLease;
 import io.davit.node.server.KubeletServer;
 import io.davit.node.volumes.LocalVolumeProvisioner;
-import io.davit.operator.runtime.api.ApiClient;
+import io.davit.operator.client.ClusterClient;
 import io.davit.operator.runtime.api.Kind;
 import io.fabric8.kubernetes.api.model.ContainerImage;
 import io.fabric8.kubernetes.api.model.DaemonEndpoint;
@@ -43,7 +43,7 @@ final class NodeStatusReporter {
 
     private final NodeContext node;
     private final NodeSettings settings;
-    private final ApiClient api;
+    private final ClusterClient api;
     private final PressureMonitor pressure;
     private final KubeletServer server;
     private final NodeSystemInfo info;
@@ -147,7 +147,7 @@ final class NodeStatusReporter {
                 .endMetadata()
                 .withStatus(status)
                 .build();
-        api.tell("POST", Kind.of(Node.class).path(null) + MANAGER, "application/json", made);
+        api.send("POST", Kind.of(Node.class).path(null) + MANAGER, "application/json", made);
     }
 
     private void update(Node present, NodeStatus status) {
@@ -159,7 +159,7 @@ final class NodeStatusReporter {
                         .containsAll(annotations().entrySet());
         if (!same) {
             Map<String, Object> patch = Map.of("metadata", Map.of("annotations", annotations()), "status", status);
-            api.tell(
+            api.send(
                     "PATCH",
                     Kind.of(Node.class).path(null, settings.name()) + "/status" + MANAGER,
                     "application/merge-patch+json",

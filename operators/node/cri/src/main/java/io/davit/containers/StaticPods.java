@@ -3,8 +3,8 @@ package io.davit.containers;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.davit.model.text.YamlTabs;
+import io.davit.operator.controller.Cluster;
 import io.davit.operator.runtime.api.Kind;
-import io.davit.operator.runtime.controller.Cluster;
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.OwnerReference;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -71,7 +71,7 @@ final class StaticPods {
     private void sync(@Nullable Pod present, Pod wanted) {
         if (present == null) {
             cluster.api()
-                    .tell(
+                    .send(
                             "POST",
                             Kind.of(Pod.class).path(wanted.getMetadata().getNamespace()) + "?fieldManager=kubelet",
                             "application/json",

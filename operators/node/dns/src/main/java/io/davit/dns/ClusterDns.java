@@ -3,8 +3,8 @@ package io.davit.dns;
 import io.davit.network.dns.ClusterDnsZone;
 import io.davit.network.state.NetworkInformers;
 import io.davit.network.state.NetworkState;
-import io.davit.operator.runtime.controller.Cluster;
-import io.davit.operator.runtime.controller.Controller;
+import io.davit.operator.controller.Cluster;
+import io.davit.operator.controller.Controller;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Namespace;
 import io.fabric8.kubernetes.api.model.Service;
@@ -50,11 +50,11 @@ public final class ClusterDns implements Controller, AutoCloseable {
     }
 
     @Override
-    public Reconcile start(Cluster cluster) {
+    public Reconciler start(Cluster cluster) {
         NetworkInformers live = NetworkInformers.of(cluster, KINDS, network);
         live.state(); // this call starts the indexing
         server.answerWhen(live::isComplete);
-        return key -> Next.change();
+        return key -> Result.done();
     }
 
     @Override

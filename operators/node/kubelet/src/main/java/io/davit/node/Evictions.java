@@ -5,7 +5,7 @@ import io.davit.node.eviction.CriticalPodPreemption;
 import io.davit.node.eviction.CriticalPods;
 import io.davit.node.eviction.ResourcePressure;
 import io.davit.node.eviction.TerminationReason;
-import io.davit.operator.runtime.informer.InformerCache;
+import io.davit.operator.cache.Cache;
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.time.Duration;
@@ -25,16 +25,13 @@ final class Evictions {
     /** By node, when the pressure began or the last pod was evicted. */
     private final Map<String, Instant> last = new ConcurrentHashMap<>();
 
-    private final InformerCache<Pod> pods;
+    private final Cache<Pod> pods;
     private final PodSynchronizer podSynchronizer;
     private final PodIpAllocator addresses;
     private final Supplier<ResourceUsage> usage;
 
     Evictions(
-            InformerCache<Pod> pods,
-            PodSynchronizer podSynchronizer,
-            PodIpAllocator addresses,
-            Supplier<ResourceUsage> usage) {
+            Cache<Pod> pods, PodSynchronizer podSynchronizer, PodIpAllocator addresses, Supplier<ResourceUsage> usage) {
         this.pods = pods;
         this.podSynchronizer = podSynchronizer;
         this.addresses = addresses;

@@ -1,10 +1,11 @@
 package io.davit.node;
 
 import io.davit.node.admission.PodAdmitter;
-import io.davit.operator.runtime.controller.Cluster;
-import io.davit.operator.runtime.controller.Controller;
-import io.davit.operator.runtime.informer.InformerCache;
-import io.davit.operator.runtime.watch.Key;
+import io.davit.operator.cache.Cache;
+import io.davit.operator.cache.Key;
+import io.davit.operator.controller.Cluster;
+import io.davit.operator.controller.Controller;
+import io.davit.operator.runtime.controller.ControlPlaneCluster;
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.NodeBuilder;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -129,7 +130,7 @@ public final class KubeletController implements Controller {
      * Describes the nodes that have not yet registered with this process's kubelet endpoint. Only the leader registers
      * nodes, possibly from other manifests, so any node suffices on a standby.
      */
-    private Optional<String> unregistered(InformerCache<Node> nodes, KubeletEndpoint kubeletEndpoint, boolean leading) {
+    private Optional<String> unregistered(Cache<Node> nodes, KubeletEndpoint kubeletEndpoint, boolean leading) {
         if (!leading && nodes.size() > 0) {
             return Optional.empty();
         }
@@ -157,12 +158,12 @@ public final class KubeletController implements Controller {
     }
 
     @Override
-    public Reconcile start(Cluster cluster) {
+    public Reconciler start(Cluster cluster) {
         Map<String, NodeDefinition> machines = new HashMap<>();
         all.forEach(nodeDefinition -> machines.put(nodeDefinition.name(), nodeDefinition));
         Predicate<Pod> isHere = pod -> machines.containsKey(pod.getSpec().getNodeName());
-        InformerCache<Pod> pods = cluster.watch(Pod.class, pod -> isHere.test(pod) ? Key.of(pod) : null);
-        InformerCache<Node> nodes = cluster.watch(
+        Cache<Pod> pods = cluster.watch(Pod.class, pod -> isHere.test(pod) ? Key.of(pod) : null);
+        Cache<Node> nodes = cluster.watch(
                 Node.class,
                 node -> machines.containsKey(node.getMetadata().getName()) && isTroubled(node) ? Key.of(node) : null);
         NodeClients clients = new NodeClients(cluster, accounts);
@@ -174,8 +175,9 @@ public final class KubeletController implements Controller {
         PodAdmitter podAdmitter = new PodAdmitter(pods, nodes);
         Evictions evictions = new Evictions(
                 pods, podSynchronizer, addresses, () -> kubeletEndpoint.access().usage());
-        machines.keySet().forEach(name -> cluster.wake(new Key(null, name)));
-        cluster.addStartupCheck(() -> unregistered(nodes, kubeletEndpoint, cluster.isLeading()));
+        machines.keySet().forEach(name -> cluster.enqueue(new Key(null, name)));
+        ControlPlaneCluster.of(cluster)
+                .addStartupCheck(() -> unregistered(nodes, kubeletEndpoint, cluster.isLeading()));
         return key -> {
             NodeDefinition nodeDefinition = key.namespace() == null ? machines.get(key.name()) : null;
             if (nodeDefinition == null) {
@@ -183,23 +185,23 @@ public final class KubeletController implements Controller {
                         .filter(isHere)
                         .map(pod ->
                                 isSilent(nodes.get(new Key(null, pod.getSpec().getNodeName())))
-                                        ? Next.after(JOINING)
+                                        ? Result.requeueAfter(JOINING)
                                         : podAdmitter
                                                 .check(pod)
                                                 .map(rejection -> evictions.makeRoom(pod, podAdmitter.missing(pod))
-                                                        ? Next.after(MAKING_ROOM)
+                                                        ? Result.requeueAfter(MAKING_ROOM)
                                                         : podSynchronizer.reject(pod, rejection))
                                                 .orElseGet(() -> podSynchronizer.attend(pod, addresses.of(pod))))
-                        .orElse(Next.change());
+                        .orElse(Result.done());
             }
             if (joining.remove(nodeDefinition.name())) {
                 heartbeat.forget(nodeDefinition); // it may have been deleted
             }
             if (isWaiting(nodeDefinition.name()) && nodes.get(key).isEmpty()) {
                 heartbeat.forget(nodeDefinition);
-                return Next.after(JOINING);
+                return Result.requeueAfter(JOINING);
             }
-            Next next = heartbeat.beat(nodeDefinition);
+            Result next = heartbeat.beat(nodeDefinition);
             nodes.get(key).ifPresent(node -> evictions.relieve(node, cluster.now()));
             return next;
         };

@@ -6,10 +6,10 @@ import io.davit.node.access.ClusterView;
 import io.davit.node.access.PodAccess;
 import io.davit.node.server.KubeletApi;
 import io.davit.node.server.KubeletServer;
-import io.davit.operator.runtime.api.ApiClient;
-import io.davit.operator.runtime.controller.Cluster;
-import io.davit.operator.runtime.informer.InformerCache;
-import io.davit.operator.runtime.watch.Key;
+import io.davit.operator.cache.Cache;
+import io.davit.operator.cache.Key;
+import io.davit.operator.client.ClusterClient;
+import io.davit.operator.controller.Cluster;
 import io.davit.pki.Pem;
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.NodeAddress;
@@ -44,11 +44,7 @@ record KubeletEndpoint(int port, String fingerprint, PodAccess access) {
      * @param isHere tests whether a pod is on a node of this process
      */
     static KubeletEndpoint open(
-            Cluster cluster,
-            NodeClients clients,
-            ContainerRuntime runtime,
-            InformerCache<Pod> pods,
-            Predicate<Pod> isHere) {
+            Cluster cluster, NodeClients clients, ContainerRuntime runtime, Cache<Pod> pods, Predicate<Pod> isHere) {
         ClusterView around = new Around(cluster, clients, NetworkInformers.of(cluster), pods, isHere);
         PodAccess access = runtime.access(around);
         KubeletApi paths = new KubeletApi(around, access);
@@ -59,15 +55,11 @@ record KubeletEndpoint(int port, String fingerprint, PodAccess access) {
     }
 
     private record Around(
-            Cluster cluster,
-            NodeClients clients,
-            NetworkInformers live,
-            InformerCache<Pod> watched,
-            Predicate<Pod> isHere)
+            Cluster cluster, NodeClients clients, NetworkInformers live, Cache<Pod> watched, Predicate<Pod> isHere)
             implements ClusterView {
 
         @Override
-        public ApiClient api(String node) {
+        public ClusterClient api(String node) {
             return clients.of(node).api();
         }
 
@@ -93,7 +85,7 @@ record KubeletEndpoint(int port, String fingerprint, PodAccess access) {
 
         @Override
         public void changed(Pod pod) {
-            cluster.wake(Key.of(pod));
+            cluster.enqueue(Key.of(pod));
         }
     }
 

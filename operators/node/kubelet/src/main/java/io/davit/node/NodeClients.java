@@ -1,9 +1,11 @@
 package io.davit.node;
 
-import io.davit.operator.runtime.api.ApiClient;
+import io.davit.operator.Events;
+import io.davit.operator.client.ClusterClient;
+import io.davit.operator.controller.Cluster;
 import io.davit.operator.runtime.api.ClientVariant;
-import io.davit.operator.runtime.controller.Cluster;
-import io.davit.operator.runtime.event.EventRecorder;
+import io.davit.operator.runtime.controller.ControlPlaneCluster;
+import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.utils.TokenRefreshInterceptor;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -15,7 +17,7 @@ final class NodeClients {
     private final NodeAccounts accounts;
     private final Map<String, NodeClient> clients = new ConcurrentHashMap<>();
 
-    record NodeClient(ApiClient api, EventRecorder events) {}
+    record NodeClient(ClusterClient api, Events events) {}
 
     NodeClients(Cluster cluster, NodeAccounts accounts) {
         this.cluster = cluster;
@@ -29,7 +31,8 @@ final class NodeClients {
     private NodeClient connect(String node) {
         // A node token replaces the client's own token; impersonation is added to it.
         String name = accounts.tokens().isEmpty() ? "impersonation" : TokenRefreshInterceptor.NAME;
-        ApiClient api = cluster.api().through(ClientVariant.of(cluster.client(), name, accounts.of(node)));
-        return new NodeClient(api, cluster.events().through(api));
+        KubernetesClient client = ClientVariant.of(cluster.client(), name, accounts.of(node));
+        return new NodeClient(
+                cluster.api().through(client), ControlPlaneCluster.of(cluster).eventsThrough(client));
     }
 }

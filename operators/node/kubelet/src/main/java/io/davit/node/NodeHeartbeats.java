@@ -2,12 +2,12 @@ package io.davit.node;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.davit.operator.runtime.api.ApiClient;
+import io.davit.operator.cache.Cache;
+import io.davit.operator.cache.Key;
+import io.davit.operator.client.ClusterClient;
+import io.davit.operator.controller.Cluster;
+import io.davit.operator.controller.Controller.Result;
 import io.davit.operator.runtime.api.Kind;
-import io.davit.operator.runtime.controller.Cluster;
-import io.davit.operator.runtime.controller.Controller.Next;
-import io.davit.operator.runtime.informer.InformerCache;
-import io.davit.operator.runtime.watch.Key;
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.NodeBuilder;
 import io.fabric8.kubernetes.api.model.NodeCondition;
@@ -37,7 +37,7 @@ final class NodeHeartbeats {
 
     private final Cluster cluster;
     private final NodeClients clients;
-    private final InformerCache<Node> nodes;
+    private final Cache<Node> nodes;
     private final ContainerRuntime runtime;
     private final KubeletEndpoint kubeletEndpoint;
     private final Duration interval;
@@ -49,7 +49,7 @@ final class NodeHeartbeats {
     NodeHeartbeats(
             Cluster cluster,
             NodeClients clients,
-            InformerCache<Node> nodes,
+            Cache<Node> nodes,
             ContainerRuntime runtime,
             KubeletEndpoint kubeletEndpoint,
             int count) {
@@ -63,20 +63,20 @@ final class NodeHeartbeats {
     }
 
     /** Sends a heartbeat. A deleted Node is not registered again until the process restarts. */
-    Next beat(NodeDefinition nodeDefinition) {
+    Result beat(NodeDefinition nodeDefinition) {
         Node present = nodes.get(new Key(null, nodeDefinition.name())).orElse(null);
         if (present != null && NodeFault.of(present) == NodeFault.KUBELET) {
-            return Next.after(interval);
+            return Result.requeueAfter(interval);
         }
         if (registered.add(nodeDefinition.name())) {
             begin(nodeDefinition, present);
         } else if (present != null && !isRight(present)) {
             report(nodeDefinition, present);
         } else if (present == null) {
-            return Next.after(interval);
+            return Result.requeueAfter(interval);
         }
         NodeLease.renew(api(nodeDefinition), nodeDefinition.name(), interval, cluster.now());
-        return Next.after(interval);
+        return Result.requeueAfter(interval);
     }
 
     /** Forgets a node that is not in the cluster, so that it registers when it joins. */
@@ -89,8 +89,8 @@ final class NodeHeartbeats {
             if (present == null) {
                 String version = cluster.client().getKubernetesVersion().getGitVersion();
                 Node node = kubeletEndpoint.in(nodeDefinition.register(version, runtime, cluster.now()));
-                ApiClient api = nodeDefinition.isDescribed() ? cluster.api() : api(nodeDefinition);
-                api.tell("POST", "/api/v1/nodes" + MANAGER, JSON, node);
+                ClusterClient api = nodeDefinition.isDescribed() ? cluster.api() : api(nodeDefinition);
+                api.send("POST", "/api/v1/nodes" + MANAGER, JSON, node);
             } else {
                 report(nodeDefinition, nodeDefinition.sized(describe(nodeDefinition, present)));
             }
@@ -112,9 +112,9 @@ final class NodeHeartbeats {
                 .filter(taint -> taints.stream().noneMatch(wanted -> isSame(wanted, taint)))
                 .forEach(taints::add);
         ObjectNode patch = JsonNodeFactory.instance.objectNode();
-        patch.putObject("metadata").set("labels", cluster.api().valueTree(nodeDefinition.labels()));
-        patch.putObject("spec").set("taints", cluster.api().valueTree(taints));
-        return cluster.api().merge(Kind.of(Node.class), present.getMetadata(), patch, "kubelet");
+        patch.putObject("metadata").set("labels", cluster.api().toTree(nodeDefinition.labels()));
+        patch.putObject("spec").set("taints", cluster.api().toTree(taints));
+        return cluster.api().merge(Node.class, present.getMetadata(), patch, "kubelet");
     }
 
     private static boolean isSame(Taint one, Taint other) {
@@ -128,10 +128,10 @@ final class NodeHeartbeats {
                 .endStatus()
                 .build());
         String path = Kind.of(Node.class).path(null, nodeDefinition.name()) + "/status" + MANAGER;
-        api(nodeDefinition).tell("PUT", path, JSON, well);
+        api(nodeDefinition).send("PUT", path, JSON, well);
     }
 
-    private ApiClient api(NodeDefinition nodeDefinition) {
+    private ClusterClient api(NodeDefinition nodeDefinition) {
         return clients.of(nodeDefinition.name()).api();
     }
 

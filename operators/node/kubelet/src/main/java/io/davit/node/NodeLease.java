@@ -2,7 +2,7 @@ package io.davit.node;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.davit.operator.runtime.api.ApiClient;
+import io.davit.operator.client.ClusterClient;
 import io.davit.operator.runtime.api.Kind;
 import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
 import io.fabric8.kubernetes.api.model.coordination.v1.LeaseBuilder;
@@ -24,7 +24,7 @@ public final class NodeLease {
     private NodeLease() {}
 
     /** Creates or renews the Lease, with a duration of four intervals. */
-    public static void renew(ApiClient api, String node, Duration interval, Instant now) {
+    public static void renew(ClusterClient api, String node, Duration interval, Instant now) {
         Kind<Lease> kind = Kind.of(Lease.class);
         Lease lease = new LeaseBuilder()
                 .withNewMetadata()
@@ -39,13 +39,13 @@ public final class NodeLease {
                 .build();
         try {
             ObjectNode renewal = JsonNodeFactory.instance.objectNode();
-            renewal.set("spec", api.valueTree(lease.getSpec()));
-            api.tell("PATCH", kind.path(NAMESPACE, node) + MANAGER, "application/merge-patch+json", renewal);
+            renewal.set("spec", api.toTree(lease.getSpec()));
+            api.send("PATCH", kind.path(NAMESPACE, node) + MANAGER, "application/merge-patch+json", renewal);
         } catch (KubernetesClientException e) {
             if (e.getCode() != 404) {
                 throw e;
             }
-            api.tell("POST", kind.path(NAMESPACE) + MANAGER, "application/json", lease);
+            api.send("POST", kind.path(NAMESPACE) + MANAGER, "application/json", lease);
         }
     }
 }

@@ -1,15 +1,15 @@
 package io.davit.node;
 
-import io.davit.operator.runtime.event.EventRecorder;
+import io.davit.operator.Events;
 
 /** An Event to record for a pod. */
-record PodEvent(EventRecorder.Type type, String reason, String message) {
+record PodEvent(Events.Type type, String reason, String message) {
 
     static PodEvent normal(String reason, String message) {
-        return new PodEvent(EventRecorder.Type.Normal, reason, message);
+        return new PodEvent(Events.Type.NORMAL, reason, message);
     }
 
     static PodEvent warning(String reason, String message) {
-        return new PodEvent(EventRecorder.Type.Warning, reason, message);
+        return new PodEvent(Events.Type.WARNING, reason, message);
     }
 }

@@ -1,8 +1,8 @@
 package io.davit.node;
 
 import io.davit.network.state.IpAddresses;
-import io.davit.operator.runtime.informer.InformerCache;
-import io.davit.operator.runtime.informer.ObjectChange;
+import io.davit.operator.cache.Cache;
+import io.davit.operator.cache.ObjectChange;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -11,10 +11,10 @@ import org.jspecify.annotations.Nullable;
 final class PodIpAllocator {
 
     private final Map<String, NodeDefinition> machines;
-    private final InformerCache<Pod> pods;
+    private final Cache<Pod> pods;
     private boolean complete;
 
-    PodIpAllocator(Map<String, NodeDefinition> machines, InformerCache<Pod> pods) {
+    PodIpAllocator(Map<String, NodeDefinition> machines, Cache<Pod> pods) {
         this.machines = machines;
         this.pods = pods;
         pods.onChange(this::changed);

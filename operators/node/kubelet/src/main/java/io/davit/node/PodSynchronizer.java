@@ -5,10 +5,10 @@ import io.davit.node.admission.Rejection;
 import io.davit.node.configuration.ConfigSources;
 import io.davit.node.configuration.RequiredReferences;
 import io.davit.node.eviction.TerminationReason;
-import io.davit.operator.runtime.api.ApiClient;
+import io.davit.operator.client.ClusterClient;
+import io.davit.operator.controller.Cluster;
+import io.davit.operator.controller.Controller.Result;
 import io.davit.operator.runtime.api.Kind;
-import io.davit.operator.runtime.controller.Cluster;
-import io.davit.operator.runtime.controller.Controller.Next;
 import io.fabric8.kubernetes.api.model.DeleteOptions;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -49,7 +49,7 @@ public final class PodSynchronizer {
     }
 
     /** Syncs a pod to its spec and reports its status. */
-    public Next attend(Pod pod, String nodeAddress) {
+    public Result attend(Pod pod, String nodeAddress) {
         return attend(pod, reported(pod, nodeAddress));
     }
 
@@ -63,12 +63,12 @@ public final class PodSynchronizer {
         return new PodLifecycle.Addresses(nodeAddress, own == null ? "" : own);
     }
 
-    Next attend(Pod pod, PodLifecycle.Addresses addresses) {
+    Result attend(Pod pod, PodLifecycle.Addresses addresses) {
         PodLifecycle.Outcome outcome = PodLifecycle.of(pod, addresses, runtime, needs(pod), cluster.now());
         report(pod, outcome);
         return outcome.next()
-                .map(time -> Next.after(Duration.between(cluster.now(), time)))
-                .orElse(Next.change());
+                .map(time -> Result.requeueAfter(Duration.between(cluster.now(), time)))
+                .orElse(Result.done());
     }
 
     /** Terminates a pod early and marks it as failed. */
@@ -83,7 +83,7 @@ public final class PodSynchronizer {
     }
 
     /** Marks a pod that was not admitted as failed. */
-    public Next reject(Pod pod, Rejection rejection) {
+    public Result reject(Pod pod, Rejection rejection) {
         PodStatus status = new PodStatusBuilder(pod.getStatus())
                 .withPhase("Failed")
                 .withReason(rejection.reason())
@@ -93,18 +93,18 @@ public final class PodSynchronizer {
                 .build();
         PodEvent podEvent = PodEvent.warning(rejection.reason(), rejection.message());
         report(pod, new PodLifecycle.Outcome(status, List.of(podEvent), Optional.empty(), false));
-        return Next.change();
+        return Result.done();
     }
 
     private void report(Pod pod, PodLifecycle.Outcome outcome) {
         try {
             boolean changed = !outcome.status().equals(pod.getStatus());
             if (changed) {
-                api(pod).tell("PATCH", path(pod) + "/status?fieldManager=" + NAME, MERGE, patch(pod, outcome.status()));
+                api(pod).send("PATCH", path(pod) + "/status?fieldManager=" + NAME, MERGE, patch(pod, outcome.status()));
             }
             outcome.news()
-                    .forEach(
-                            each -> client(pod).events().record(pod, NAME, each.type(), each.reason(), each.message()));
+                    .forEach(each ->
+                            client(pod).events().from(NAME).record(pod, each.type(), each.reason(), each.message()));
             if (outcome.over() && !changed) { // otherwise the status update requeues the pod
                 delete(pod);
             }
@@ -138,14 +138,14 @@ public final class PodSynchronizer {
         DeleteOptions options = new DeleteOptions();
         options.setGracePeriodSeconds(0L);
         options.setPreconditions(new Preconditions(null, meta.getUid()));
-        api(pod).tell("DELETE", path(pod), JSON, options);
+        api(pod).send("DELETE", path(pod), JSON, options);
     }
 
     private NodeClients.NodeClient client(Pod pod) {
         return clients.apply(pod.getSpec().getNodeName());
     }
 
-    private ApiClient api(Pod pod) {
+    private ClusterClient api(Pod pod) {
         return client(pod).api();
     }
 

@@ -7,7 +7,7 @@ import io.davit.network.Way;
 import io.davit.network.state.IpAddresses;
 import io.davit.network.state.NetworkInformers;
 import io.davit.network.state.NetworkState;
-import io.davit.operator.runtime.controller.Cluster;
+import io.davit.operator.controller.Cluster;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.channels.SocketChannel;

@@ -3,12 +3,11 @@ package io.davit.balancer;
 import io.davit.balancer.http.ReverseProxy;
 import io.davit.network.ingress.IngressMatcher;
 import io.davit.network.state.NetworkInformers;
-import io.davit.operator.runtime.api.Kind;
-import io.davit.operator.runtime.controller.Cluster;
-import io.davit.operator.runtime.controller.Controller;
-import io.davit.operator.runtime.event.EventRecorder;
-import io.davit.operator.runtime.informer.InformerCache;
-import io.davit.operator.runtime.watch.Key;
+import io.davit.operator.Events;
+import io.davit.operator.cache.Cache;
+import io.davit.operator.cache.Key;
+import io.davit.operator.controller.Cluster;
+import io.davit.operator.controller.Controller;
 import io.fabric8.kubernetes.api.model.networking.v1.Ingress;
 import io.fabric8.kubernetes.api.model.networking.v1.IngressBuilder;
 import io.fabric8.kubernetes.api.model.networking.v1.IngressClass;
@@ -53,10 +52,10 @@ public final class IngressController implements Controller {
     }
 
     @Override
-    public Reconcile start(Cluster cluster) {
+    public Reconciler start(Cluster cluster) {
         // first, so that it sees a new IngressClass before the class's Ingresses are reconciled
         NetworkInformers live = NetworkInformers.of(cluster);
-        InformerCache<Ingress> ingresses = cluster.watch(Ingress.class, Key::of);
+        Cache<Ingress> ingresses = cluster.watch(Ingress.class);
         cluster.watchAll(
                 IngressClass.class, any -> ingresses.all().stream().map(Key::of).toList());
         Work work = new Work(cluster, ingresses, live);
@@ -67,23 +66,23 @@ public final class IngressController implements Controller {
     private final class Work {
 
         private final Cluster cluster;
-        private final InformerCache<Ingress> ingresses;
+        private final Cache<Ingress> ingresses;
         private final NetworkInformers live;
         private @Nullable ReverseProxy server;
 
-        Work(Cluster cluster, InformerCache<Ingress> ingresses, NetworkInformers live) {
+        Work(Cluster cluster, Cache<Ingress> ingresses, NetworkInformers live) {
             this.cluster = cluster;
             this.ingresses = ingresses;
             this.live = live;
         }
 
-        Next attend(Key key) {
+        Result attend(Key key) {
             Optional<Ingress> ingress = ingresses.get(key);
             closeIfUnused();
-            return ingress.isEmpty() ? Next.change() : attend(ingress.get());
+            return ingress.isEmpty() ? Result.done() : attend(ingress.get());
         }
 
-        private Next attend(Ingress ingress) {
+        private Result attend(Ingress ingress) {
             boolean served = new IngressMatcher(live.state()).serves(ingress);
             try {
                 if (served) {
@@ -93,13 +92,13 @@ public final class IngressController implements Controller {
                 if (!told(ingress).equals(wanted)) {
                     report(ingress, wanted);
                     if (served) {
-                        tell(ingress, EventRecorder.Type.Normal, "Sync", "Scheduled for sync");
+                        tell(ingress, Events.Type.NORMAL, "Sync", "Scheduled for sync");
                     }
                 }
-                return Next.change();
+                return Result.done();
             } catch (PortUnavailableException e) {
-                tell(ingress, EventRecorder.Type.Warning, "SyncLoadBalancerFailed", String.valueOf(e.getMessage()));
-                return Next.after(PAUSE);
+                tell(ingress, Events.Type.WARNING, "SyncLoadBalancerFailed", String.valueOf(e.getMessage()));
+                return Result.requeueAfter(PAUSE);
             }
         }
 
@@ -148,11 +147,11 @@ public final class IngressController implements Controller {
                     .endLoadBalancer()
                     .endStatus()
                     .build();
-            cluster.api().applyStatus(Kind.of(Ingress.class), cluster.api().tree(status), name());
+            cluster.api().applyStatus(Ingress.class, status, name());
         }
 
-        private void tell(Ingress ingress, EventRecorder.Type type, String reason, String message) {
-            cluster.events().record(ingress, name(), type, reason, message);
+        private void tell(Ingress ingress, Events.Type type, String reason, String message) {
+            cluster.events().from(name()).record(ingress, type, reason, message);
         }
     }
 

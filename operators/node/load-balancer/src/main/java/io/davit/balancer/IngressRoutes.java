@@ -13,8 +13,8 @@ import io.davit.network.ingress.Request;
 import io.davit.network.state.IpAddresses;
 import io.davit.network.state.NetworkInformers;
 import io.davit.network.state.NetworkState;
-import io.davit.operator.runtime.controller.Cluster;
-import io.davit.operator.runtime.watch.Key;
+import io.davit.operator.cache.Key;
+import io.davit.operator.controller.Cluster;
 import io.davit.pki.Credential;
 import io.fabric8.kubernetes.api.model.Secret;
 import java.io.IOException;
@@ -52,13 +52,13 @@ final class IngressRoutes implements HttpRouter {
 
     /** Returns a resolver that connects directly to the pod IP. Simulated pods may be left from an earlier start. */
     static Tunnels direct(NetworkInformers live) {
-        return place -> live.state().pod(place.pod()).stream()
+        return place -> live.state().pod(place.podKey()).stream()
                 .filter(pod -> pod.getStatus().getContainerStatuses().stream()
                         .noneMatch(container -> Simulation.isSimulated(container.getContainerID())))
                 .flatMap(pod -> IpAddresses.of(pod).stream())
                 .findFirst()
                 .map(address -> new InetSocketAddress(InetAddress.ofLiteral(address), place.port()))
-                .orElseThrow(() -> new IOException("pod " + place.pod() + " is simulated or has no address"));
+                .orElseThrow(() -> new IOException("pod " + place.podKey() + " is simulated or has no address"));
     }
 
     @Override

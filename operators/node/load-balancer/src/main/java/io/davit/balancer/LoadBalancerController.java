@@ -3,12 +3,11 @@ package io.davit.balancer;
 import io.davit.network.service.Frontend;
 import io.davit.network.state.IpAddresses;
 import io.davit.network.state.NetworkInformers;
-import io.davit.operator.runtime.api.Kind;
-import io.davit.operator.runtime.controller.Cluster;
-import io.davit.operator.runtime.controller.Controller;
-import io.davit.operator.runtime.event.EventRecorder;
-import io.davit.operator.runtime.informer.InformerCache;
-import io.davit.operator.runtime.watch.Key;
+import io.davit.operator.Events;
+import io.davit.operator.cache.Cache;
+import io.davit.operator.cache.Key;
+import io.davit.operator.controller.Cluster;
+import io.davit.operator.controller.Controller;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.ServiceBuilder;
 import java.net.InetAddress;
@@ -51,10 +50,10 @@ public final class LoadBalancerController implements Controller {
     }
 
     @Override
-    public Reconcile start(Cluster cluster) {
+    public Reconciler start(Cluster cluster) {
         ExternalTrafficRouter router =
                 new ExternalTrafficRouter(cluster, NetworkInformers.of(cluster), new PodConnector(cluster.client()));
-        Work work = new Work(cluster, cluster.watch(Service.class, Key::of), router);
+        Work work = new Work(cluster, cluster.watch(Service.class), router);
         cluster.onStop(work.nodePorts);
         cluster.onStop(work.balancers);
         return work::attend;
@@ -63,18 +62,18 @@ public final class LoadBalancerController implements Controller {
     private final class Work {
 
         private final Cluster cluster;
-        private final InformerCache<Service> services;
+        private final Cache<Service> services;
         private final ExternalTrafficRouter router;
         private final ServiceListeners nodePorts = new ServiceListeners();
         private final ServiceListeners balancers = new ServiceListeners();
 
-        Work(Cluster cluster, InformerCache<Service> services, ExternalTrafficRouter router) {
+        Work(Cluster cluster, Cache<Service> services, ExternalTrafficRouter router) {
             this.cluster = cluster;
             this.services = services;
             this.router = router;
         }
 
-        Next attend(Key key) {
+        Result attend(Key key) {
             Optional<Service> service =
                     services.get(key).filter(each -> each.getMetadata().getDeletionTimestamp() == null);
             boolean done = openNodePorts(key, service);
@@ -82,11 +81,11 @@ public final class LoadBalancerController implements Controller {
                 done &= balance(key, service.get());
             } else if (balancers.close(key)) {
                 service.ifPresent(left -> {
-                    tell(left, EventRecorder.Type.Normal, "DeletingLoadBalancer", "Deleting load balancer");
-                    tell(left, EventRecorder.Type.Normal, "DeletedLoadBalancer", "Deleted load balancer");
+                    tell(left, Events.Type.NORMAL, "DeletingLoadBalancer", "Deleting load balancer");
+                    tell(left, Events.Type.NORMAL, "DeletedLoadBalancer", "Deleted load balancer");
                 });
             }
-            return done ? Next.change() : Next.after(PAUSE);
+            return done ? Result.done() : Result.requeueAfter(PAUSE);
         }
 
         private boolean openNodePorts(Key key, Optional<Service> service) {
@@ -103,7 +102,7 @@ public final class LoadBalancerController implements Controller {
                 return true;
             } catch (PortUnavailableException e) {
                 service.ifPresent(found ->
-                        tell(found, EventRecorder.Type.Warning, "NodePortUnavailable", String.valueOf(e.getMessage())));
+                        tell(found, Events.Type.WARNING, "NodePortUnavailable", String.valueOf(e.getMessage())));
                 return false;
             }
         }
@@ -112,15 +111,15 @@ public final class LoadBalancerController implements Controller {
             try {
                 String address = open(key, service);
                 if (!List.copyOf(IpAddresses.ofBalancer(service)).equals(List.of(address))) {
-                    tell(service, EventRecorder.Type.Normal, "EnsuringLoadBalancer", "Ensuring load balancer");
+                    tell(service, Events.Type.NORMAL, "EnsuringLoadBalancer", "Ensuring load balancer");
                     report(service, address);
-                    tell(service, EventRecorder.Type.Normal, "EnsuredLoadBalancer", "Ensured load balancer");
+                    tell(service, Events.Type.NORMAL, "EnsuredLoadBalancer", "Ensured load balancer");
                 }
                 return true;
             } catch (PortUnavailableException | IllegalArgumentException e) {
                 tell(
                         service,
-                        EventRecorder.Type.Warning,
+                        Events.Type.WARNING,
                         "SyncLoadBalancerFailed",
                         "Error syncing load balancer: failed to ensure load balancer: " + e.getMessage());
                 return false;
@@ -185,11 +184,11 @@ public final class LoadBalancerController implements Controller {
                     .endLoadBalancer()
                     .endStatus()
                     .build();
-            cluster.api().applyStatus(Kind.of(Service.class), cluster.api().tree(status), COMPONENT);
+            cluster.api().applyStatus(Service.class, status, COMPONENT);
         }
 
-        private void tell(Service service, EventRecorder.Type type, String reason, String message) {
-            cluster.events().record(service, COMPONENT, type, reason, message);
+        private void tell(Service service, Events.Type type, String reason, String message) {
+            cluster.events().from(COMPONENT).record(service, type, reason, message);
         }
     }
 

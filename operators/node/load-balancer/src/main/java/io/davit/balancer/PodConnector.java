@@ -40,15 +40,15 @@ final class PodConnector {
         if (!free.tryAcquire()) {
             LOG.warn(
                     "Rejected a connection to pod {}: the limit of {} open connections is reached",
-                    to.pod(),
+                    to.podKey(),
                     CONNECTIONS);
             refuse(from);
             return;
         }
         Client typed = new Client(from);
         typed.forward.complete(client.pods()
-                .inNamespace(to.pod().namespace())
-                .withName(to.pod().name())
+                .inNamespace(to.podKey().namespace())
+                .withName(to.podKey().name())
                 .portForward(to.port(), typed, from));
     }
 
@@ -105,7 +105,7 @@ final class PodConnector {
             try (door) {
                 join(door.socket().accept().getChannel(), to);
             } catch (IOException e) {
-                LOG.debug("no connection arrived at the tunnel to pod {}: {}", to.pod(), e.toString());
+                LOG.debug("no connection arrived at the tunnel to pod {}: {}", to.podKey(), e.toString());
             }
         });
         return (InetSocketAddress) door.getLocalAddress();

@@ -1,6 +1,6 @@
 package io.davit.balancer;
 
-import io.davit.operator.runtime.watch.Key;
+import io.davit.operator.cache.Key;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.channels.ServerSocketChannel;

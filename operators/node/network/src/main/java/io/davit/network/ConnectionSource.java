@@ -5,7 +5,7 @@ import io.davit.network.policy.Peer;
 import io.davit.network.service.ProxyDecision.Origin;
 import io.davit.network.service.Viewpoint;
 import io.davit.network.state.NetworkState;
-import io.davit.operator.runtime.watch.Key;
+import io.davit.operator.cache.Key;
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.util.Optional;

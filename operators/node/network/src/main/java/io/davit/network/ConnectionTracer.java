@@ -22,7 +22,7 @@ import io.davit.network.service.ServiceEndpoint;
 import io.davit.network.service.Viewpoint;
 import io.davit.network.state.IpAddresses;
 import io.davit.network.state.NetworkState;
-import io.davit.operator.runtime.watch.Key;
+import io.davit.operator.cache.Key;
 import io.fabric8.kubernetes.api.model.ContainerPort;
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.Pod;

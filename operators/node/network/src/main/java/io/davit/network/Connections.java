@@ -4,8 +4,8 @@ import io.davit.network.ingress.Request;
 import io.davit.network.service.NodeRules;
 import io.davit.network.service.RuleFormat;
 import io.davit.network.state.NetworkState;
+import io.davit.operator.cache.Key;
 import io.davit.operator.runtime.api.ObjectSource;
-import io.davit.operator.runtime.watch.Key;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Secret;
 import java.util.Locale;
@@ -93,9 +93,9 @@ public final class Connections {
                                 entry.node().node().isEmpty()
                                         ? "a node"
                                         : entry.node().node(),
-                                entry.service(),
+                                entry.serviceKey(),
                                 format,
-                                new NodeRules(network, entry.node()).text(entry.service(), format)))
+                                new NodeRules(network, entry.node()).text(entry.serviceKey(), format)))
                 .orElse("\nNo node has rules for this connection.\n");
     }
 }

@@ -10,7 +10,7 @@ import io.davit.network.policy.Peer;
 import io.davit.network.policy.Verdict;
 import io.davit.network.service.ServiceEndpoint;
 import io.davit.network.state.NetworkState;
-import io.davit.operator.runtime.watch.Key;
+import io.davit.operator.cache.Key;
 import io.fabric8.kubernetes.api.model.ContainerPort;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.util.ArrayList;

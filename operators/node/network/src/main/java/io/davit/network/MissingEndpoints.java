@@ -5,7 +5,7 @@ import static java.util.stream.Collectors.joining;
 import io.davit.network.service.Frontend;
 import io.davit.network.state.IpAddresses;
 import io.davit.network.state.NetworkState;
-import io.davit.operator.runtime.watch.Key;
+import io.davit.operator.cache.Key;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodCondition;
 import io.fabric8.kubernetes.api.model.Service;

@@ -2,11 +2,11 @@ package io.davit.network;
 
 import static java.util.stream.Collectors.joining;
 
+import io.davit.model.text.TextTable;
 import io.davit.network.Step.Result;
 import io.davit.network.service.Frontend;
 import io.davit.network.service.Viewpoint;
-import io.davit.operator.runtime.explain.TextTable;
-import io.davit.operator.runtime.watch.Key;
+import io.davit.operator.cache.Key;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -28,13 +28,36 @@ public record Way(String from, String to, List<Step> steps, List<Branch> branche
     /** The node and Service port at which a connection enters. */
     public record Entry(Viewpoint node, Frontend frontend) {
 
-        public Key service() {
+        public Key serviceKey() {
             return frontend.key();
+        }
+
+        /** @deprecated use {@link #serviceKey} */
+        @Deprecated
+        @SuppressWarnings("InlineMeSuggester")
+        public io.davit.operator.runtime.watch.Key service() {
+            return new io.davit.operator.runtime.watch.Key(
+                    serviceKey().namespace(), serviceKey().name());
         }
     }
 
     /** A port of a pod. */
-    public record Place(Key pod, int port) {}
+    public record Place(Key podKey, int port) {
+
+        /** @deprecated use {@link #Place(Key, int)} */
+        @Deprecated
+        @SuppressWarnings("InlineMeSuggester")
+        public Place(io.davit.operator.runtime.watch.Key key, int port) {
+            this(new Key(key.namespace(), key.name()), port);
+        }
+
+        /** @deprecated use {@link #podKey} */
+        @Deprecated
+        @SuppressWarnings("InlineMeSuggester")
+        public io.davit.operator.runtime.watch.Key pod() {
+            return new io.davit.operator.runtime.watch.Key(podKey.namespace(), podKey.name());
+        }
+    }
 
     /**
      * @param endpoint the endpoint's address, and its pod if it has one

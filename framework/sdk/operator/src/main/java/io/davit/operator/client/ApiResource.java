@@ -1,6 +1,9 @@
 package io.davit.operator.client;
 
+import io.davit.operator.runtime.api.Kind;
+import io.davit.operator.runtime.api.PathSegment;
 import io.davit.operator.runtime.discovery.ServerResource;
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -16,6 +19,24 @@ public record ApiResource(
 
     public ApiResource {
         verbs = Set.copyOf(verbs);
+    }
+
+    /** Returns the resource that a model class declares. It sends no request, so the verbs are empty. */
+    public static ApiResource of(Class<? extends HasMetadata> type) {
+        Kind<?> kind = Kind.of(type);
+        int slash = kind.apiVersion().indexOf('/');
+        return new ApiResource(
+                kind.apiVersion().substring(0, Math.max(slash, 0)),
+                kind.apiVersion().substring(slash + 1),
+                kind.plural(),
+                kind.name(),
+                kind.namespaced(),
+                Set.of());
+    }
+
+    /** Returns whether a name can be a segment of a path. {@link #path(String, String)} rejects all others. */
+    public static boolean isValidName(@Nullable String name) {
+        return PathSegment.isValid(name);
     }
 
     static ApiResource of(ServerResource served) {

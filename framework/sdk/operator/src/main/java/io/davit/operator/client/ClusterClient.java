@@ -3,22 +3,33 @@ package io.davit.operator.client;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.davit.operator.Events;
 import io.davit.operator.Waiting;
+import io.davit.operator.cache.Informer;
+import io.davit.operator.cache.ObjectChange;
 import io.davit.operator.runtime.api.ApiClient;
 import io.davit.operator.runtime.api.Kind;
 import io.davit.operator.runtime.api.KubernetesJson;
+import io.davit.operator.runtime.api.Unreadable;
 import io.davit.operator.runtime.discovery.Discovery;
+import io.davit.operator.runtime.event.EventRecorder;
+import io.davit.operator.runtime.informer.Reflector;
 import io.davit.operator.runtime.status.Problem;
 import io.davit.operator.runtime.status.StatusWriter;
+import io.fabric8.kubernetes.api.model.DeletionPropagation;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.io.InputStream;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -36,7 +47,8 @@ public final class ClusterClient {
 
     private final ApiClient api;
 
-    ClusterClient(ApiClient api) {
+    /** For the runtime only. Applications inject the bean or call {@link #of}. */
+    public ClusterClient(ApiClient api) {
         this.api = api;
     }
 
@@ -50,9 +62,19 @@ public final class ClusterClient {
         return new ClusterClient(new ApiClient(client, new KubernetesJson(), requestTimeout));
     }
 
+    /** Returns a copy that uses the connections and credentials of another client for the same cluster. */
+    public ClusterClient through(KubernetesClient client) {
+        return new ClusterClient(api.through(client));
+    }
+
+    /** Returns why the class of a listed or cached object cannot represent it, or empty unless it is such a placeholder. */
+    public static Optional<String> readError(HasMetadata object) {
+        return Unreadable.of(object).map(Unreadable::message);
+    }
+
     /** Returns the resources that the API server offers, from aggregated discovery. */
     public ApiResources discover() {
-        Discovery discovery = Discovery.read(api);
+        Discovery discovery = Discovery.read(api::read);
         return new ApiResources(
                 discovery.resources().stream().map(ApiResource::of).toList(), discovery.failed());
     }
@@ -77,6 +99,32 @@ public final class ClusterClient {
         return api.list(Kind.of(kind), namespace == null ? Set.of() : Set.of(namespace));
     }
 
+    /**
+     * Lists a collection, using pagination.
+     *
+     * @param path may have a query, such as a selector
+     * @param type {@code PartialObjectMetadata} requests only the metadata, for any kind
+     */
+    public <T extends HasMetadata> List<T> list(String path, Class<T> type) {
+        return api.list(path, type).items();
+    }
+
+    /**
+     * Returns an informer for a collection, which the caller starts and closes.
+     *
+     * @param transform reduces each object before it is cached
+     * @param listener called sequentially for each change, after it has been cached
+     */
+    public <T extends HasMetadata> Informer<T> informer(
+            String path, Class<T> type, UnaryOperator<T> transform, Consumer<ObjectChange<T>> listener) {
+        return new Reflector<>(api, path, type, transform, listener);
+    }
+
+    /** Returns a new recorder that sends Events with this client. Keep it, because it holds the counts and rate limits. */
+    public Events eventRecorder(String component, InstantSource clock) {
+        return new EventRecorder(api, clock).from(component);
+    }
+
     /** Creates an object in the namespace that its metadata names, and returns it as stored. */
     public <T extends HasMetadata> T create(T object) {
         Kind<T> kind = Kind.of(object);
@@ -88,6 +136,36 @@ public final class ClusterClient {
         Kind<T> kind = Kind.of(object);
         String path = kind.path(namespace(object), object.getMetadata().getName());
         return api.send("PUT", path, JSON, object, kind.type());
+    }
+
+    /** Creates or updates an object with server-side apply, overriding conflicts, and returns it as stored. */
+    public <T extends HasMetadata> T apply(T object, String fieldManager) {
+        namespace(object);
+        return api.apply(Kind.of(object), api.tree(object), fieldManager, ApiClient.Mode.WRITE);
+    }
+
+    /** Sends a JSON merge patch for the object with this namespace and name, and returns it as stored. */
+    public <T extends HasMetadata> T merge(Class<T> kind, ObjectMeta object, ObjectNode patch, String fieldManager) {
+        return api.merge(Kind.of(kind), object, patch, fieldManager);
+    }
+
+    /**
+     * Deletes an object only if it has not changed since it was read. Succeeds if it is already deleted.
+     *
+     * @return false if it has changed, so that the reason to delete it may no longer hold
+     */
+    public boolean deleteUnchanged(HasMetadata object, DeletionPropagation propagation) {
+        return api.deleteUnchanged(object, propagation);
+    }
+
+    /** Returns whether a write failed because the object was deleted or replaced. After a conflict, it reads the object. */
+    public boolean isGone(HasMetadata object, KubernetesClientException failure) {
+        return api.isGone(object, failure);
+    }
+
+    /** Applies a manifest to the status subresource, overriding conflicts. Its UID and {@code resourceVersion} are preconditions. */
+    public <T extends HasMetadata> T applyStatus(Class<T> kind, Object manifest, String fieldManager) {
+        return api.applyStatus(Kind.of(kind), (ObjectNode) toTree(manifest), fieldManager);
     }
 
     /** Deletes an object, but never a replacement with the same name. Succeeds if it is already deleted. */
@@ -139,6 +217,16 @@ public final class ClusterClient {
     /** Sends a GET request and returns the JSON response as the server sent it. */
     public byte[] readBytes(String path) {
         return api.readBytes(path, JSON);
+    }
+
+    /** Like {@link #read(String, Class)}, with an {@code Accept} header, such as that for a table or only metadata. */
+    public <R> R read(String path, String accept, Class<R> response) {
+        return api.read(path, accept, response);
+    }
+
+    /** Like {@link #readBytes(String)}, with an {@code Accept} header. */
+    public byte[] readBytes(String path, String accept) {
+        return api.readBytes(path, accept);
     }
 
     /** Sends a GET request and streams the JSON response in constant memory. The caller closes the stream. */

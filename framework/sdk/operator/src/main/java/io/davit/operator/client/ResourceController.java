@@ -9,6 +9,8 @@ import org.jspecify.annotations.Nullable;
  * A controller bean that writes nothing unless told to, like a controller-runtime reconciler. Use it where an annotated
  * operator does too much, for example if another operator may own the resource's status.
  *
+ * <p>For secondary watches, caches and indexes, implement {@link io.davit.operator.controller.Controller} instead.
+ *
  * <p>It shares informers, workers, leader election and metrics with the annotated operators. Declare its permissions,
  * including {@code list} and {@code watch} on its kind, with {@link io.davit.operator.RbacRule}.
  */

@@ -2,9 +2,9 @@ package io.davit.operator.runtime;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.davit.operator.runtime.controller.Cluster;
-import io.davit.operator.runtime.controller.Controller;
-import io.davit.operator.runtime.watch.Key;
+import io.davit.operator.cache.Key;
+import io.davit.operator.controller.Cluster;
+import io.davit.operator.controller.Controller;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import io.fabric8.kubernetes.client.Config;
@@ -53,14 +53,14 @@ class OutOfMemoryTest {
 
         /** Fills the heap in the thread of the watch. */
         @Override
-        public Reconcile start(Cluster cluster) {
+        public Reconciler start(Cluster cluster) {
             cluster.watch(ConfigMap.class, any -> {
                 while (hoard.size() < 10_000) {
                     hoard.add(new byte[100_000]);
                 }
                 return Key.of(any);
             });
-            return key -> Next.change();
+            return key -> Result.done();
         }
     }
 

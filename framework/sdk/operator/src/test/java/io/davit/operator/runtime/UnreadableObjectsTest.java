@@ -9,12 +9,11 @@ import io.davit.operator.Desired;
 import io.davit.operator.Operator;
 import io.davit.operator.Ref;
 import io.davit.operator.Related;
-import io.davit.operator.runtime.api.ApiClient;
+import io.davit.operator.client.ClusterClient;
+import io.davit.operator.controller.Cluster;
+import io.davit.operator.controller.Controller;
 import io.davit.operator.runtime.api.Kind;
 import io.davit.operator.runtime.api.KubernetesJson;
-import io.davit.operator.runtime.controller.Cluster;
-import io.davit.operator.runtime.controller.Controller;
-import io.davit.operator.runtime.watch.Key;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -106,8 +105,8 @@ class UnreadableObjectsTest {
         }
 
         @Override
-        public Reconcile start(Cluster cluster) {
-            var sources = cluster.watch(Source.class, Key::of);
+        public Reconciler start(Cluster cluster) {
+            var sources = cluster.watch(Source.class);
             cluster.indexed(
                     Source.class,
                     "word",
@@ -120,7 +119,7 @@ class UnreadableObjectsTest {
                 } catch (KubernetesClientException e) {
                     SEEN.put(key.name(), e.getStatus().getReason());
                 }
-                return Next.change();
+                return Result.done();
             };
         }
     }
@@ -145,14 +144,14 @@ class UnreadableObjectsTest {
     private static final KubernetesJson JSON = new KubernetesJson();
 
     private static TestServer server;
-    private static ApiClient api;
+    private static ClusterClient api;
     private static ConfigurableApplicationContext application;
 
     @BeforeAll
     static void start() throws IOException {
         server = new TestServer();
         server.install(Note.class, Source.class, Copy.class, Memo.class);
-        api = new ApiClient(server.client(), JSON, Duration.ofSeconds(30));
+        api = ClusterClient.of(server.client(), Duration.ofSeconds(30));
         apply(Note.class, "early", BAD);
         apply(Source.class, "early", BAD);
         apply(Memo.class, "listed-memo", BAD);
@@ -224,7 +223,7 @@ class UnreadableObjectsTest {
         apply(Note.class, "deleted", GOOD);
         awaitCondition("deleted", "Ready", "");
         apply(Note.class, "deleted", BAD);
-        api.tell("DELETE", path(Note.class, "deleted"), "application/json", null);
+        api.send("DELETE", path(Note.class, "deleted"), "application/json", null);
 
         awaitCondition("deleted", "Stalled", "cleanUp: Note default/deleted cannot be read");
         assertThat(CLEANED).doesNotContain("deleted");
@@ -269,7 +268,7 @@ class UnreadableObjectsTest {
         TestServer.await("both", () -> SEEN.containsKey("early") && SEEN.containsKey("late"));
         assertThat(SEEN).containsEntry("early", "Unreadable").containsEntry("late", "present");
 
-        api.tell("DELETE", path(Source.class, "early"), "application/json", null);
+        api.send("DELETE", path(Source.class, "early"), "application/json", null);
 
         TestServer.await("the deletion", () -> "absent".equals(SEEN.get("early")));
     }
@@ -281,7 +280,7 @@ class UnreadableObjectsTest {
     private static void apply(Class<? extends HasMetadata> type, String name, String spec) throws IOException {
         String object = """
                 {"apiVersion": "example.com/v1", "kind": "%s", "metadata": {"name": "%s"}, "spec": %s}""".formatted(type.getSimpleName(), name, spec);
-        api.tell(
+        api.send(
                 "PATCH",
                 path(type, name) + "?fieldManager=test",
                 "application/apply-patch+yaml",
@@ -289,12 +288,12 @@ class UnreadableObjectsTest {
     }
 
     private static void merge(String path, String patch) throws IOException {
-        api.tell("PATCH", path, "application/merge-patch+json", JSON.mapper().readTree(patch));
+        api.send("PATCH", path, "application/merge-patch+json", JSON.mapper().readTree(patch));
     }
 
     private static JsonNode read(Class<? extends HasMetadata> type, String name) {
         try {
-            return api.read(path(type, name), "application/json", JsonNode.class);
+            return api.read(path(type, name), JsonNode.class);
         } catch (KubernetesClientException e) {
             assertThat(e.getCode()).isEqualTo(404);
             return MissingNode.getInstance();

@@ -1,9 +1,10 @@
 package io.davit.controllers.accounts;
 
 import io.davit.controllers.workloads.ControllerClient;
-import io.davit.operator.runtime.controller.Cluster;
-import io.davit.operator.runtime.informer.InformerCache;
-import io.davit.operator.runtime.watch.Key;
+import io.davit.operator.cache.Cache;
+import io.davit.operator.cache.Key;
+import io.davit.operator.controller.Cluster;
+import io.davit.operator.runtime.controller.ControlPlaneCluster;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Namespace;
 import io.fabric8.kubernetes.client.KubernetesClientException;
@@ -21,7 +22,7 @@ final class ActiveNamespaces {
         return new Key(null, object.getMetadata().getNamespace());
     }
 
-    static boolean contain(InformerCache<Namespace> namespaces, Key namespace) {
+    static boolean contain(Cache<Namespace> namespaces, Key namespace) {
         return namespaces
                 .get(namespace)
                 .filter(found -> found.getMetadata().getDeletionTimestamp() == null)
@@ -29,11 +30,12 @@ final class ActiveNamespaces {
     }
 
     /** Delays readiness until the namespaces {@code default} and {@code kube-system} have the object. */
-    static void requireAtStartup(Cluster cluster, InformerCache<?> objects, String kind, String name) {
+    static void requireAtStartup(Cluster cluster, Cache<?> objects, String kind, String name) {
         for (String namespace : List.of("default", "kube-system")) {
-            cluster.addStartupCheck(() -> objects.get(new Key(namespace, name)).isPresent()
-                    ? Optional.empty()
-                    : Optional.of("%s %s/%s".formatted(kind, namespace, name)));
+            ControlPlaneCluster.of(cluster)
+                    .addStartupCheck(() -> objects.get(new Key(namespace, name)).isPresent()
+                            ? Optional.empty()
+                            : Optional.of("%s %s/%s".formatted(kind, namespace, name)));
         }
     }
 

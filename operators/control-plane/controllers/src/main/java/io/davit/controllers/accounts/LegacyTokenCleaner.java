@@ -4,11 +4,10 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.davit.controllers.workloads.ControllerClient;
-import io.davit.operator.runtime.api.Kind;
-import io.davit.operator.runtime.controller.Cluster;
-import io.davit.operator.runtime.controller.Controller;
-import io.davit.operator.runtime.informer.InformerCache;
-import io.davit.operator.runtime.watch.Key;
+import io.davit.operator.cache.Cache;
+import io.davit.operator.cache.Key;
+import io.davit.operator.controller.Cluster;
+import io.davit.operator.controller.Controller;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.DeletionPropagation;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -50,13 +49,12 @@ public final class LegacyTokenCleaner implements Controller {
     }
 
     @Override
-    public Reconcile start(Cluster cluster) {
-        InformerCache<Secret> secrets =
-                cluster.watchSelected(Secret.class, ServiceAccountTokenController.SELECTOR, secret -> null);
-        InformerCache<ServiceAccount> accounts = cluster.watch(ServiceAccount.class, account -> null);
-        InformerCache<Pod> pods = cluster.watch(Pod.class, pod -> null);
+    public Reconciler start(Cluster cluster) {
+        Cache<Secret> secrets = cluster.cache(Secret.class, "", ServiceAccountTokenController.SELECTOR);
+        Cache<ServiceAccount> accounts = cluster.cache(ServiceAccount.class);
+        Cache<Pod> pods = cluster.cache(Pod.class);
         ControllerClient controllerClient = new ControllerClient(cluster.api());
-        cluster.wake(ALL);
+        cluster.enqueue(ALL);
         return key -> {
             LocalDate today = LocalDate.ofInstant(cluster.now(), ZoneOffset.UTC);
             if (trackedSince(cluster)
@@ -72,13 +70,13 @@ public final class LegacyTokenCleaner implements Controller {
                     }
                 }
             }
-            return Next.after(Duration.ofDays(1));
+            return Result.requeueAfter(Duration.ofDays(1));
         };
     }
 
     private static Optional<LocalDate> trackedSince(Cluster cluster) {
         return cluster.api()
-                .get(Kind.of(ConfigMap.class), "kube-system", TRACKING)
+                .get(ConfigMap.class, "kube-system", TRACKING)
                 .map(ConfigMap::getData)
                 .flatMap(data -> day(data.get("since")));
     }
@@ -124,7 +122,7 @@ public final class LegacyTokenCleaner implements Controller {
     }
 
     /** Returns whether a Secret was auto-generated, in which case its service account references it. */
-    private static boolean isAutomatic(Secret secret, InformerCache<ServiceAccount> accounts) {
+    private static boolean isAutomatic(Secret secret, Cache<ServiceAccount> accounts) {
         return accounts.get(ServiceAccountTokenController.accountOf(secret)).stream()
                 .flatMap(account -> account.getSecrets().stream())
                 .anyMatch(each -> secret.getMetadata().getName().equals(each.getName()));
@@ -134,7 +132,7 @@ public final class LegacyTokenCleaner implements Controller {
         if (!secret.getMetadata().getNamespace().equals(pod.getMetadata().getNamespace())) {
             return false;
         }
-        JsonNode spec = cluster.api().valueTree(pod.getSpec());
+        JsonNode spec = cluster.api().toTree(pod.getSpec());
         return Stream.of("secret", "secretRef", "secretKeyRef", "imagePullSecrets")
                 .flatMap(field -> spec.findValues(field).stream())
                 .flatMap(reference -> Stream.concat(

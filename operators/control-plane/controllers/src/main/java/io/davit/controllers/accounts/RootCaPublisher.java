@@ -1,9 +1,9 @@
 package io.davit.controllers.accounts;
 
-import io.davit.operator.runtime.controller.Cluster;
-import io.davit.operator.runtime.controller.Controller;
-import io.davit.operator.runtime.informer.InformerCache;
-import io.davit.operator.runtime.watch.Key;
+import io.davit.operator.cache.Cache;
+import io.davit.operator.cache.Key;
+import io.davit.operator.controller.Cluster;
+import io.davit.operator.controller.Controller;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import io.fabric8.kubernetes.api.model.Namespace;
@@ -33,10 +33,10 @@ public final class RootCaPublisher implements Controller {
     }
 
     @Override
-    public Reconcile start(Cluster cluster) {
-        InformerCache<Namespace> namespaces = cluster.watch(Namespace.class, Key::of);
-        InformerCache<ConfigMap> maps =
-                cluster.watchSelected(ConfigMap.class, "metadata.name=" + NAME, ActiveNamespaces::keyOf);
+    public Reconciler start(Cluster cluster) {
+        Cache<Namespace> namespaces = cluster.watch(Namespace.class);
+        Cache<ConfigMap> maps =
+                cluster.watch(cluster.cache(ConfigMap.class, "", "metadata.name=" + NAME), ActiveNamespaces::keyOf);
         Optional<String> authority = authority(cluster.client().getConfiguration());
         if (authority.isPresent()) {
             ActiveNamespaces.requireAtStartup(cluster, maps, "ConfigMap", NAME);
@@ -45,7 +45,7 @@ public final class RootCaPublisher implements Controller {
             if (authority.isPresent() && ActiveNamespaces.contain(namespaces, namespace)) {
                 publish(cluster, namespace.name(), authority.get(), maps.get(new Key(namespace.name(), NAME)));
             }
-            return Next.change();
+            return Result.done();
         };
     }
 

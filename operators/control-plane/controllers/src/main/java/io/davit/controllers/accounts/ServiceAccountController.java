@@ -1,9 +1,9 @@
 package io.davit.controllers.accounts;
 
-import io.davit.operator.runtime.controller.Cluster;
-import io.davit.operator.runtime.controller.Controller;
-import io.davit.operator.runtime.informer.InformerCache;
-import io.davit.operator.runtime.watch.Key;
+import io.davit.operator.cache.Cache;
+import io.davit.operator.cache.Key;
+import io.davit.operator.controller.Cluster;
+import io.davit.operator.controller.Controller;
 import io.fabric8.kubernetes.api.model.Namespace;
 import io.fabric8.kubernetes.api.model.ServiceAccount;
 import io.fabric8.kubernetes.api.model.ServiceAccountBuilder;
@@ -19,10 +19,10 @@ public final class ServiceAccountController implements Controller {
     }
 
     @Override
-    public Reconcile start(Cluster cluster) {
-        InformerCache<Namespace> namespaces = cluster.watch(Namespace.class, Key::of);
-        InformerCache<ServiceAccount> accounts =
-                cluster.watchSelected(ServiceAccount.class, "metadata.name=" + DEFAULT, ActiveNamespaces::keyOf);
+    public Reconciler start(Cluster cluster) {
+        Cache<Namespace> namespaces = cluster.watch(Namespace.class);
+        Cache<ServiceAccount> accounts = cluster.watch(
+                cluster.cache(ServiceAccount.class, "", "metadata.name=" + DEFAULT), ActiveNamespaces::keyOf);
         ActiveNamespaces.requireAtStartup(cluster, accounts, "ServiceAccount", DEFAULT);
         return namespace -> {
             if (ActiveNamespaces.contain(namespaces, namespace)
@@ -36,7 +36,7 @@ public final class ServiceAccountController implements Controller {
                                 .endMetadata()
                                 .build());
             }
-            return Next.change();
+            return Result.done();
         };
     }
 }

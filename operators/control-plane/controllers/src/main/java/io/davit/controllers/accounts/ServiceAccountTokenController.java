@@ -1,9 +1,9 @@
 package io.davit.controllers.accounts;
 
-import io.davit.operator.runtime.controller.Cluster;
-import io.davit.operator.runtime.controller.Controller;
-import io.davit.operator.runtime.informer.InformerCache;
-import io.davit.operator.runtime.watch.Key;
+import io.davit.operator.cache.Cache;
+import io.davit.operator.cache.Key;
+import io.davit.operator.controller.Cluster;
+import io.davit.operator.controller.Controller;
 import io.fabric8.kubernetes.api.model.DeletionPropagation;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.SecretBuilder;
@@ -39,9 +39,9 @@ public final class ServiceAccountTokenController implements Controller {
     }
 
     @Override
-    public Reconcile start(Cluster cluster) {
-        InformerCache<Secret> secrets = cluster.watchSelected(Secret.class, SELECTOR, Key::of);
-        InformerCache<ServiceAccount> accounts = cluster.watchAll(
+    public Reconciler start(Cluster cluster) {
+        Cache<Secret> secrets = cluster.watch(cluster.cache(Secret.class, "", SELECTOR));
+        Cache<ServiceAccount> accounts = cluster.watchAll(
                 ServiceAccount.class,
                 account -> secrets.all().stream()
                         .filter(secret -> accountOf(secret).equals(Key.of(account)))
@@ -54,7 +54,7 @@ public final class ServiceAccountTokenController implements Controller {
             if (secret != null && !secret.isMarkedForDeletion()) {
                 keep(cluster, secret, accounts.get(accountOf(secret)).orElse(null), authority);
             }
-            return Next.change();
+            return Result.done();
         };
     }
 

@@ -3,10 +3,10 @@ package io.davit.controllers.bootstrap;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.davit.controllers.workloads.ControllerClient;
-import io.davit.operator.runtime.controller.Cluster;
-import io.davit.operator.runtime.controller.Controller;
-import io.davit.operator.runtime.informer.InformerCache;
-import io.davit.operator.runtime.watch.Key;
+import io.davit.operator.cache.Cache;
+import io.davit.operator.cache.Key;
+import io.davit.operator.controller.Cluster;
+import io.davit.operator.controller.Controller;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import io.fabric8.kubernetes.api.model.Secret;
@@ -39,11 +39,11 @@ public final class BootstrapSigner implements Controller {
     }
 
     @Override
-    public Reconcile start(Cluster cluster) {
-        InformerCache<ConfigMap> maps = cluster.watchSelected(
-                ConfigMap.class, "metadata.namespace=kube-public,metadata.name=cluster-info", Key::of);
-        InformerCache<Secret> secrets =
-                cluster.watchSelected(Secret.class, BootstrapToken.FIELD_SELECTOR, any -> CLUSTER_INFO);
+    public Reconciler start(Cluster cluster) {
+        Cache<ConfigMap> maps = cluster.watch(
+                cluster.cache(ConfigMap.class, "", "metadata.namespace=kube-public,metadata.name=cluster-info"));
+        Cache<Secret> secrets =
+                cluster.watch(cluster.cache(Secret.class, "", BootstrapToken.FIELD_SELECTOR), any -> CLUSTER_INFO);
         ControllerClient controllerClient = new ControllerClient(cluster.api());
         return ControllerClient.retrying(key -> {
             Instant now = cluster.now();
@@ -60,7 +60,7 @@ public final class BootstrapSigner implements Controller {
                                     new ConfigMapBuilder(map).withData(data).build());
                         }
                     });
-            return new Next(tokens.stream()
+            return new Result(tokens.stream()
                     .flatMap(token -> token.expiration().stream())
                     .min(Comparator.naturalOrder())
                     .map(first -> Duration.between(now, first)));

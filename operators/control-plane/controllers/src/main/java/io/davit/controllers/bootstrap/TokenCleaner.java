@@ -1,9 +1,8 @@
 package io.davit.controllers.bootstrap;
 
-import io.davit.operator.runtime.controller.Cluster;
-import io.davit.operator.runtime.controller.Controller;
-import io.davit.operator.runtime.informer.InformerCache;
-import io.davit.operator.runtime.watch.Key;
+import io.davit.operator.cache.Cache;
+import io.davit.operator.controller.Cluster;
+import io.davit.operator.controller.Controller;
 import io.fabric8.kubernetes.api.model.DeletionPropagation;
 import io.fabric8.kubernetes.api.model.Secret;
 import java.time.Duration;
@@ -18,8 +17,8 @@ public final class TokenCleaner implements Controller {
     }
 
     @Override
-    public Reconcile start(Cluster cluster) {
-        InformerCache<Secret> secrets = cluster.watchSelected(Secret.class, BootstrapToken.FIELD_SELECTOR, Key::of);
+    public Reconciler start(Cluster cluster) {
+        Cache<Secret> secrets = cluster.watch(cluster.cache(Secret.class, "", BootstrapToken.FIELD_SELECTOR));
         return key -> {
             Optional<Secret> secret = secrets.get(key).filter(found -> !found.isMarkedForDeletion());
             Optional<Duration> left = secret.map(BootstrapToken::new)
@@ -27,9 +26,9 @@ public final class TokenCleaner implements Controller {
                     .map(expiration -> Duration.between(cluster.now(), expiration));
             if (left.isPresent() && !left.get().isPositive()) {
                 cluster.api().deleteUnchanged(secret.orElseThrow(), DeletionPropagation.BACKGROUND);
-                return Next.change();
+                return Result.done();
             }
-            return new Next(left);
+            return new Result(left);
         };
     }
 }

@@ -1,9 +1,8 @@
 package io.davit.controllers.certificates;
 
-import io.davit.operator.runtime.controller.Cluster;
-import io.davit.operator.runtime.controller.Controller;
-import io.davit.operator.runtime.informer.InformerCache;
-import io.davit.operator.runtime.watch.Key;
+import io.davit.operator.cache.Cache;
+import io.davit.operator.controller.Cluster;
+import io.davit.operator.controller.Controller;
 import io.davit.pki.PkiException;
 import io.davit.pki.SigningRequest;
 import io.fabric8.kubernetes.api.model.authorization.v1.SubjectAccessReview;
@@ -28,14 +27,14 @@ public final class CsrApprovingController implements Controller {
     }
 
     @Override
-    public Reconcile start(Cluster cluster) {
-        InformerCache<CertificateSigningRequest> requests = cluster.watch(CertificateSigningRequest.class, Key::of);
+    public Reconciler start(Cluster cluster) {
+        Cache<CertificateSigningRequest> requests = cluster.watch(CertificateSigningRequest.class);
         return key -> {
             requests.get(key)
                     .filter(CsrApprovingController::isOpen)
                     .filter(CsrApprovingController::isKubelets)
                     .ifPresent(request -> decide(cluster.client(), request));
-            return Next.change();
+            return Result.done();
         };
     }
 

@@ -1,9 +1,8 @@
 package io.davit.controllers.certificates;
 
-import io.davit.operator.runtime.controller.Cluster;
-import io.davit.operator.runtime.controller.Controller;
-import io.davit.operator.runtime.informer.InformerCache;
-import io.davit.operator.runtime.watch.Key;
+import io.davit.operator.cache.Cache;
+import io.davit.operator.controller.Cluster;
+import io.davit.operator.controller.Controller;
 import io.davit.pki.Pem;
 import io.fabric8.kubernetes.api.model.DeletionPropagation;
 import io.fabric8.kubernetes.api.model.certificates.v1.CertificateSigningRequest;
@@ -29,21 +28,21 @@ public final class CsrCleanerController implements Controller {
     }
 
     @Override
-    public Reconcile start(Cluster cluster) {
-        InformerCache<CertificateSigningRequest> requests = cluster.watch(CertificateSigningRequest.class, Key::of);
+    public Reconciler start(Cluster cluster) {
+        Cache<CertificateSigningRequest> requests = cluster.watch(CertificateSigningRequest.class);
         return key -> {
             Optional<CertificateSigningRequest> request =
                     requests.get(key).filter(found -> !found.isMarkedForDeletion());
             Optional<Instant> end = request.flatMap(CsrCleanerController::end);
             if (request.isEmpty() || end.isEmpty()) {
-                return Next.change();
+                return Result.done();
             }
             Duration left = Duration.between(cluster.now(), end.get());
             if (left.isPositive()) {
-                return Next.after(left);
+                return Result.requeueAfter(left);
             }
             cluster.api().deleteUnchanged(request.get(), DeletionPropagation.BACKGROUND);
-            return Next.change();
+            return Result.done();
         };
     }
 

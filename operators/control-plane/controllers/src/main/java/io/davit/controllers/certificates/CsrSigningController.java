@@ -1,9 +1,8 @@
 package io.davit.controllers.certificates;
 
-import io.davit.operator.runtime.controller.Cluster;
-import io.davit.operator.runtime.controller.Controller;
-import io.davit.operator.runtime.informer.InformerCache;
-import io.davit.operator.runtime.watch.Key;
+import io.davit.operator.cache.Cache;
+import io.davit.operator.controller.Cluster;
+import io.davit.operator.controller.Controller;
 import io.davit.pki.Pem;
 import io.davit.pki.PkiException;
 import io.davit.pki.Signer;
@@ -61,19 +60,19 @@ public final class CsrSigningController implements Controller {
     }
 
     @Override
-    public Reconcile start(Cluster cluster) {
+    public Reconciler start(Cluster cluster) {
         if (signer == null) {
-            return key -> Next.change();
+            return key -> Result.done();
         }
         Signer authority = signer;
-        InformerCache<CertificateSigningRequest> requests = cluster.watch(CertificateSigningRequest.class, Key::of);
+        Cache<CertificateSigningRequest> requests = cluster.watch(CertificateSigningRequest.class);
         return key -> {
             requests.get(key)
                     .filter(CsrSigningController::isDue)
                     .ifPresent(request -> cluster.client()
                             .resource(answered(request, authority, cluster.now()))
                             .updateStatus());
-            return Next.change();
+            return Result.done();
         };
     }
 

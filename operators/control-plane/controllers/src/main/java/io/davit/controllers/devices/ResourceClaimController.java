@@ -2,10 +2,10 @@ package io.davit.controllers.devices;
 
 import io.davit.controllers.workloads.ControllerClient;
 import io.davit.controllers.workloads.ControllerRefs;
-import io.davit.operator.runtime.controller.Cluster;
-import io.davit.operator.runtime.controller.Controller;
-import io.davit.operator.runtime.informer.InformerCache;
-import io.davit.operator.runtime.watch.Key;
+import io.davit.operator.cache.Cache;
+import io.davit.operator.cache.Key;
+import io.davit.operator.controller.Cluster;
+import io.davit.operator.controller.Controller;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.OwnerReference;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -38,12 +38,11 @@ public final class ResourceClaimController implements Controller {
     }
 
     @Override
-    public Reconcile start(Cluster cluster) {
-        InformerCache<Pod> pods = cluster.watchAll(Pod.class, ResourceClaimController::concernedBy);
-        InformerCache<ResourceClaim> claims =
-                cluster.indexed(ResourceClaim.class, OWNER, ResourceClaimController::owners);
+    public Reconciler start(Cluster cluster) {
+        Cache<Pod> pods = cluster.watchAll(Pod.class, ResourceClaimController::concernedBy);
+        Cache<ResourceClaim> claims = cluster.indexed(ResourceClaim.class, OWNER, ResourceClaimController::owners);
         cluster.watchAll(ResourceClaim.class, ResourceClaimController::concernedBy);
-        InformerCache<ResourceClaimTemplate> templates = cluster.watchAll(
+        Cache<ResourceClaimTemplate> templates = cluster.watchAll(
                 ResourceClaimTemplate.class,
                 template -> pods.all().stream()
                         .filter(pod -> uses(pod, template))
@@ -60,7 +59,7 @@ public final class ResourceClaimController implements Controller {
                         .filter(pod -> pod.getMetadata().getDeletionTimestamp() == null)
                         .ifPresent(pod -> maker.createFor(pod, claims));
             }
-            return Next.change();
+            return Result.done();
         });
     }
 

@@ -6,11 +6,9 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.davit.controllers.workloads.ControllerClient;
 import io.davit.controllers.workloads.ControllerRefs;
 import io.davit.model.name.GeneratedName;
-import io.davit.operator.runtime.api.Kind;
-import io.davit.operator.runtime.controller.Cluster;
-import io.davit.operator.runtime.event.EventRecorder;
-import io.davit.operator.runtime.informer.InformerCache;
-import io.davit.operator.runtime.watch.Key;
+import io.davit.operator.cache.Cache;
+import io.davit.operator.cache.Key;
+import io.davit.operator.controller.Cluster;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodResourceClaim;
@@ -44,11 +42,11 @@ final class ResourceClaimCreator {
 
     private final Cluster cluster;
     private final ControllerClient controllerClient;
-    private final InformerCache<ResourceClaimTemplate> templates;
+    private final Cache<ResourceClaimTemplate> templates;
     private final Function<Pod, List<ResourceClaim>> owned;
 
     ResourceClaimCreator(
-            Cluster cluster, InformerCache<ResourceClaimTemplate> templates, Function<Pod, List<ResourceClaim>> owned) {
+            Cluster cluster, Cache<ResourceClaimTemplate> templates, Function<Pod, List<ResourceClaim>> owned) {
         this.cluster = cluster;
         this.controllerClient = new ControllerClient(cluster.api());
         this.templates = templates;
@@ -74,7 +72,7 @@ final class ResourceClaimCreator {
         return made;
     }
 
-    void createFor(Pod pod, InformerCache<ResourceClaim> claims) {
+    void createFor(Pod pod, Cache<ResourceClaim> claims) {
         Map<String, String> made = made(pod);
         boolean changed = false;
         for (PodResourceClaim entry : pod.getSpec().getResourceClaims()) {
@@ -137,10 +135,9 @@ final class ResourceClaimCreator {
 
     private void fail(Pod pod, PodResourceClaim entry, String problem) {
         cluster.events()
-                .record(
+                .from(SOURCE)
+                .warning(
                         pod,
-                        SOURCE,
-                        EventRecorder.Type.Warning,
                         "FailedResourceClaimCreation",
                         "PodResourceClaim %s: %s".formatted(entry.getName(), problem));
     }
@@ -188,7 +185,7 @@ final class ResourceClaimCreator {
                 status.put("resourceClaimName", name);
             }
         });
-        cluster.api().applyStatus(Kind.of(Pod.class), applied, MANAGER);
+        cluster.api().applyStatus(Pod.class, applied, MANAGER);
     }
 
     /** Returns whether the ResourceClaim still has to be reserved for a pod that was bound without the scheduler. */

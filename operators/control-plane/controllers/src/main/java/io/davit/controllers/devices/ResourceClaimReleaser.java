@@ -3,10 +3,9 @@ package io.davit.controllers.devices;
 import io.davit.controllers.workloads.ControllerClient;
 import io.davit.controllers.workloads.ControllerRefs;
 import io.davit.controllers.workloads.PodStates;
-import io.davit.operator.runtime.api.Kind;
-import io.davit.operator.runtime.controller.Cluster;
-import io.davit.operator.runtime.informer.InformerCache;
-import io.davit.operator.runtime.watch.Key;
+import io.davit.operator.cache.Cache;
+import io.davit.operator.cache.Key;
+import io.davit.operator.controller.Cluster;
 import io.fabric8.kubernetes.api.model.OwnerReference;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.resource.v1.AllocationResult;
@@ -23,9 +22,9 @@ final class ResourceClaimReleaser {
 
     private final Cluster cluster;
     private final ControllerClient controllerClient;
-    private final InformerCache<Pod> pods;
+    private final Cache<Pod> pods;
 
-    ResourceClaimReleaser(Cluster cluster, InformerCache<Pod> pods) {
+    ResourceClaimReleaser(Cluster cluster, Cache<Pod> pods) {
         this.cluster = cluster;
         this.controllerClient = new ControllerClient(cluster.api());
         this.pods = pods;
@@ -83,7 +82,7 @@ final class ResourceClaimReleaser {
         }
         Key key = new Key(claim.getMetadata().getNamespace(), user.getName());
         return pods.get(key)
-                .or(() -> cluster.api().get(Kind.of(Pod.class), key.namespace(), key.name()))
+                .or(() -> cluster.api().get(Pod.class, key.namespace(), key.name()))
                 .filter(pod -> pod.getMetadata().getUid().equals(user.getUid()) && !isOver(pod))
                 .isPresent();
     }

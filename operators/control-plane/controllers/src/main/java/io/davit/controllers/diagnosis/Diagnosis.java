@@ -2,8 +2,8 @@ package io.davit.controllers.diagnosis;
 
 import static java.util.stream.Collectors.joining;
 
+import io.davit.model.text.TextTable;
 import io.davit.operator.runtime.api.ObjectSource;
-import io.davit.operator.runtime.explain.TextTable;
 import io.fabric8.kubernetes.api.model.Event;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Node;

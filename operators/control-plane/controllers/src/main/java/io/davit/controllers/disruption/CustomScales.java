@@ -1,7 +1,7 @@
 package io.davit.controllers.disruption;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.davit.operator.runtime.api.ApiClient;
+import io.davit.operator.client.ClusterClient;
 import io.fabric8.kubernetes.api.model.OwnerReference;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.util.Map;
@@ -15,7 +15,7 @@ import java.util.TreeMap;
  *     href="https://kubernetes.io/docs/tasks/extend-kubernetes/custom-resources/custom-resource-definitions/#scale-subresource">Scale
  *     subresource</a>
  */
-record CustomScales(ApiClient api) {
+record CustomScales(ClusterClient api) {
 
     /** Returns the owner's desired replicas; empty if it no longer exists. */
     Optional<Integer> replicas(String namespace, OwnerReference owner) throws ExpectedScale.UnknownScaleException {
@@ -56,6 +56,6 @@ record CustomScales(ApiClient api) {
     }
 
     private JsonNode read(String path) {
-        return api.read(path, "application/json", JsonNode.class);
+        return api.read(path, JsonNode.class);
     }
 }

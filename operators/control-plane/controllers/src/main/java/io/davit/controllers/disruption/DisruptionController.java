@@ -3,13 +3,13 @@ package io.davit.controllers.disruption;
 import io.davit.controllers.workloads.ControllerClient;
 import io.davit.controllers.workloads.ControllerRefs;
 import io.davit.controllers.workloads.PodStates;
-import io.davit.operator.runtime.controller.Cluster;
-import io.davit.operator.runtime.controller.Controller;
-import io.davit.operator.runtime.event.EventRecorder;
-import io.davit.operator.runtime.informer.InformerCache;
-import io.davit.operator.runtime.match.SelectorKeys;
+import io.davit.operator.Events;
+import io.davit.operator.cache.Cache;
+import io.davit.operator.cache.Key;
+import io.davit.operator.cache.SelectorKeys;
+import io.davit.operator.controller.Cluster;
+import io.davit.operator.controller.Controller;
 import io.davit.operator.runtime.match.Selectors;
-import io.davit.operator.runtime.watch.Key;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.ConditionBuilder;
 import io.fabric8.kubernetes.api.model.LabelSelector;
@@ -50,11 +50,11 @@ public final class DisruptionController implements Controller {
     }
 
     @Override
-    public Reconcile start(Cluster cluster) {
-        InformerCache<PodDisruptionBudget> budgets =
+    public Reconciler start(Cluster cluster) {
+        Cache<PodDisruptionBudget> budgets =
                 cluster.indexed(PodDisruptionBudget.class, SELECTOR, budget -> List.of(key(budget)));
-        cluster.watch(PodDisruptionBudget.class, Key::of);
-        InformerCache<Pod> pods = cluster.indexed(Pod.class, LABELS, SelectorKeys::ofObject);
+        cluster.watch(PodDisruptionBudget.class);
+        Cache<Pod> pods = cluster.indexed(Pod.class, LABELS, SelectorKeys.INDEX);
         cluster.watchAll(
                 Pod.class,
                 pod -> SelectorKeys.ofObject(pod).stream()
@@ -63,7 +63,7 @@ public final class DisruptionController implements Controller {
                         .map(Key::of)
                         .toList());
         ExpectedScale expectedScale = new ExpectedScale(cluster);
-        cluster.watch(Pod.class, pod -> null).onChange(change -> {
+        cluster.cache(Pod.class).onChange(change -> {
             if (change.before() == null && budgets.size() > 1) {
                 warnOfSeveral(cluster, change.object(), budgets);
             }
@@ -76,11 +76,11 @@ public final class DisruptionController implements Controller {
                                 .filter(pod -> isAbout(budget, pod) && !PodStates.hasEnded(pod))
                                 .toList(),
                         expectedScale))
-                .orElse(Next.change()));
+                .orElse(Result.done()));
     }
 
     /** Warns about a pod that matches several budgets, because it cannot be evicted. */
-    private static void warnOfSeveral(Cluster cluster, Pod pod, InformerCache<PodDisruptionBudget> budgets) {
+    private static void warnOfSeveral(Cluster cluster, Pod pod, Cache<PodDisruptionBudget> budgets) {
         List<String> names = SelectorKeys.ofObject(pod).stream()
                 .flatMap(key -> budgets.find(SELECTOR, key).stream())
                 .filter(budget -> isAbout(budget, pod))
@@ -90,7 +90,7 @@ public final class DisruptionController implements Controller {
             String message = "Pod \"%s\"/\"%s\" matches multiple PodDisruptionBudgets.  Chose \"%s\" arbitrarily."
                     .formatted(
                             pod.getMetadata().getNamespace(), pod.getMetadata().getName(), names.getFirst());
-            cluster.events().record(pod, SOURCE, EventRecorder.Type.Warning, "MultiplePodDisruptionBudgets", message);
+            cluster.events().from(SOURCE).warning(pod, "MultiplePodDisruptionBudgets", message);
         }
     }
 
@@ -104,13 +104,13 @@ public final class DisruptionController implements Controller {
         return Selectors.match(budget.getSpec().getSelector(), pod.getMetadata().getLabels());
     }
 
-    private static Next count(
+    private static Result count(
             Cluster cluster, PodDisruptionBudget budget, List<Pod> pods, ExpectedScale expectedScale) {
         Instant now = cluster.now();
         PodDisruptionBudgetStatus before =
                 Objects.requireNonNullElseGet(budget.getStatus(), PodDisruptionBudgetStatus::new);
         if (pods.isEmpty()) {
-            record(cluster, budget, EventRecorder.Type.Normal, "NoPods", "No matching pods found");
+            record(cluster, budget, Events.Type.NORMAL, "NoPods", "No matching pods found");
         }
         Map<String, String> disrupted = new TreeMap<>();
         pods.stream()
@@ -138,7 +138,7 @@ public final class DisruptionController implements Controller {
             if (counts
                     && pods.stream()
                             .anyMatch(pod -> ControllerRefs.controllerOf(pod).isEmpty())) {
-                record(cluster, budget, EventRecorder.Type.Warning, "UnmanagedPods", unmanaged(budget));
+                record(cluster, budget, Events.Type.WARNING, "UnmanagedPods", unmanaged(budget));
             }
             int wanted = counts ? expectedScale.of(pods) : pods.size();
             BudgetCounts numbers = BudgetCounts.of(budget.getSpec(), pods.size(), wanted);
@@ -151,7 +151,7 @@ public final class DisruptionController implements Controller {
                             budget, before, allowed > 0, allowed > 0 ? "SufficientPods" : "InsufficientPods", "", now));
         } catch (ExpectedScale.UnknownScaleException e) {
             String message = "Failed to calculate the number of expected pods: " + e.getMessage();
-            record(cluster, budget, EventRecorder.Type.Warning, "CalculateExpectedPodCountFailed", message);
+            record(cluster, budget, Events.Type.WARNING, "CalculateExpectedPodCountFailed", message);
             status.withDisruptionsAllowed(0)
                     .withConditions(
                             condition(budget, before, false, "SyncFailed", String.valueOf(e.getMessage()), now));
@@ -166,8 +166,8 @@ public final class DisruptionController implements Controller {
         return disrupted.values().stream()
                 .map(Instant::parse)
                 .min(Comparator.naturalOrder())
-                .map(first -> Next.after(Duration.between(now, first.plus(LAPSE))))
-                .orElse(Next.change());
+                .map(first -> Result.requeueAfter(Duration.between(now, first.plus(LAPSE))))
+                .orElse(Result.done());
     }
 
     private static String unmanaged(PodDisruptionBudget budget) {
@@ -179,7 +179,7 @@ public final class DisruptionController implements Controller {
     private static void notDeleted(Cluster cluster, Pod pod) {
         String namespace = pod.getMetadata().getNamespace();
         String message = "Pod was expected by PDB %s/%s to be deleted but it wasn't".formatted(namespace, namespace);
-        cluster.events().record(pod, SOURCE, EventRecorder.Type.Warning, "NotDeleted", message);
+        cluster.events().from(SOURCE).warning(pod, "NotDeleted", message);
     }
 
     private static Condition condition(
@@ -207,7 +207,7 @@ public final class DisruptionController implements Controller {
     }
 
     private static void record(
-            Cluster cluster, PodDisruptionBudget budget, EventRecorder.Type type, String reason, String message) {
-        cluster.events().record(budget, SOURCE, type, reason, message);
+            Cluster cluster, PodDisruptionBudget budget, Events.Type type, String reason, String message) {
+        cluster.events().from(SOURCE).record(budget, type, reason, message);
     }
 }

@@ -1,9 +1,9 @@
 package io.davit.controllers.disruption;
 
 import io.davit.controllers.workloads.ControllerRefs;
-import io.davit.operator.runtime.controller.Cluster;
-import io.davit.operator.runtime.informer.InformerCache;
-import io.davit.operator.runtime.watch.Key;
+import io.davit.operator.cache.Cache;
+import io.davit.operator.cache.Key;
+import io.davit.operator.controller.Cluster;
 import io.fabric8.kubernetes.api.model.OwnerReference;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.ReplicationController;
@@ -18,17 +18,17 @@ import java.util.Optional;
 /** Sums the desired replicas of the controllers of a set of pods. */
 final class ExpectedScale {
 
-    private final InformerCache<Deployment> deployments;
-    private final InformerCache<ReplicaSet> sets;
-    private final InformerCache<StatefulSet> statefulSets;
-    private final InformerCache<ReplicationController> controllers;
+    private final Cache<Deployment> deployments;
+    private final Cache<ReplicaSet> sets;
+    private final Cache<StatefulSet> statefulSets;
+    private final Cache<ReplicationController> controllers;
     private final CustomScales others;
 
     ExpectedScale(Cluster cluster) {
-        deployments = cluster.watch(Deployment.class, any -> null);
-        sets = cluster.watch(ReplicaSet.class, any -> null);
-        statefulSets = cluster.watch(StatefulSet.class, any -> null);
-        controllers = cluster.watch(ReplicationController.class, any -> null);
+        deployments = cluster.cache(Deployment.class);
+        sets = cluster.cache(ReplicaSet.class);
+        statefulSets = cluster.cache(StatefulSet.class);
+        controllers = cluster.cache(ReplicationController.class);
         others = new CustomScales(cluster.api());
     }
 

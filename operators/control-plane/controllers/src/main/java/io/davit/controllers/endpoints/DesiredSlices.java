@@ -1,8 +1,8 @@
 package io.davit.controllers.endpoints;
 
 import io.davit.controllers.workloads.ControllerRefs;
-import io.davit.operator.runtime.informer.InformerCache;
-import io.davit.operator.runtime.watch.Key;
+import io.davit.operator.cache.Cache;
+import io.davit.operator.cache.Key;
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.discovery.v1.Endpoint;
@@ -30,7 +30,7 @@ record DesiredSlices(List<EndpointSlice> slices, List<TopologyHints.HintEvent> n
     private static final String HEADLESS = "service.kubernetes.io/headless";
 
     static DesiredSlices of(
-            Service service, List<PodEndpoint> backends, List<EndpointSlice> present, InformerCache<Node> nodes) {
+            Service service, List<PodEndpoint> backends, List<EndpointSlice> present, Cache<Node> nodes) {
         List<EndpointSlice> slices = new ArrayList<>();
         List<TopologyHints.HintEvent> news = new ArrayList<>();
         for (String family : families(service)) {
@@ -69,8 +69,7 @@ record DesiredSlices(List<EndpointSlice> slices, List<TopologyHints.HintEvent> n
         return families == null || families.isEmpty() ? List.of("IPv4") : families;
     }
 
-    private static Endpoint endpoint(
-            Service service, PodEndpoint podEndpoint, String address, InformerCache<Node> nodes) {
+    private static Endpoint endpoint(Service service, PodEndpoint podEndpoint, String address, Cache<Node> nodes) {
         String node = podEndpoint.pod().getSpec().getNodeName();
         return new EndpointBuilder()
                 .withAddresses(address)
@@ -86,7 +85,7 @@ record DesiredSlices(List<EndpointSlice> slices, List<TopologyHints.HintEvent> n
                 .build();
     }
 
-    private static @Nullable String zone(InformerCache<Node> nodes, @Nullable String node) {
+    private static @Nullable String zone(Cache<Node> nodes, @Nullable String node) {
         return node == null
                 ? null
                 : nodes.get(new Key(null, node))

@@ -1,11 +1,10 @@
 package io.davit.controllers.endpoints;
 
 import io.davit.controllers.workloads.ControllerClient;
-import io.davit.operator.runtime.controller.Cluster;
-import io.davit.operator.runtime.controller.Controller;
-import io.davit.operator.runtime.event.EventRecorder.Type;
-import io.davit.operator.runtime.informer.InformerCache;
-import io.davit.operator.runtime.watch.Key;
+import io.davit.operator.cache.Cache;
+import io.davit.operator.cache.Key;
+import io.davit.operator.controller.Cluster;
+import io.davit.operator.controller.Controller;
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSlice;
@@ -38,17 +37,16 @@ public final class EndpointSliceController implements Controller {
     }
 
     @Override
-    public Reconcile start(Cluster cluster) {
+    public Reconciler start(Cluster cluster) {
         ServicePods pods = new ServicePods(cluster);
-        InformerCache<EndpointSlice> slices =
-                cluster.indexed(EndpointSlice.class, INDEX, EndpointSliceController::places);
+        Cache<EndpointSlice> slices = cluster.indexed(EndpointSlice.class, INDEX, EndpointSliceController::places);
         cluster.watch(
                 EndpointSlice.class,
                 slice -> places(slice).stream().findFirst().map(Key::parse).orElse(null));
-        InformerCache<Node> nodes = cluster.watch(Node.class, node -> null);
+        Cache<Node> nodes = cluster.cache(Node.class);
         nodes.onChange(change -> {
             if (!supply(change.before()).equals(supply(change.after()))) {
-                pods.services().filter(TopologyHints::areShared).forEach(service -> cluster.wake(Key.of(service)));
+                pods.services().filter(TopologyHints::areShared).forEach(service -> cluster.enqueue(Key.of(service)));
             }
         });
         ControllerClient controllerClient = new ControllerClient(cluster.api());
@@ -57,7 +55,7 @@ public final class EndpointSliceController implements Controller {
             if (service == null
                     || service.getMetadata().getDeletionTimestamp() != null
                     || !ServicePods.isManaged(service)) {
-                return Next.change();
+                return Result.done();
             }
             List<PodEndpoint> backends = new ArrayList<>(pods.of(service));
             Optional<PodEndpoint> lost = backends.stream()
@@ -69,13 +67,14 @@ public final class EndpointSliceController implements Controller {
             EndpointSliceReconciler.apply(controllerClient, present, plan.slices());
             plan.news()
                     .forEach(hintEvent -> cluster.events()
-                            .record(service, NAME, hintEvent.type(), hintEvent.reason(), hintEvent.message()));
+                            .from(NAME)
+                            .record(service, hintEvent.type(), hintEvent.reason(), hintEvent.message()));
             if (lost.isEmpty()) {
-                return Next.change();
+                return Result.done();
             }
             String message = skipping(service, lost.get());
-            cluster.events().record(service, NAME, Type.Warning, "FailedToUpdateEndpointSlices", message);
-            return Next.after(PAUSE);
+            cluster.events().from(NAME).warning(service, "FailedToUpdateEndpointSlices", message);
+            return Result.requeueAfter(PAUSE);
         });
     }
 
@@ -84,7 +83,7 @@ public final class EndpointSliceController implements Controller {
     }
 
     /** Returns whether the pod's node does not exist and the Service does not publish not-ready addresses. */
-    private static boolean isLost(PodEndpoint podEndpoint, InformerCache<Node> nodes) {
+    private static boolean isLost(PodEndpoint podEndpoint, Cache<Node> nodes) {
         return !podEndpoint.published()
                 && nodes.get(new Key(null, podEndpoint.pod().getSpec().getNodeName()))
                         .isEmpty();

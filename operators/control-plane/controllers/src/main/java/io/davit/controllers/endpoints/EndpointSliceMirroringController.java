@@ -1,11 +1,10 @@
 package io.davit.controllers.endpoints;
 
 import io.davit.controllers.workloads.ControllerClient;
-import io.davit.operator.runtime.controller.Cluster;
-import io.davit.operator.runtime.controller.Controller;
-import io.davit.operator.runtime.event.EventRecorder;
-import io.davit.operator.runtime.informer.InformerCache;
-import io.davit.operator.runtime.watch.Key;
+import io.davit.operator.cache.Cache;
+import io.davit.operator.cache.Key;
+import io.davit.operator.controller.Cluster;
+import io.davit.operator.controller.Controller;
 import io.fabric8.kubernetes.api.model.Endpoints;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSlice;
@@ -34,10 +33,10 @@ public final class EndpointSliceMirroringController implements Controller {
     }
 
     @Override
-    public Reconcile start(Cluster cluster) {
-        InformerCache<Endpoints> all = cluster.watch(Endpoints.class, Key::of);
-        InformerCache<Service> services = cluster.watch(Service.class, Key::of);
-        InformerCache<EndpointSlice> slices =
+    public Reconciler start(Cluster cluster) {
+        Cache<Endpoints> all = cluster.watch(Endpoints.class);
+        Cache<Service> services = cluster.watch(Service.class);
+        Cache<EndpointSlice> slices =
                 cluster.indexed(EndpointSlice.class, INDEX, EndpointSliceMirroringController::origin);
         cluster.watch(
                 EndpointSlice.class,
@@ -52,14 +51,14 @@ public final class EndpointSliceMirroringController implements Controller {
                                     .isPresent());
             if (endpoints.isEmpty()) {
                 present.forEach(controllerClient::delete);
-                return Next.change();
+                return Result.done();
             }
             MirroredSlices mirror = MirroredSlices.of(endpoints.get());
             EndpointSliceReconciler.apply(controllerClient, present, mirror.slices());
             mirror.warnings()
-                    .forEach((reason, message) -> cluster.events()
-                            .record(endpoints.get(), SOURCE, EventRecorder.Type.Warning, reason, message));
-            return Next.change();
+                    .forEach((reason, message) ->
+                            cluster.events().from(SOURCE).warning(endpoints.get(), reason, message));
+            return Result.done();
         });
     }
 

@@ -1,11 +1,10 @@
 package io.davit.controllers.endpoints;
 
 import io.davit.controllers.workloads.ControllerClient;
-import io.davit.operator.runtime.controller.Cluster;
-import io.davit.operator.runtime.controller.Controller;
-import io.davit.operator.runtime.event.EventRecorder.Type;
-import io.davit.operator.runtime.informer.InformerCache;
-import io.davit.operator.runtime.watch.Key;
+import io.davit.operator.cache.Cache;
+import io.davit.operator.cache.Key;
+import io.davit.operator.controller.Cluster;
+import io.davit.operator.controller.Controller;
 import io.fabric8.kubernetes.api.model.EndpointAddress;
 import io.fabric8.kubernetes.api.model.EndpointAddressBuilder;
 import io.fabric8.kubernetes.api.model.EndpointPort;
@@ -48,9 +47,9 @@ public final class EndpointsController implements Controller {
     }
 
     @Override
-    public Reconcile start(Cluster cluster) {
+    public Reconciler start(Cluster cluster) {
         ServicePods pods = new ServicePods(cluster);
-        InformerCache<Endpoints> all = cluster.watch(Endpoints.class, each -> isOwn(each) ? Key.of(each) : null);
+        Cache<Endpoints> all = cluster.watch(Endpoints.class, each -> isOwn(each) ? Key.of(each) : null);
         ControllerClient controllerClient = new ControllerClient(cluster.api());
         return ControllerClient.retrying(key -> {
             Optional<Endpoints> present = all.get(key);
@@ -68,7 +67,7 @@ public final class EndpointsController implements Controller {
                     throw e;
                 }
             }
-            return Next.change();
+            return Result.done();
         });
     }
 
@@ -81,10 +80,10 @@ public final class EndpointsController implements Controller {
             Cluster cluster, Endpoints wanted, Optional<Endpoints> present, Key service, String why) {
         if (present.isEmpty()) {
             String message = "Failed to create endpoint for service %s: %s".formatted(service, why);
-            cluster.events().record(wanted, OWN, Type.Warning, "FailedToCreateEndpoint", message);
+            cluster.events().from(OWN).warning(wanted, "FailedToCreateEndpoint", message);
         } else {
             String message = "Failed to update endpoint %s: %s".formatted(service, why);
-            cluster.events().record(present.get(), OWN, Type.Warning, "FailedToUpdateEndpoint", message);
+            cluster.events().from(OWN).warning(present.get(), "FailedToUpdateEndpoint", message);
         }
     }
 

@@ -1,10 +1,10 @@
 package io.davit.controllers.endpoints;
 
 import io.davit.controllers.workloads.PodStates;
-import io.davit.operator.runtime.controller.Cluster;
-import io.davit.operator.runtime.informer.InformerCache;
-import io.davit.operator.runtime.match.SelectorKeys;
-import io.davit.operator.runtime.watch.Key;
+import io.davit.operator.cache.Cache;
+import io.davit.operator.cache.Key;
+import io.davit.operator.cache.SelectorKeys;
+import io.davit.operator.controller.Cluster;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Service;
 import java.util.List;
@@ -19,14 +19,14 @@ final class ServicePods {
     private static final String SELECTOR = "selector";
     private static final String LABELS = "labels";
 
-    private final InformerCache<Service> services;
-    private final InformerCache<Pod> pods;
+    private final Cache<Service> services;
+    private final Cache<Pod> pods;
 
     ServicePods(Cluster cluster) {
         services = cluster.indexed(
                 Service.class, SELECTOR, service -> isManaged(service) ? List.of(key(service)) : List.of());
-        pods = cluster.indexed(Pod.class, LABELS, SelectorKeys::ofObject);
-        cluster.watch(Service.class, Key::of);
+        pods = cluster.indexed(Pod.class, LABELS, SelectorKeys.INDEX);
+        cluster.watch(Service.class);
         cluster.watchAll(
                 Pod.class,
                 pod -> SelectorKeys.ofObject(pod).stream()

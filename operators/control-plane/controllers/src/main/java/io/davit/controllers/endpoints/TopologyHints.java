@@ -1,6 +1,6 @@
 package io.davit.controllers.endpoints;
 
-import io.davit.operator.runtime.event.EventRecorder.Type;
+import io.davit.operator.Events.Type;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.discovery.v1.Endpoint;
 import io.fabric8.kubernetes.api.model.discovery.v1.EndpointHints;
@@ -68,9 +68,9 @@ final class TopologyHints {
             }
             return had
                     ? Optional.empty()
-                    : news(Type.Normal, "TopologyAwareHintsEnabled", "Topology Aware Hints has been enabled", family);
+                    : news(Type.NORMAL, "TopologyAwareHintsEnabled", "Topology Aware Hints has been enabled", family);
         } catch (ZoneCpuRatios.HintsDisabledException e) {
-            return news(Type.Warning, DISABLED, String.valueOf(e.getMessage()), family);
+            return news(Type.WARNING, DISABLED, String.valueOf(e.getMessage()), family);
         }
     }
 

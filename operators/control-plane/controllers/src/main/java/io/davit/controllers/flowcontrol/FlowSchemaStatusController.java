@@ -1,10 +1,9 @@
 package io.davit.controllers.flowcontrol;
 
-import io.davit.operator.runtime.api.Kind;
-import io.davit.operator.runtime.controller.Cluster;
-import io.davit.operator.runtime.controller.Controller;
-import io.davit.operator.runtime.informer.InformerCache;
-import io.davit.operator.runtime.watch.Key;
+import io.davit.operator.cache.Cache;
+import io.davit.operator.cache.Key;
+import io.davit.operator.controller.Cluster;
+import io.davit.operator.controller.Controller;
 import io.fabric8.kubernetes.api.model.flowcontrol.v1.FlowSchema;
 import io.fabric8.kubernetes.api.model.flowcontrol.v1.FlowSchemaBuilder;
 import io.fabric8.kubernetes.api.model.flowcontrol.v1.FlowSchemaCondition;
@@ -34,9 +33,9 @@ public final class FlowSchemaStatusController implements Controller {
     }
 
     @Override
-    public Reconcile start(Cluster cluster) {
-        InformerCache<FlowSchema> schemas = cluster.watch(FlowSchema.class, Key::of);
-        InformerCache<PriorityLevelConfiguration> levels = cluster.watchAll(
+    public Reconciler start(Cluster cluster) {
+        Cache<FlowSchema> schemas = cluster.watch(FlowSchema.class);
+        Cache<PriorityLevelConfiguration> levels = cluster.watchAll(
                 PriorityLevelConfiguration.class,
                 level -> schemas.all().stream()
                         .filter(schema ->
@@ -52,7 +51,7 @@ public final class FlowSchemaStatusController implements Controller {
                     report(cluster, schema, wanted);
                 }
             });
-            return Next.change();
+            return Result.done();
         };
     }
 
@@ -90,6 +89,6 @@ public final class FlowSchemaStatusController implements Controller {
                 .withConditions(condition)
                 .endStatus()
                 .build();
-        cluster.api().applyStatus(Kind.of(FlowSchema.class), cluster.api().tree(status), MANAGER);
+        cluster.api().applyStatus(FlowSchema.class, status, MANAGER);
     }
 }

@@ -1,8 +1,8 @@
 package io.davit.controllers.garbage;
 
 import io.davit.controllers.resources.MetadataInformers;
-import io.davit.operator.runtime.controller.Cluster;
-import io.davit.operator.runtime.controller.Controller;
+import io.davit.operator.controller.Cluster;
+import io.davit.operator.controller.Controller;
 import io.davit.operator.runtime.discovery.ServerResource;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import java.util.concurrent.Semaphore;
@@ -35,7 +35,7 @@ public final class GarbageCollector implements Controller {
     }
 
     @Override
-    public Reconcile start(Cluster cluster) {
+    public Reconciler start(Cluster cluster) {
         DependencyGraph graph = new DependencyGraph();
         MetadataInformers.Started resources = objects.in(cluster, new MetadataInformers.Listener() {
             @Override
@@ -49,7 +49,7 @@ public final class GarbageCollector implements Controller {
             }
 
             private void wake(Iterable<String> uids) {
-                uids.forEach(uid -> cluster.wake(GarbageCollectorWorker.keyOf(uid)));
+                uids.forEach(uid -> cluster.enqueue(GarbageCollectorWorker.keyOf(uid)));
             }
         });
         GarbageCollectorWorker collector = new GarbageCollectorWorker(cluster, graph, resources);
@@ -57,7 +57,7 @@ public final class GarbageCollector implements Controller {
         return resources.wrap(key -> {
             places.acquire();
             try {
-                return graph.get(key.name()).map(collector::attend).orElseGet(Next::change);
+                return graph.get(key.name()).map(collector::attend).orElseGet(Result::done);
             } finally {
                 places.release();
             }

@@ -7,10 +7,9 @@ import io.davit.controllers.garbage.OwnerResolver.UnknownKindException;
 import io.davit.controllers.resources.MetadataClient;
 import io.davit.controllers.resources.MetadataInformers;
 import io.davit.model.concurrent.Concurrently;
-import io.davit.operator.runtime.controller.Cluster;
-import io.davit.operator.runtime.controller.Controller.Next;
-import io.davit.operator.runtime.event.EventRecorder;
-import io.davit.operator.runtime.watch.Key;
+import io.davit.operator.cache.Key;
+import io.davit.operator.controller.Cluster;
+import io.davit.operator.controller.Controller.Result;
 import io.fabric8.kubernetes.api.model.DeleteOptions;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.OwnerReference;
@@ -58,7 +57,7 @@ final class GarbageCollectorWorker {
         return new Key("uid", uid);
     }
 
-    Next attend(GraphNode graphNode) {
+    Result attend(GraphNode graphNode) {
         try {
             if (graphNode.orphansDependents()) {
                 orphan(graphNode);
@@ -67,19 +66,19 @@ final class GarbageCollectorWorker {
             } else if (!graphNode.deleting() && !graphNode.owners().isEmpty()) {
                 Duration rest = goesWithNamespace(graphNode);
                 if (rest.isPositive()) {
-                    return Next.after(rest);
+                    return Result.requeueAfter(rest);
                 }
                 change(graphNode, this::collect);
             }
-            return Next.change();
+            return Result.done();
         } catch (UnknownKindException e) {
-            return Next.after(UNKNOWN_KIND);
+            return Result.requeueAfter(UNKNOWN_KIND);
         } catch (KubernetesClientException e) {
             if (e.getCode() == 404) {
-                return Next.change();
+                return Result.done();
             }
             if (e.getCode() == 409) {
-                return Next.after(Duration.ofMillis(50)); // The object has changed, so retry.
+                return Result.requeueAfter(Duration.ofMillis(50)); // The object has changed, so retry.
             }
             throw e;
         }
@@ -119,15 +118,15 @@ final class GarbageCollectorWorker {
      * Removes an owner's finalizer once no dependent blocks it. Checks twice, because a new dependent may be observed
      * after its owner's deletion.
      */
-    private Next release(GraphNode owner) {
+    private Result release(GraphNode owner) {
         if (graph.isBlocked(owner.uid())) {
-            return Next.change();
+            return Result.done();
         }
         if (graph.isFirstLook(owner.uid())) {
-            return Next.after(LATE_REPORTS);
+            return Result.requeueAfter(LATE_REPORTS);
         }
         change(owner, present -> removeFinalizer(present, GraphNode.FOREGROUND));
-        return Next.change();
+        return Result.done();
     }
 
     private void orphan(GraphNode owner) {
@@ -185,10 +184,9 @@ final class GarbageCollectorWorker {
         dependent.setMetadata(graphNode.meta());
         String namespace = Objects.requireNonNullElse(graphNode.namespace(), "");
         cluster.events()
-                .record(
+                .from(GarbageCollector.NAME)
+                .warning(
                         dependent,
-                        GarbageCollector.NAME,
-                        EventRecorder.Type.Warning,
                         "OwnerRefInvalidNamespace",
                         "ownerRef [%s/%s, namespace: %s, name: %s, uid: %s] does not exist in namespace \"%s\""
                                 .formatted(
@@ -216,7 +214,7 @@ final class GarbageCollectorWorker {
         ArrayNode kept = change.putArray("ownerReferences");
         graphNode.owners().stream()
                 .filter(keep)
-                .forEach(reference -> kept.add(cluster.api().valueTree(reference)));
+                .forEach(reference -> kept.add(cluster.api().toTree(reference)));
         metadata.patch(graphNode.resource(), graphNode.meta(), change);
     }
 
@@ -226,8 +224,8 @@ final class GarbageCollectorWorker {
         ArrayNode unblocked = change.putArray("ownerReferences");
         graphNode
                 .owners()
-                .forEach(reference -> unblocked.add(
-                        ((ObjectNode) cluster.api().valueTree(reference)).put("blockOwnerDeletion", false)));
+                .forEach(reference ->
+                        unblocked.add(((ObjectNode) cluster.api().toTree(reference)).put("blockOwnerDeletion", false)));
         return new GraphNode(graphNode.resource(), metadata.patch(graphNode.resource(), graphNode.meta(), change));
     }
 

@@ -1,9 +1,9 @@
 package io.davit.controllers.jobs;
 
-import io.davit.operator.runtime.controller.Cluster;
-import io.davit.operator.runtime.controller.Controller;
-import io.davit.operator.runtime.informer.InformerCache;
-import io.davit.operator.runtime.watch.Key;
+import io.davit.operator.cache.Cache;
+import io.davit.operator.cache.Key;
+import io.davit.operator.controller.Cluster;
+import io.davit.operator.controller.Controller;
 import io.fabric8.kubernetes.api.model.DeletionPropagation;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.fabric8.kubernetes.api.model.batch.v1.JobCondition;
@@ -26,22 +26,22 @@ public final class TtlAfterFinishedController implements Controller {
     }
 
     @Override
-    public Reconcile start(Cluster cluster) {
-        InformerCache<Job> jobs = cluster.watch(Job.class, job -> expiry(job).isPresent() ? Key.of(job) : null);
+    public Reconciler start(Cluster cluster) {
+        Cache<Job> jobs = cluster.watch(Job.class, job -> expiry(job).isPresent() ? Key.of(job) : null);
         return key -> {
             Optional<Job> job =
                     jobs.get(key).filter(found -> found.getMetadata().getDeletionTimestamp() == null);
             Optional<Instant> expiry = job.flatMap(TtlAfterFinishedController::expiry);
             if (job.isEmpty() || expiry.isEmpty()) {
-                return Next.change();
+                return Result.done();
             }
             Duration left = Duration.between(cluster.now(), expiry.get());
             if (left.isPositive()) {
-                return Next.after(left);
+                return Result.requeueAfter(left);
             }
             // The cached Job may have been replaced, or its TTL extended.
             cluster.api().deleteUnchanged(job.get(), DeletionPropagation.FOREGROUND);
-            return Next.change();
+            return Result.done();
         };
     }
 

@@ -1,9 +1,9 @@
 package io.davit.controllers.namespaces;
 
 import io.davit.controllers.resources.MetadataInformers;
-import io.davit.operator.runtime.controller.Cluster;
+import io.davit.operator.cache.Key;
+import io.davit.operator.controller.Cluster;
 import io.davit.operator.runtime.discovery.ServerResource;
-import io.davit.operator.runtime.watch.Key;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import java.time.Duration;
 import java.time.Instant;
@@ -71,7 +71,7 @@ final class NamespaceContentTracker implements MetadataInformers.Listener {
         NamespaceContent content = namespace == null ? null : terminating.get(namespace);
         if (content != null) {
             change.accept(content);
-            cluster.wake(new Key(null, namespace));
+            cluster.enqueue(new Key(null, namespace));
         }
     }
 }

@@ -3,13 +3,11 @@ package io.davit.controllers.namespaces;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.davit.controllers.resources.MetadataClient;
 import io.davit.controllers.resources.MetadataInformers;
-import io.davit.operator.runtime.api.Kind;
-import io.davit.operator.runtime.controller.Cluster;
-import io.davit.operator.runtime.controller.Controller;
+import io.davit.operator.cache.Cache;
+import io.davit.operator.controller.Cluster;
+import io.davit.operator.controller.Controller;
 import io.davit.operator.runtime.discovery.Discovery;
 import io.davit.operator.runtime.discovery.ServerResource;
-import io.davit.operator.runtime.informer.InformerCache;
-import io.davit.operator.runtime.watch.Key;
 import io.fabric8.kubernetes.api.model.Namespace;
 import io.fabric8.kubernetes.api.model.NamespaceBuilder;
 import io.fabric8.kubernetes.api.model.NamespaceCondition;
@@ -47,24 +45,25 @@ public final class NamespaceController implements Controller {
     }
 
     @Override
-    public Reconcile start(Cluster cluster) {
-        InformerCache<Namespace> namespaces = cluster.watch(Namespace.class, Key::of);
+    public Reconciler start(Cluster cluster) {
+        Cache<Namespace> namespaces = cluster.watch(Namespace.class);
         NamespaceContentTracker contents = new NamespaceContentTracker(cluster);
         MetadataInformers.Started started = objects.in(cluster, contents);
         return started.wrap(key -> {
             Duration rest = Duration.between(cluster.now(), contents.next(key.name()));
             if (rest.isPositive()) {
-                return Next.after(rest); // Every deleted object enqueues the namespace, and there may be thousands.
+                return Result.requeueAfter(
+                        rest); // Every deleted object enqueues the namespace, and there may be thousands.
             }
             // The cache may be stale: the namespace may have been recreated with new contents.
             Optional<Namespace> terminating = namespaces
                     .get(key)
                     .filter(NamespaceController::isToBeEmptied)
-                    .flatMap(known -> cluster.api().get(Kind.of(Namespace.class), null, key.name()))
+                    .flatMap(known -> cluster.api().get(Namespace.class, null, key.name()))
                     .filter(NamespaceController::isToBeEmptied);
             if (terminating.isEmpty()) {
                 contents.forget(key.name());
-                return Next.change();
+                return Result.done();
             }
             return new Ending(cluster, started, terminating.get(), contents.of(key.name(), started)).goOn();
         });
@@ -94,12 +93,12 @@ public final class NamespaceController implements Controller {
             this.deleter = new NamespacedResourcesDeleter(new MetadataClient(cluster.api()), name);
         }
 
-        Next goOn() {
+        Result goOn() {
             Map<ServerResource, List<ObjectMeta>> left = deleter.delete(content.present());
             Map<String, String> undiscovered = started.undiscovered();
             boolean known = !left.isEmpty();
             if (!known) {
-                Discovery discovery = Discovery.read(cluster.api());
+                Discovery discovery = Discovery.read(cluster.api()::read);
                 undiscovered = discovery.failed();
                 left = deleter.delete(deleter.read(discovery.resources().stream()
                         .filter(resource -> resource.namespaced() && resource.can("delete", "list"))
@@ -111,10 +110,10 @@ public final class NamespaceController implements Controller {
             }
             if (left.isEmpty()) {
                 letGo();
-                return Next.change();
+                return Result.done();
             }
             content.await(left.keySet(), cluster.now().plus(SHORTEST_REST));
-            return Next.after(known ? NamespaceContentTracker.LONGEST : SHORTEST_REST);
+            return Result.requeueAfter(known ? NamespaceContentTracker.LONGEST : SHORTEST_REST);
         }
 
         private void report(Map<String, String> undiscovered, Map<ServerResource, List<ObjectMeta>> left) {

@@ -1,8 +1,8 @@
 package io.davit.controllers.nodes;
 
 import io.davit.controllers.workloads.ControllerClient;
-import io.davit.operator.runtime.controller.Cluster;
-import io.davit.operator.runtime.controller.Controller;
+import io.davit.operator.controller.Cluster;
+import io.davit.operator.controller.Controller;
 
 /**
  * Attaches CSI volumes to the nodes whose pods use them, and detaches them when they are unmounted or the node is lost.
@@ -19,7 +19,7 @@ public final class AttachDetachController implements Controller {
     }
 
     @Override
-    public Reconcile start(Cluster cluster) {
+    public Reconciler start(Cluster cluster) {
         return ControllerClient.retrying(new AttachDetachReconciler(cluster));
     }
 }

@@ -3,13 +3,13 @@ package io.davit.controllers.nodes;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.davit.controllers.workloads.ControllerClient;
+import io.davit.operator.Events;
+import io.davit.operator.cache.Cache;
+import io.davit.operator.cache.Key;
+import io.davit.operator.controller.Cluster;
+import io.davit.operator.controller.Controller.Reconciler;
+import io.davit.operator.controller.Controller.Result;
 import io.davit.operator.runtime.api.Kind;
-import io.davit.operator.runtime.controller.Cluster;
-import io.davit.operator.runtime.controller.Controller.Next;
-import io.davit.operator.runtime.controller.Controller.Reconcile;
-import io.davit.operator.runtime.event.EventRecorder;
-import io.davit.operator.runtime.informer.InformerCache;
-import io.davit.operator.runtime.watch.Key;
 import io.fabric8.kubernetes.api.model.AttachedVolume;
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.NodeStatus;
@@ -33,7 +33,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
 /** Reconciles the VolumeAttachments and {@code status.volumesAttached} of one node at a time. */
-final class AttachDetachReconciler implements Reconcile {
+final class AttachDetachReconciler implements Reconciler {
 
     /** Set by kubelets. Davit's own nodes have no CSI support and lack it. */
     private static final String MANAGED = "volumes.kubernetes.io/controller-managed-attach-detach";
@@ -46,10 +46,10 @@ final class AttachDetachReconciler implements Reconcile {
     private final Cluster cluster;
     private final ControllerClient controllerClient;
     private final PodVolumes volumes;
-    private final InformerCache<Node> nodes;
-    private final InformerCache<CSIDriver> drivers;
-    private final InformerCache<VolumeAttachment> byNode;
-    private final InformerCache<VolumeAttachment> byVolume;
+    private final Cache<Node> nodes;
+    private final Cache<CSIDriver> drivers;
+    private final Cache<VolumeAttachment> byNode;
+    private final Cache<VolumeAttachment> byVolume;
 
     /** Since when each mounted volume has had no pod, by node and unique name. */
     private final Map<String, Map<String, Instant>> unusedSince = new ConcurrentHashMap<>();
@@ -58,7 +58,7 @@ final class AttachDetachReconciler implements Reconcile {
         this.cluster = cluster;
         controllerClient = new ControllerClient(cluster.api());
         volumes = new PodVolumes(cluster);
-        nodes = cluster.watch(Node.class, Key::of);
+        nodes = cluster.watch(Node.class);
         drivers = cluster.watchAll(
                 CSIDriver.class, any -> nodes.all().stream().map(Key::of).toList());
         byNode = cluster.indexed(VolumeAttachment.class, PodReadinessMarker.INDEX, each -> List.of(nodeName(each)));
@@ -76,7 +76,7 @@ final class AttachDetachReconciler implements Reconcile {
     }
 
     @Override
-    public Next reconcile(Key key) {
+    public Result reconcile(Key key) {
         Optional<Node> node = nodes.get(key);
         Map<String, List<Pod>> used = volumes.on(key.name());
         List<VolumeAttachment> unused = byNode.find(PodReadinessMarker.INDEX, key.name()).stream()
@@ -99,8 +99,8 @@ final class AttachDetachReconciler implements Reconcile {
                 .map(start -> Duration.between(cluster.now(), start.plus(MAX_WAIT_FOR_UNMOUNT)))
                 .filter(Duration::isPositive)
                 .min(Comparator.naturalOrder())
-                .map(Next::after)
-                .orElse(Next.change());
+                .map(Result::requeueAfter)
+                .orElse(Result.done());
     }
 
     /**
@@ -148,7 +148,7 @@ final class AttachDetachReconciler implements Reconcile {
                     .map(status -> status.getAttachError())
                     .ifPresent(error -> record(
                             pods,
-                            EventRecorder.Type.Warning,
+                            Events.Type.WARNING,
                             FAILED,
                             "AttachVolume.Attach failed for volume \"%s\" : %s".formatted(name, error.getMessage())));
         } else if (isExclusive(volume)
@@ -156,7 +156,7 @@ final class AttachDetachReconciler implements Reconcile {
                         .anyMatch(other -> !nodeName(other).equals(node))) {
             record(
                     pods,
-                    EventRecorder.Type.Warning,
+                    Events.Type.WARNING,
                     FAILED,
                     "Multi-Attach error for volume \"%s\" Volume is already exclusively attached to one node and can't be attached to another"
                             .formatted(name));
@@ -207,18 +207,18 @@ final class AttachDetachReconciler implements Reconcile {
         }
         ObjectNode patch = JsonNodeFactory.instance.objectNode();
         patch.putObject("metadata").put("resourceVersion", node.getMetadata().getResourceVersion());
-        patch.putObject("status").set("volumesAttached", cluster.api().valueTree(after));
+        patch.putObject("status").set("volumesAttached", cluster.api().toTree(after));
         String path = Kind.of(Node.class).path(null, nodeName) + "/status?fieldManager=kube-controller-manager";
-        cluster.api().tell("PATCH", path, "application/merge-patch+json", patch);
+        cluster.api().send("PATCH", path, "application/merge-patch+json", patch);
         added.forEach((name, pods) -> record(
                 pods,
-                EventRecorder.Type.Normal,
+                Events.Type.NORMAL,
                 "SuccessfulAttachVolume",
                 "AttachVolume.Attach succeeded for volume \"%s\" ".formatted(name)));
     }
 
-    private void record(List<Pod> pods, EventRecorder.Type type, String reason, String message) {
-        pods.forEach(pod -> cluster.events().record(pod, SOURCE, type, reason, message));
+    private void record(List<Pod> pods, Events.Type type, String reason, String message) {
+        pods.forEach(pod -> cluster.events().from(SOURCE).record(pod, type, reason, message));
     }
 
     private static boolean isExclusive(PersistentVolume volume) {

@@ -2,12 +2,11 @@ package io.davit.controllers.nodes;
 
 import io.davit.controllers.workloads.ControllerClient;
 import io.davit.controllers.workloads.PodStates;
-import io.davit.operator.runtime.controller.Cluster;
-import io.davit.operator.runtime.controller.Controller;
-import io.davit.operator.runtime.event.EventRecorder;
-import io.davit.operator.runtime.informer.InformerCache;
+import io.davit.operator.cache.Cache;
+import io.davit.operator.cache.Key;
+import io.davit.operator.controller.Cluster;
+import io.davit.operator.controller.Controller;
 import io.davit.operator.runtime.match.Taints;
-import io.davit.operator.runtime.watch.Key;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Taint;
 import io.fabric8.kubernetes.api.model.Toleration;
@@ -41,21 +40,21 @@ public final class DeviceTaintEvictionController implements Controller {
     }
 
     @Override
-    public Reconcile start(Cluster cluster) {
-        InformerCache<ResourceClaim> claims = cluster.indexed(
+    public Reconciler start(Cluster cluster) {
+        Cache<ResourceClaim> claims = cluster.indexed(
                 ResourceClaim.class,
                 POOL,
                 claim -> devices(claim)
                         .map(DeviceTaintEvictionController::pool)
                         .distinct()
                         .toList());
-        InformerCache<ResourceSlice> slices = cluster.indexed(ResourceSlice.class, POOL, slice -> List.of(pool(slice)));
-        cluster.watch(ResourceClaim.class, Key::of);
+        Cache<ResourceSlice> slices = cluster.indexed(ResourceSlice.class, POOL, slice -> List.of(pool(slice)));
+        cluster.watch(ResourceClaim.class);
         cluster.watchAll(
                 ResourceSlice.class,
                 slice -> claims.find(POOL, pool(slice)).stream().map(Key::of).toList());
         // The scheduler reserves a claim before it binds the pod.
-        InformerCache<Pod> pods = cluster.watchAll(
+        Cache<Pod> pods = cluster.watchAll(
                 Pod.class,
                 pod -> pod.getSpec().getResourceClaims().isEmpty()
                         ? List.of()
@@ -71,19 +70,13 @@ public final class DeviceTaintEvictionController implements Controller {
                             taints(device, slices).flatMap(taint -> timeLeft(taint, device, cluster.now()).stream()))
                     .min(Comparator.naturalOrder());
             if (left.isEmpty() || left.get().isPositive()) {
-                return new Next(left);
+                return new Result(left);
             }
             for (Pod pod : consumers(claim.orElseThrow(), pods)) {
-                cluster.events()
-                        .record(
-                                pod,
-                                NAME,
-                                EventRecorder.Type.Normal,
-                                "DeviceTaintManagerEviction",
-                                "Marking for deletion");
+                cluster.events().from(NAME).normal(pod, "DeviceTaintManagerEviction", "Marking for deletion");
                 podDisruptor.evict(pod, CAUSE);
             }
-            return Next.change();
+            return Result.done();
         });
     }
 
@@ -106,8 +99,7 @@ public final class DeviceTaintEvictionController implements Controller {
     }
 
     /** Returns the device's {@code NoExecute} taints in the latest generation of its pool. */
-    private static Stream<DeviceTaint> taints(
-            DeviceRequestAllocationResult device, InformerCache<ResourceSlice> slices) {
+    private static Stream<DeviceTaint> taints(DeviceRequestAllocationResult device, Cache<ResourceSlice> slices) {
         List<ResourceSlice> pool = slices.find(POOL, pool(device));
         long latest = pool.stream()
                 .mapToLong(DeviceTaintEvictionController::generation)
@@ -121,7 +113,7 @@ public final class DeviceTaintEvictionController implements Controller {
                 .filter(taint -> Taints.NO_EXECUTE.equals(taint.getEffect()));
     }
 
-    private static List<Pod> consumers(ResourceClaim claim, InformerCache<Pod> pods) {
+    private static List<Pod> consumers(ResourceClaim claim, Cache<Pod> pods) {
         return claim.getStatus().getReservedFor().stream()
                 .flatMap(consumer -> pods
                         .get(new Key(claim.getMetadata().getNamespace(), consumer.getName()))

@@ -4,12 +4,10 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.davit.controllers.workloads.ControllerClient;
-import io.davit.operator.runtime.api.Kind;
-import io.davit.operator.runtime.controller.Cluster;
-import io.davit.operator.runtime.controller.Controller;
-import io.davit.operator.runtime.event.EventRecorder;
-import io.davit.operator.runtime.informer.InformerCache;
-import io.davit.operator.runtime.watch.Key;
+import io.davit.operator.cache.Cache;
+import io.davit.operator.cache.Key;
+import io.davit.operator.controller.Cluster;
+import io.davit.operator.controller.Controller;
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.NodeBuilder;
 import io.fabric8.kubernetes.api.model.Taint;
@@ -45,9 +43,9 @@ public final class NodeLifecycleController implements Controller {
     }
 
     @Override
-    public Reconcile start(Cluster cluster) {
-        InformerCache<Node> nodes = cluster.watch(Node.class, Key::of);
-        InformerCache<Lease> leases = cluster.watch(
+    public Reconciler start(Cluster cluster) {
+        Cache<Node> nodes = cluster.watch(Node.class);
+        Cache<Lease> leases = cluster.watch(
                 Lease.class,
                 lease -> LEASES.equals(lease.getMetadata().getNamespace())
                         ? new Key(null, lease.getMetadata().getName())
@@ -64,13 +62,13 @@ public final class NodeLifecycleController implements Controller {
                 monitor.forget(key.name());
                 events.remove(key.name());
                 bad.remove(key);
-                return Next.change();
+                return Result.done();
             }
             events.add(node);
             Duration left = monitor.remainingGracePeriod(node, leases.get(new Key(LEASES, key.name())), cluster.now());
             if (!left.isPositive() && !NodeHeartbeatMonitor.isSaid(node)) {
                 giveUp(cluster, node);
-                return Next.change();
+                return Result.done();
             }
             boolean ready = ZoneHealth.isReady(node).orElse(true);
             if (ready) {
@@ -89,8 +87,8 @@ public final class NodeLifecycleController implements Controller {
             return Stream.concat(Stream.of(left), stay.stream())
                     .filter(Duration::isPositive)
                     .min(Comparator.naturalOrder())
-                    .map(Next::after)
-                    .orElse(Next.change());
+                    .map(Result::requeueAfter)
+                    .orElse(Result.done());
         });
     }
 
@@ -118,14 +116,14 @@ public final class NodeLifecycleController implements Controller {
                         .build());
         String message = "Node %s status is now: NodeNotReady"
                 .formatted(node.getMetadata().getName());
-        cluster.events().record(node, SOURCE, EventRecorder.Type.Normal, "NodeNotReady", message);
+        cluster.events().from(SOURCE).normal(node, "NodeNotReady", message);
     }
 
     private static void taint(Cluster cluster, Node node, List<Taint> taints) {
         ObjectNode patch = JsonNodeFactory.instance.objectNode();
         patch.putObject("metadata").put("resourceVersion", node.getMetadata().getResourceVersion());
         ArrayNode list = patch.putObject("spec").putArray("taints");
-        taints.forEach(taint -> list.add(cluster.api().valueTree(taint)));
-        cluster.api().merge(Kind.of(Node.class), node.getMetadata(), patch, "kube-controller-manager");
+        taints.forEach(taint -> list.add(cluster.api().toTree(taint)));
+        cluster.api().merge(Node.class, node.getMetadata(), patch, "kube-controller-manager");
     }
 }

@@ -1,7 +1,6 @@
 package io.davit.controllers.nodes;
 
-import io.davit.operator.runtime.controller.Cluster;
-import io.davit.operator.runtime.event.EventRecorder;
+import io.davit.operator.controller.Cluster;
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.NodeBuilder;
 import java.util.Map;
@@ -43,6 +42,6 @@ final class NodeRegistrationEvents {
         String name = node.getMetadata().getName();
         String preposition = reason.equals("RemovingNode") ? "from" : "in";
         String message = "Node %s event: %s %s %s Controller".formatted(name, what, name, preposition);
-        cluster.events().record(node, NodeLifecycleController.SOURCE, EventRecorder.Type.Normal, reason, message);
+        cluster.events().from(NodeLifecycleController.SOURCE).normal(node, reason, message);
     }
 }

@@ -3,8 +3,8 @@ package io.davit.controllers.nodes;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.davit.controllers.workloads.PodStates;
+import io.davit.operator.controller.Cluster;
 import io.davit.operator.runtime.api.Kind;
-import io.davit.operator.runtime.controller.Cluster;
 import io.fabric8.kubernetes.api.model.DeleteOptions;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -69,9 +69,9 @@ final class PodDisruptor {
                 ObjectNode patch = JsonNodeFactory.instance.objectNode();
                 patch.putObject("metadata").put("uid", meta.getUid());
                 patch.set("status", status);
-                cluster.api().tell("PATCH", path + "/status", PATCH, patch);
+                cluster.api().send("PATCH", path + "/status", PATCH, patch);
             }
-            cluster.api().tell("DELETE", path, JSON, options);
+            cluster.api().send("DELETE", path, JSON, options);
         } catch (KubernetesClientException e) {
             if (!cluster.api().isGone(pod, e)) {
                 throw e;

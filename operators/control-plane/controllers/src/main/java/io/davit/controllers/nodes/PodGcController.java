@@ -2,11 +2,10 @@ package io.davit.controllers.nodes;
 
 import io.davit.controllers.workloads.ControllerClient;
 import io.davit.controllers.workloads.PodStates;
-import io.davit.operator.runtime.api.Kind;
-import io.davit.operator.runtime.controller.Cluster;
-import io.davit.operator.runtime.controller.Controller;
-import io.davit.operator.runtime.informer.InformerCache;
-import io.davit.operator.runtime.watch.Key;
+import io.davit.operator.cache.Cache;
+import io.davit.operator.cache.Key;
+import io.davit.operator.controller.Cluster;
+import io.davit.operator.controller.Controller;
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.time.Duration;
@@ -57,7 +56,7 @@ public final class PodGcController implements Controller {
     }
 
     @Override
-    public Reconcile start(Cluster cluster) {
+    public Reconciler start(Cluster cluster) {
         Collector collector = new Collector(cluster);
         return ControllerClient.retrying(key -> key.equals(ALL_ENDED) ? collector.thinOut() : collector.look(key));
     }
@@ -100,8 +99,8 @@ public final class PodGcController implements Controller {
 
         private final Cluster cluster;
         private final PodDisruptor podDisruptor;
-        private final InformerCache<Node> nodes;
-        private final InformerCache<Pod> pods;
+        private final Cache<Node> nodes;
+        private final Cache<Pod> pods;
 
         /** When each node was first found to be missing. */
         private final Map<String, Instant> missing = new ConcurrentHashMap<>();
@@ -113,7 +112,7 @@ public final class PodGcController implements Controller {
             this.podDisruptor = new PodDisruptor(cluster);
             this.nodes = cluster.watchAll(Node.class, node -> List.of());
             cluster.indexed(Pod.class, ENDED, pod -> PodStates.hasEnded(pod) ? List.of(ENDED) : List.of());
-            this.pods = cluster.indexed(Pod.class, PodReadinessMarker.INDEX, PodReadinessMarker::nodes);
+            this.pods = cluster.indexed(Pod.class, PodReadinessMarker.INDEX, PodReadinessMarker.NODES);
             cluster.watchAll(Pod.class, this::concerned);
             nodes.onChange(change -> {
                 Node node = change.object();
@@ -122,7 +121,7 @@ public final class PodGcController implements Controller {
                     missing.remove(name);
                 }
                 if (change.after() == null || NodeTaints.isOutOfService(node)) {
-                    pods.find(PodReadinessMarker.INDEX, name).forEach(pod -> cluster.wake(Key.of(pod)));
+                    pods.find(PodReadinessMarker.INDEX, name).forEach(pod -> cluster.enqueue(Key.of(pod)));
                 }
             });
         }
@@ -145,47 +144,47 @@ public final class PodGcController implements Controller {
                     .orElse(null);
         }
 
-        Next look(Key key) {
+        Result look(Key key) {
             Optional<Pod> pod = pods.get(key);
             return switch (pod.map(found -> fate(found, nodeOf(found))).orElse(Action.STAYS)) {
-                case STAYS -> Next.change();
+                case STAYS -> Result.done();
                 case GOES -> end(pod.orElseThrow());
                 case ORPHANED -> orphaned(pod.orElseThrow());
             };
         }
 
         /** Deletes a pod. For one that was never scheduled, its finalizers first get some time to be removed. */
-        private Next end(Pod pod) {
+        private Result end(Pod pod) {
             Instant end =
                     Instant.parse(pod.getMetadata().getDeletionTimestamp()).plus(PAUSE);
             if (PodReadinessMarker.nodes(pod).isEmpty() && end.isAfter(cluster.now())) {
-                return Next.after(Duration.between(cluster.now(), end));
+                return Result.requeueAfter(Duration.between(cluster.now(), end));
             }
             podDisruptor.force(pod, null);
-            return Next.change();
+            return Result.done();
         }
 
-        private Next orphaned(Pod pod) {
+        private Result orphaned(Pod pod) {
             String node = Objects.requireNonNull(pod.getSpec().getNodeName());
             Instant end = missing.computeIfAbsent(node, any -> cluster.now()).plus(PATIENCE);
             if (end.isAfter(cluster.now())) {
-                return Next.after(Duration.between(cluster.now(), end));
+                return Result.requeueAfter(Duration.between(cluster.now(), end));
             }
-            if (cluster.api().get(Kind.of(Node.class), null, node).isEmpty()) {
+            if (cluster.api().get(Node.class, null, node).isEmpty()) {
                 podDisruptor.force(pod, ORPHANED);
             }
-            return Next.change();
+            return Result.done();
         }
 
         /** Deletes excess terminated pods, periodically rather than on every termination. */
-        Next thinOut() {
+        Result thinOut() {
             Instant next = thinned.equals(Instant.MIN) ? thinned : thinned.plus(PAUSE);
             if (next.isAfter(cluster.now())) {
-                return Next.after(Duration.between(cluster.now(), next));
+                return Result.requeueAfter(Duration.between(cluster.now(), next));
             }
             thinned = cluster.now();
             surplus(pods.find(ENDED, ENDED), threshold).forEach(pod -> podDisruptor.force(pod, null));
-            return Next.change();
+            return Result.done();
         }
     }
 }

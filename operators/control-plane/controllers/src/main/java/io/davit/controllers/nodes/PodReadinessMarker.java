@@ -2,9 +2,8 @@ package io.davit.controllers.nodes;
 
 import io.davit.controllers.workloads.ControllerClient;
 import io.davit.controllers.workloads.PodStates;
-import io.davit.operator.runtime.controller.Cluster;
-import io.davit.operator.runtime.event.EventRecorder;
-import io.davit.operator.runtime.informer.InformerCache;
+import io.davit.operator.cache.Cache;
+import io.davit.operator.controller.Cluster;
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
@@ -12,20 +11,24 @@ import io.fabric8.kubernetes.api.model.PodCondition;
 import io.fabric8.kubernetes.api.model.PodConditionBuilder;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.function.Function;
 
 /** Marks the pods of a not-ready node as not ready, because its kubelet may be unable to. */
 final class PodReadinessMarker {
 
     static final String INDEX = "node";
 
+    /** One instance, so that the controllers share the index. */
+    static final Function<Pod, List<String>> NODES = PodReadinessMarker::nodes;
+
     private final Cluster cluster;
     private final ControllerClient controllerClient;
-    private final InformerCache<Pod> pods;
+    private final Cache<Pod> pods;
 
     PodReadinessMarker(Cluster cluster) {
         this.cluster = cluster;
         this.controllerClient = new ControllerClient(cluster.api());
-        this.pods = cluster.indexed(Pod.class, INDEX, PodReadinessMarker::nodes);
+        this.pods = cluster.indexed(Pod.class, INDEX, NODES);
     }
 
     /** Returns the node that a pod is bound to, if any. */
@@ -57,12 +60,6 @@ final class PodReadinessMarker {
                 .withConditions(conditions)
                 .endStatus()
                 .build());
-        cluster.events()
-                .record(
-                        pod,
-                        NodeLifecycleController.SOURCE,
-                        EventRecorder.Type.Warning,
-                        "NodeNotReady",
-                        "Node is not ready");
+        cluster.events().from(NodeLifecycleController.SOURCE).warning(pod, "NodeNotReady", "Node is not ready");
     }
 }

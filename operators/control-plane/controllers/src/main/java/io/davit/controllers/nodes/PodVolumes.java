@@ -1,9 +1,9 @@
 package io.davit.controllers.nodes;
 
 import io.davit.controllers.workloads.PodStates;
-import io.davit.operator.runtime.controller.Cluster;
-import io.davit.operator.runtime.informer.InformerCache;
-import io.davit.operator.runtime.watch.Key;
+import io.davit.operator.cache.Cache;
+import io.davit.operator.cache.Key;
+import io.davit.operator.controller.Cluster;
 import io.fabric8.kubernetes.api.model.ObjectReference;
 import io.fabric8.kubernetes.api.model.PersistentVolume;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
@@ -22,10 +22,10 @@ final class PodVolumes {
     private static final String BY_NODE = "node of pods with PVCs";
     private static final String BY_CLAIM = "PVCs of scheduled pods";
 
-    private final InformerCache<Pod> byNode;
-    private final InformerCache<Pod> byClaim;
-    private final InformerCache<PersistentVolumeClaim> claims;
-    private final InformerCache<PersistentVolume> volumes;
+    private final Cache<Pod> byNode;
+    private final Cache<Pod> byClaim;
+    private final Cache<PersistentVolumeClaim> claims;
+    private final Cache<PersistentVolume> volumes;
 
     PodVolumes(Cluster cluster) {
         byNode = cluster.indexed(Pod.class, BY_NODE, PodVolumes::nodes);

@@ -2,12 +2,11 @@ package io.davit.controllers.nodes;
 
 import io.davit.controllers.workloads.ControllerClient;
 import io.davit.controllers.workloads.PodStates;
-import io.davit.operator.runtime.controller.Cluster;
-import io.davit.operator.runtime.controller.Controller;
-import io.davit.operator.runtime.event.EventRecorder;
-import io.davit.operator.runtime.informer.InformerCache;
+import io.davit.operator.cache.Cache;
+import io.davit.operator.cache.Key;
+import io.davit.operator.controller.Cluster;
+import io.davit.operator.controller.Controller;
 import io.davit.operator.runtime.match.Taints;
-import io.davit.operator.runtime.watch.Key;
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Taint;
@@ -40,10 +39,10 @@ public final class TaintEvictionController implements Controller {
     }
 
     @Override
-    public Reconcile start(Cluster cluster) {
+    public Reconciler start(Cluster cluster) {
         Map<Key, Instant> since = new ConcurrentHashMap<>();
-        InformerCache<Pod> pods = cluster.indexed(Pod.class, PodReadinessMarker.INDEX, PodReadinessMarker::nodes);
-        InformerCache<Node> nodes = cluster.watchAll(
+        Cache<Pod> pods = cluster.indexed(Pod.class, PodReadinessMarker.INDEX, PodReadinessMarker.NODES);
+        Cache<Node> nodes = cluster.watchAll(
                 Node.class,
                 node -> taints(node).isEmpty()
                         ? List.of()
@@ -73,16 +72,16 @@ public final class TaintEvictionController implements Controller {
                 if (since.remove(key) != null && pod.isPresent()) {
                     record(cluster, pod.get(), "Cancelling deletion of Pod " + key);
                 }
-                return Next.change();
+                return Result.done();
             }
             Instant end = since.computeIfAbsent(key, any -> cluster.now()).plus(patience.get());
             if (end.isAfter(cluster.now())) {
-                return Next.after(Duration.between(cluster.now(), end));
+                return Result.requeueAfter(Duration.between(cluster.now(), end));
             }
             record(cluster, pod.get(), "Marking for deletion Pod " + key);
             podDisruptor.evict(pod.get(), CAUSE);
             since.remove(key);
-            return Next.change();
+            return Result.done();
         });
     }
 
@@ -108,6 +107,6 @@ public final class TaintEvictionController implements Controller {
     }
 
     private static void record(Cluster cluster, Pod pod, String message) {
-        cluster.events().record(pod, NAME, EventRecorder.Type.Normal, "TaintManagerEviction", message);
+        cluster.events().from(NAME).normal(pod, "TaintManagerEviction", message);
     }
 }

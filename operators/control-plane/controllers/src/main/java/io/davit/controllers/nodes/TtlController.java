@@ -3,10 +3,10 @@ package io.davit.controllers.nodes;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.davit.controllers.workloads.ControllerClient;
-import io.davit.operator.runtime.controller.Cluster;
-import io.davit.operator.runtime.controller.Controller;
-import io.davit.operator.runtime.informer.InformerCache;
-import io.davit.operator.runtime.watch.Key;
+import io.davit.operator.cache.Cache;
+import io.davit.operator.cache.Key;
+import io.davit.operator.controller.Cluster;
+import io.davit.operator.controller.Controller;
 import io.fabric8.kubernetes.api.model.Node;
 import java.time.Duration;
 import java.time.Instant;
@@ -57,14 +57,14 @@ public final class TtlController implements Controller {
     }
 
     @Override
-    public Reconcile start(Cluster cluster) {
-        InformerCache<Node> nodes = cluster.watch(Node.class, Key::of);
+    public Reconciler start(Cluster cluster) {
+        Cache<Node> nodes = cluster.watch(Node.class);
         Size size = new Size(cluster, nodes);
         ControllerClient controllerClient = new ControllerClient(cluster.api());
         return ControllerClient.retrying(key -> {
             Duration left = size.look();
             if (left.isPositive()) {
-                return Next.after(left);
+                return Result.requeueAfter(left);
             }
             String wanted = Integer.toString(seconds(size.step));
             nodes.get(key).filter(node -> !wanted.equals(ttl(node))).ifPresent(node -> {
@@ -72,7 +72,7 @@ public final class TtlController implements Controller {
                 metadata.putObject("annotations").put(ANNOTATION, wanted);
                 controllerClient.patchMetadata(node, metadata);
             });
-            return Next.change();
+            return Result.done();
         });
     }
 
@@ -85,12 +85,12 @@ public final class TtlController implements Controller {
     private static final class Size {
 
         private final Cluster cluster;
-        private final InformerCache<Node> nodes;
+        private final Cache<Node> nodes;
         private int count = -1;
         private Instant since = Instant.EPOCH;
         private volatile int step;
 
-        Size(Cluster cluster, InformerCache<Node> nodes) {
+        Size(Cluster cluster, Cache<Node> nodes) {
             this.cluster = cluster;
             this.nodes = nodes;
         }
@@ -104,7 +104,7 @@ public final class TtlController implements Controller {
             Duration left = Duration.between(cluster.now(), since.plus(PAUSE));
             if (!left.isPositive() && next(step, count) != step) {
                 step = next(step, count);
-                nodes.all().forEach(node -> cluster.wake(Key.of(node)));
+                nodes.all().forEach(node -> cluster.enqueue(Key.of(node)));
             }
             return left;
         }

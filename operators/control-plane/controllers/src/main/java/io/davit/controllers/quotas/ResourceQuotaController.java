@@ -2,11 +2,11 @@ package io.davit.controllers.quotas;
 
 import io.davit.controllers.resources.MetadataInformers;
 import io.davit.model.json.Json;
-import io.davit.operator.runtime.controller.Cluster;
-import io.davit.operator.runtime.controller.Controller;
+import io.davit.operator.cache.Cache;
+import io.davit.operator.cache.Key;
+import io.davit.operator.controller.Cluster;
+import io.davit.operator.controller.Controller;
 import io.davit.operator.runtime.discovery.ServerResource;
-import io.davit.operator.runtime.informer.InformerCache;
-import io.davit.operator.runtime.watch.Key;
 import io.davit.quota.Quota;
 import io.davit.quota.ResourceList;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
@@ -53,8 +53,8 @@ public final class ResourceQuotaController implements Controller {
     }
 
     @Override
-    public Reconcile start(Cluster cluster) {
-        InformerCache<ResourceQuota> quotas = cluster.watch(
+    public Reconciler start(Cluster cluster) {
+        Cache<ResourceQuota> quotas = cluster.watch(
                 ResourceQuota.class, quota -> new Key(null, quota.getMetadata().getNamespace()));
         Map<String, Instant> limited = new ConcurrentHashMap<>();
         MetadataInformers.Started started = objects.in(cluster, new Waking(cluster, limited.keySet()));
@@ -65,17 +65,17 @@ public final class ResourceQuotaController implements Controller {
                     .toList();
             if (present.isEmpty()) {
                 limited.remove(namespace);
-                return Next.change();
+                return Result.done();
             }
             Duration rest = Duration.between(cluster.now(), limited.computeIfAbsent(namespace, any -> cluster.now()));
             if (rest.isPositive()) {
-                return Next.after(rest);
+                return Result.requeueAfter(rest);
             }
             long begin = System.nanoTime();
             boolean written = count(cluster, namespace, present, started.served());
             Duration pause = Duration.ofNanos(System.nanoTime() - begin).multipliedBy(PART_OF_TIME);
             limited.put(namespace, cluster.now().plus(pause.compareTo(SHORTEST_REST) < 0 ? SHORTEST_REST : pause));
-            return Next.after(written ? AGAIN : SHORTEST_REST);
+            return Result.requeueAfter(written ? AGAIN : SHORTEST_REST);
         });
     }
 
@@ -84,7 +84,7 @@ public final class ResourceQuotaController implements Controller {
             Cluster cluster, String namespace, List<ResourceQuota> quotas, List<ServerResource> resources) {
         List<Quota> wanted = quotas.stream()
                 .map(quota -> Quota.wanted(
-                        (ObjectNode) Json.parse(cluster.api().tree(quota).toString())))
+                        (ObjectNode) Json.parse(cluster.api().toTree(quota).toString())))
                 .toList();
         List<ResourceList> used = new UsageCalculator(cluster.api(), namespace).of(wanted, resources);
         boolean written = true;
@@ -127,7 +127,7 @@ public final class ResourceQuotaController implements Controller {
         @Override
         public void gone(ServerResource resource, ObjectMeta object) {
             if (object.getNamespace() != null && limited.contains(object.getNamespace())) {
-                cluster.wake(new Key(null, object.getNamespace()));
+                cluster.enqueue(new Key(null, object.getNamespace()));
             }
         }
     }

@@ -2,7 +2,7 @@ package io.davit.controllers.quotas;
 
 import io.davit.model.GroupResource;
 import io.davit.model.json.Json;
-import io.davit.operator.runtime.api.ApiClient;
+import io.davit.operator.client.ClusterClient;
 import io.davit.operator.runtime.discovery.ServerResource;
 import io.davit.quota.Quota;
 import io.davit.quota.QuotaEvaluator;
@@ -24,10 +24,10 @@ final class UsageCalculator {
     private static final String METADATA =
             "application/json;as=PartialObjectMetadataList;g=meta.k8s.io;v=v1,application/json";
 
-    private final ApiClient api;
+    private final ClusterClient api;
     private final String namespace;
 
-    UsageCalculator(ApiClient api, String namespace) {
+    UsageCalculator(ClusterClient api, String namespace) {
         this.api = api;
         this.namespace = namespace;
     }

@@ -2,7 +2,7 @@ package io.davit.controllers.resources;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.davit.operator.runtime.api.ApiClient;
+import io.davit.operator.client.ClusterClient;
 import io.davit.operator.runtime.discovery.ServerResource;
 import io.fabric8.kubernetes.api.model.DeleteOptions;
 import io.fabric8.kubernetes.api.model.ListMeta;
@@ -26,9 +26,9 @@ public final class MetadataClient {
     /** The part of a {@code deletecollection} response that is read. */
     private record Deleted(ListMeta metadata) {}
 
-    private final ApiClient api;
+    private final ClusterClient api;
 
-    public MetadataClient(ApiClient api) {
+    public MetadataClient(ClusterClient api) {
         this.api = api;
     }
 
@@ -57,7 +57,7 @@ public final class MetadataClient {
     }
 
     private List<ObjectMeta> list(String path) {
-        return api.list(path, PartialObjectMetadata.class).items().stream()
+        return api.list(path, PartialObjectMetadata.class).stream()
                 .map(PartialObjectMetadata::getMetadata)
                 .toList();
     }
@@ -73,7 +73,7 @@ public final class MetadataClient {
         metadata.put("resourceVersion", of.getResourceVersion());
         String path = resource.path(of.getNamespace(), of.getName());
         JsonNode changed = api.send("PATCH", path, "application/merge-patch+json", patch, JsonNode.class);
-        return api.value(changed.path("metadata"), ObjectMeta.class);
+        return api.fromTree(changed.path("metadata"), ObjectMeta.class);
     }
 
     /** Deletes the object if its UID still matches. An object that is already deleted counts as success. */

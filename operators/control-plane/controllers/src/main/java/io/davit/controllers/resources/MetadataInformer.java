@@ -1,10 +1,10 @@
 package io.davit.controllers.resources;
 
-import io.davit.operator.runtime.api.ApiClient;
+import io.davit.operator.cache.Informer;
+import io.davit.operator.cache.Key;
+import io.davit.operator.cache.ObjectChange;
+import io.davit.operator.client.ClusterClient;
 import io.davit.operator.runtime.discovery.ServerResource;
-import io.davit.operator.runtime.informer.ObjectChange;
-import io.davit.operator.runtime.informer.Reflector;
-import io.davit.operator.runtime.watch.Key;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.PartialObjectMetadata;
 import java.util.List;
@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 /** An informer for one resource that caches only each object's identity, owners and deletion state. */
 final class MetadataInformer implements AutoCloseable {
 
-    private final Reflector<PartialObjectMetadata> objects;
+    private final Informer<PartialObjectMetadata> objects;
     private final Consumer<ObjectMeta> present;
     private final Consumer<ObjectMeta> gone;
 
@@ -25,11 +25,12 @@ final class MetadataInformer implements AutoCloseable {
      * @param present receives each added or updated object
      * @param gone receives each deleted object
      */
-    MetadataInformer(ApiClient api, ServerResource resource, Consumer<ObjectMeta> present, Consumer<ObjectMeta> gone) {
+    MetadataInformer(
+            ClusterClient api, ServerResource resource, Consumer<ObjectMeta> present, Consumer<ObjectMeta> gone) {
         this.present = present;
         this.gone = gone;
-        this.objects = new Reflector<>(
-                api, resource.path(null), PartialObjectMetadata.class, ReducedMetadata::of, this::report);
+        this.objects =
+                api.informer(resource.path(null), PartialObjectMetadata.class, ReducedMetadata::of, this::report);
     }
 
     /** Starts the watch. The result completes when all existing objects have been reported. */

@@ -1,12 +1,13 @@
 package io.davit.controllers.resources;
 
-import io.davit.operator.runtime.api.ApiClient;
-import io.davit.operator.runtime.controller.Cluster;
-import io.davit.operator.runtime.controller.Controller.Next;
-import io.davit.operator.runtime.controller.Controller.Reconcile;
+import io.davit.operator.cache.Key;
+import io.davit.operator.client.ClusterClient;
+import io.davit.operator.controller.Cluster;
+import io.davit.operator.controller.Controller.Reconciler;
+import io.davit.operator.controller.Controller.Result;
+import io.davit.operator.runtime.controller.ControlPlaneCluster;
 import io.davit.operator.runtime.discovery.Discovery;
 import io.davit.operator.runtime.discovery.ServerResource;
-import io.davit.operator.runtime.watch.Key;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.time.Duration;
@@ -54,11 +55,12 @@ public final class MetadataInformers {
      * must wrap its reconcile function with {@link Started#beside}.
      */
     public synchronized Started in(Cluster cluster, Listener listener) {
-        Started started = clusters.computeIfAbsent(cluster.commonClient(), client -> {
-            Started begun = new Started(cluster);
-            cluster.onStop(() -> stop(client, begun));
-            return begun;
-        });
+        Started started =
+                clusters.computeIfAbsent(ControlPlaneCluster.of(cluster).commonClient(), client -> {
+                    Started begun = new Started(cluster);
+                    cluster.onStop(() -> stop(client, begun));
+                    return begun;
+                });
         started.listeners.add(listener);
         return started;
     }
@@ -72,7 +74,7 @@ public final class MetadataInformers {
     public static final class Started {
 
         private final Cluster cluster;
-        private final ApiClient api;
+        private final ClusterClient api;
         private final List<Listener> listeners = new CopyOnWriteArrayList<>();
         private final Map<ServerResource, MetadataInformer> watches = new ConcurrentHashMap<>();
         private Set<String> defined = Set.of();
@@ -82,26 +84,26 @@ public final class MetadataInformers {
         /** Enqueues a discovery refresh in the controller that started the watches. */
         private Started(Cluster cluster) {
             this.cluster = cluster;
-            this.api = cluster.api().through(cluster.commonClient());
-            cluster.wake(RESOURCES);
+            this.api = cluster.api().through(ControlPlaneCluster.of(cluster).commonClient());
+            cluster.enqueue(RESOURCES);
         }
 
         /**
          * Wraps a controller's reconcile function, so that it runs only once the caches have synced and the watches'
          * own keys are handled too.
          */
-        public Reconcile wrap(Reconcile own) {
+        public Reconciler wrap(Reconciler own) {
             return key -> {
                 if (key.equals(RESOURCES)) {
                     return refresh();
                 }
-                return known ? own.reconcile(key) : Next.after(SHORTLY);
+                return known ? own.reconcile(key) : Result.requeueAfter(SHORTLY);
             };
         }
 
         /** Refreshes discovery, and returns when to do so again even if no CRD changes. */
-        private synchronized Next refresh() {
-            discovery = Discovery.read(cluster.api());
+        private synchronized Result refresh() {
+            discovery = Discovery.read(cluster.api()::read);
             List<ServerResource> wanted = discovery.deletable().stream()
                     .filter(resource -> !NOT_WATCHED.contains(resource.groupResource()))
                     .toList();
@@ -132,7 +134,7 @@ public final class MetadataInformers {
                     .completeOnTimeout(null, PATIENCE.toMillis(), TimeUnit.MILLISECONDS)
                     .join();
             known = true;
-            return Next.after(discovery.failed().isEmpty() ? AGAIN : SOON);
+            return Result.requeueAfter(discovery.failed().isEmpty() ? AGAIN : SOON);
         }
 
         /** Returns all resources as of the last discovery. */
@@ -212,7 +214,7 @@ public final class MetadataInformers {
         /** Triggers a discovery refresh when a CRD changes. */
         private void lookAgain(ServerResource changed) {
             if (changed.groupResource().equals(DEFINITIONS)) {
-                cluster.wake(RESOURCES);
+                cluster.enqueue(RESOURCES);
             }
         }
 

@@ -1,10 +1,11 @@
 package io.davit.controllers.roles;
 
-import io.davit.operator.runtime.controller.Cluster;
-import io.davit.operator.runtime.controller.Controller;
-import io.davit.operator.runtime.informer.InformerCache;
+import io.davit.operator.cache.Cache;
+import io.davit.operator.cache.Key;
+import io.davit.operator.controller.Cluster;
+import io.davit.operator.controller.Controller;
+import io.davit.operator.runtime.controller.ControlPlaneCluster;
 import io.davit.operator.runtime.match.Selectors;
-import io.davit.operator.runtime.watch.Key;
 import io.fabric8.kubernetes.api.model.LabelSelector;
 import io.fabric8.kubernetes.api.model.rbac.ClusterRole;
 import io.fabric8.kubernetes.api.model.rbac.ClusterRoleBuilder;
@@ -34,8 +35,8 @@ public final class ClusterRoleAggregationController implements Controller {
     }
 
     @Override
-    public Reconcile start(Cluster cluster) {
-        List<InformerCache<ClusterRole>> roles = new ArrayList<>();
+    public Reconciler start(Cluster cluster) {
+        List<Cache<ClusterRole>> roles = new ArrayList<>();
         // Any role may contribute to any aggregated role.
         roles.add(cluster.watchAll(
                 ClusterRole.class,
@@ -45,7 +46,8 @@ public final class ClusterRoleAggregationController implements Controller {
                                 .filter(ClusterRoleAggregationController::aggregates)
                                 .map(Key::of)
                                 .toList()));
-        cluster.addStartupCheck(() -> incomplete(roles.getFirst().all()));
+        ControlPlaneCluster.of(cluster)
+                .addStartupCheck(() -> incomplete(roles.getFirst().all()));
         return key -> {
             roles.getFirst()
                     .get(key)
@@ -56,7 +58,7 @@ public final class ClusterRoleAggregationController implements Controller {
                             apply(cluster, role, rules);
                         }
                     });
-            return Next.change();
+            return Result.done();
         };
     }
 

@@ -5,11 +5,10 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.davit.controllers.workloads.ControllerClient;
 import io.davit.model.name.Cidr;
 import io.davit.model.name.Ip;
-import io.davit.operator.runtime.api.Kind;
-import io.davit.operator.runtime.controller.Cluster;
-import io.davit.operator.runtime.controller.Controller;
-import io.davit.operator.runtime.informer.InformerCache;
-import io.davit.operator.runtime.watch.Key;
+import io.davit.operator.cache.Cache;
+import io.davit.operator.cache.Key;
+import io.davit.operator.controller.Cluster;
+import io.davit.operator.controller.Controller;
 import io.fabric8.kubernetes.api.model.networking.v1.IPAddress;
 import io.fabric8.kubernetes.api.model.networking.v1.ServiceCIDR;
 import java.time.Duration;
@@ -40,28 +39,28 @@ public final class ServiceCidrController implements Controller {
     }
 
     @Override
-    public Reconcile start(Cluster cluster) {
-        InformerCache<ServiceCIDR> ranges = cluster.watch(ServiceCIDR.class, Key::of);
+    public Reconciler start(Cluster cluster) {
+        Cache<ServiceCIDR> ranges = cluster.watch(ServiceCIDR.class);
         cluster.watchAll(ServiceCIDR.class, any -> terminating(ranges));
-        InformerCache<IPAddress> addresses = cluster.watchAll(IPAddress.class, any -> terminating(ranges));
+        Cache<IPAddress> addresses = cluster.watchAll(IPAddress.class, any -> terminating(ranges));
         return ControllerClient.retrying(key -> ranges.get(key)
                 .map(range -> reconcile(cluster, range, ranges, addresses))
-                .orElse(Next.change()));
+                .orElse(Result.done()));
     }
 
-    private static List<Key> terminating(InformerCache<ServiceCIDR> ranges) {
+    private static List<Key> terminating(Cache<ServiceCIDR> ranges) {
         return ranges.all().stream()
                 .filter(ServiceCIDR::isMarkedForDeletion)
                 .map(Key::of)
                 .toList();
     }
 
-    private static Next reconcile(
-            Cluster cluster, ServiceCIDR range, InformerCache<ServiceCIDR> ranges, InformerCache<IPAddress> addresses) {
+    private static Result reconcile(
+            Cluster cluster, ServiceCIDR range, Cache<ServiceCIDR> ranges, Cache<IPAddress> addresses) {
         if (!range.isMarkedForDeletion()) {
             setFinalizer(cluster, range, true);
             setReady(cluster, range, "True", "", "Kubernetes Service CIDR is ready");
-            return Next.change();
+            return Result.done();
         }
         if (isNeeded(range, ranges.all(), addresses.all())) {
             setReady(
@@ -70,15 +69,15 @@ public final class ServiceCidrController implements Controller {
                     "False",
                     "Terminating",
                     "There are still IPAddresses referencing the ServiceCIDR, please remove them or create a new ServiceCIDR");
-            return Next.change();
+            return Result.done();
         }
         Instant deleted = Instant.parse(range.getMetadata().getDeletionTimestamp());
         Duration left = Duration.between(cluster.now(), deleted.plus(GRACE_PERIOD));
         if (left.isPositive()) {
-            return Next.after(left);
+            return Result.requeueAfter(left);
         }
         setFinalizer(cluster, range, false);
-        return Next.change();
+        return Result.done();
     }
 
     /** Returns whether the range contains an allocated address that no remaining range contains. */
@@ -114,7 +113,7 @@ public final class ServiceCidrController implements Controller {
         ObjectNode metadata = JsonNodeFactory.instance
                 .objectNode()
                 .put("resourceVersion", range.getMetadata().getResourceVersion());
-        metadata.set("finalizers", cluster.api().valueTree(finalizers));
+        metadata.set("finalizers", cluster.api().toTree(finalizers));
         new ControllerClient(cluster.api()).patchMetadata(range, metadata);
     }
 
@@ -140,6 +139,6 @@ public final class ServiceCidrController implements Controller {
                 .put(
                         "lastTransitionTime",
                         cluster.now().truncatedTo(ChronoUnit.SECONDS).toString());
-        cluster.api().applyStatus(Kind.of(ServiceCIDR.class), applied, NAME);
+        cluster.api().applyStatus(ServiceCIDR.class, applied, NAME);
     }
 }

@@ -3,10 +3,10 @@ package io.davit.controllers.volumes;
 import io.davit.controllers.workloads.ControllerClient;
 import io.davit.controllers.workloads.ControllerRefs;
 import io.davit.controllers.workloads.PodStates;
-import io.davit.operator.runtime.controller.Cluster;
-import io.davit.operator.runtime.controller.Controller;
-import io.davit.operator.runtime.informer.InformerCache;
-import io.davit.operator.runtime.watch.Key;
+import io.davit.operator.cache.Cache;
+import io.davit.operator.cache.Key;
+import io.davit.operator.controller.Cluster;
+import io.davit.operator.controller.Controller;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaimBuilder;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaimTemplate;
@@ -27,13 +27,13 @@ public final class EphemeralVolumeController implements Controller {
     }
 
     @Override
-    public Reconcile start(Cluster cluster) {
-        InformerCache<Pod> pods = cluster.watch(
+    public Reconciler start(Cluster cluster) {
+        Cache<Pod> pods = cluster.watch(
                 Pod.class,
                 pod -> pod.getSpec().getVolumes().stream().anyMatch(volume -> volume.getEphemeral() != null)
                         ? Key.of(pod)
                         : null);
-        InformerCache<PersistentVolumeClaim> claims = cluster.watch(PersistentVolumeClaim.class, claim -> null);
+        Cache<PersistentVolumeClaim> claims = cluster.cache(PersistentVolumeClaim.class);
         ControllerClient controllerClient = new ControllerClient(cluster.api());
         return ControllerClient.retrying(key -> {
             pods.get(key)
@@ -43,7 +43,7 @@ public final class EphemeralVolumeController implements Controller {
                             .map(volume -> claim(pod, volume))
                             .filter(claim -> claims.get(Key.of(claim)).isEmpty())
                             .forEach(controllerClient::create));
-            return Next.change();
+            return Result.done();
         });
     }
 

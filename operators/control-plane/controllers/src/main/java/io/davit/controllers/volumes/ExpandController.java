@@ -1,10 +1,9 @@
 package io.davit.controllers.volumes;
 
-import io.davit.operator.runtime.controller.Cluster;
-import io.davit.operator.runtime.controller.Controller;
-import io.davit.operator.runtime.event.EventRecorder;
-import io.davit.operator.runtime.informer.InformerCache;
-import io.davit.operator.runtime.watch.Key;
+import io.davit.operator.cache.Cache;
+import io.davit.operator.cache.Key;
+import io.davit.operator.controller.Cluster;
+import io.davit.operator.controller.Controller;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Quantity;
 
@@ -25,20 +24,19 @@ public final class ExpandController implements Controller {
     }
 
     @Override
-    public Reconcile start(Cluster cluster) {
-        InformerCache<PersistentVolumeClaim> claims =
+    public Reconciler start(Cluster cluster) {
+        Cache<PersistentVolumeClaim> claims =
                 cluster.watch(PersistentVolumeClaim.class, claim -> awaitsResizer(claim) ? Key.of(claim) : null);
         return key -> {
             claims.get(key)
                     .filter(ExpandController::awaitsResizer)
                     .ifPresent(claim -> cluster.events()
-                            .record(
+                            .from("volume_expand")
+                            .normal(
                                     claim,
-                                    "volume_expand",
-                                    EventRecorder.Type.Normal,
                                     "ExternalExpanding",
                                     "waiting for an external controller to expand this PVC"));
-            return Next.change();
+            return Result.done();
         };
     }
 

@@ -4,8 +4,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.davit.operator.controller.Cluster;
 import io.davit.operator.runtime.api.Kind;
-import io.davit.operator.runtime.controller.Cluster;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.client.KubernetesClientException;
@@ -30,7 +30,7 @@ final class Finalizers {
         String path = Kind.of(object).path(meta.getNamespace(), meta.getName());
         try {
             // Use a JSON tree, because the client's classes may lack the fields of a newer server.
-            ObjectNode present = cluster.api().read(path, JSON, ObjectNode.class);
+            ObjectNode present = cluster.api().read(path, ObjectNode.class);
             ObjectNode metadata = present.withObject("metadata");
             if (!metadata.path("uid").asText().equals(meta.getUid())) {
                 return;

@@ -2,11 +2,10 @@ package io.davit.controllers.volumes;
 
 import io.davit.controllers.workloads.ControllerClient;
 import io.davit.controllers.workloads.PodStates;
-import io.davit.operator.runtime.controller.Cluster;
-import io.davit.operator.runtime.controller.Controller;
-import io.davit.operator.runtime.event.EventRecorder;
-import io.davit.operator.runtime.informer.InformerCache;
-import io.davit.operator.runtime.watch.Key;
+import io.davit.operator.cache.Cache;
+import io.davit.operator.cache.Key;
+import io.davit.operator.controller.Cluster;
+import io.davit.operator.controller.Controller;
 import io.fabric8.kubernetes.api.model.ObjectReference;
 import io.fabric8.kubernetes.api.model.PersistentVolume;
 import io.fabric8.kubernetes.api.model.PersistentVolumeBuilder;
@@ -48,7 +47,7 @@ public final class PersistentVolumeController implements Controller {
     }
 
     @Override
-    public Reconcile start(Cluster cluster) {
+    public Reconciler start(Cluster cluster) {
         Binder binder = new Binder(cluster);
         return ControllerClient.retrying(key -> {
             if (key.namespace() == null) {
@@ -56,7 +55,7 @@ public final class PersistentVolumeController implements Controller {
             } else {
                 binder.claims.get(key).ifPresent(binder::serve);
             }
-            return Next.change();
+            return Result.done();
         });
     }
 
@@ -64,10 +63,10 @@ public final class PersistentVolumeController implements Controller {
 
         private final Cluster cluster;
         private final ControllerClient controllerClient;
-        private final InformerCache<PersistentVolumeClaim> claims;
-        private final InformerCache<PersistentVolume> volumes;
-        private final InformerCache<StorageClass> classes;
-        private final InformerCache<Pod> pods;
+        private final Cache<PersistentVolumeClaim> claims;
+        private final Cache<PersistentVolume> volumes;
+        private final Cache<StorageClass> classes;
+        private final Cache<Pod> pods;
 
         Binder(Cluster cluster) {
             this.cluster = cluster;
@@ -78,7 +77,7 @@ public final class PersistentVolumeController implements Controller {
                         ? List.of(Key.of(claim))
                         : List.of(Key.of(claim), new Key(null, volume));
             });
-            this.volumes = cluster.watch(PersistentVolume.class, Key::of);
+            this.volumes = cluster.watch(PersistentVolume.class);
             cluster.watchAll(PersistentVolume.class, volume -> unbound());
             this.classes = cluster.watchAll(StorageClass.class, any -> unbound());
             this.pods = cluster.indexed(
@@ -327,11 +326,11 @@ public final class PersistentVolumeController implements Controller {
         }
 
         private void say(PersistentVolumeClaim claim, String reason, String message) {
-            cluster.events().record(claim, SOURCE, EventRecorder.Type.Normal, reason, message);
+            cluster.events().from(SOURCE).normal(claim, reason, message);
         }
 
         private void warn(PersistentVolumeClaim claim, String reason, String message) {
-            cluster.events().record(claim, SOURCE, EventRecorder.Type.Warning, reason, message);
+            cluster.events().from(SOURCE).warning(claim, reason, message);
         }
     }
 

@@ -1,10 +1,10 @@
 package io.davit.controllers.volumes;
 
 import io.davit.controllers.workloads.ControllerClient;
-import io.davit.operator.runtime.controller.Cluster;
-import io.davit.operator.runtime.controller.Controller;
-import io.davit.operator.runtime.informer.InformerCache;
-import io.davit.operator.runtime.watch.Key;
+import io.davit.operator.cache.Cache;
+import io.davit.operator.cache.Key;
+import io.davit.operator.controller.Cluster;
+import io.davit.operator.controller.Controller;
 import io.fabric8.kubernetes.api.model.PersistentVolume;
 
 /** Removes the protection finalizer from a deleted PV once it is not bound. */
@@ -18,14 +18,14 @@ public final class PvProtectionController implements Controller {
     }
 
     @Override
-    public Reconcile start(Cluster cluster) {
-        InformerCache<PersistentVolume> volumes =
+    public Reconciler start(Cluster cluster) {
+        Cache<PersistentVolume> volumes =
                 cluster.watch(PersistentVolume.class, volume -> isFree(volume) ? Key.of(volume) : null);
         return ControllerClient.retrying(key -> {
             volumes.get(key)
                     .filter(PvProtectionController::isFree)
                     .ifPresent(volume -> Finalizers.remove(cluster, volume, FINALIZER));
-            return Next.change();
+            return Result.done();
         });
     }
 

@@ -2,11 +2,11 @@ package io.davit.controllers.volumes;
 
 import io.davit.controllers.resources.MetadataInformers;
 import io.davit.controllers.workloads.ControllerClient;
-import io.davit.operator.runtime.controller.Cluster;
-import io.davit.operator.runtime.controller.Controller;
+import io.davit.operator.cache.Cache;
+import io.davit.operator.cache.Key;
+import io.davit.operator.controller.Cluster;
+import io.davit.operator.controller.Controller;
 import io.davit.operator.runtime.discovery.ServerResource;
-import io.davit.operator.runtime.informer.InformerCache;
-import io.davit.operator.runtime.watch.Key;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import java.util.List;
@@ -36,10 +36,10 @@ public final class PvcProtectionController implements Controller {
     }
 
     @Override
-    public Reconcile start(Cluster cluster) {
-        InformerCache<PersistentVolumeClaim> claims = cluster.watch(
+    public Reconciler start(Cluster cluster) {
+        Cache<PersistentVolumeClaim> claims = cluster.watch(
                 PersistentVolumeClaim.class, claim -> Finalizers.blocks(claim, FINALIZER) ? Key.of(claim) : null);
-        InformerCache<PersistentVolumeClaim> waiting = cluster.indexed(
+        Cache<PersistentVolumeClaim> waiting = cluster.indexed(
                 PersistentVolumeClaim.class,
                 WAITING,
                 claim -> Finalizers.blocks(claim, FINALIZER)
@@ -56,7 +56,7 @@ public final class PvcProtectionController implements Controller {
             @Override
             public void gone(ServerResource resource, ObjectMeta object) {
                 if (resource.groupResource().equals("pods.")) {
-                    waiting.find(WAITING, object.getNamespace()).forEach(claim -> cluster.wake(Key.of(claim)));
+                    waiting.find(WAITING, object.getNamespace()).forEach(claim -> cluster.enqueue(Key.of(claim)));
                 }
             }
         });
@@ -67,7 +67,7 @@ public final class PvcProtectionController implements Controller {
             if (deleted.isPresent() && !used.contain(key)) {
                 Finalizers.remove(cluster, deleted.get(), FINALIZER);
             }
-            return Next.change();
+            return Result.done();
         }));
     }
 }

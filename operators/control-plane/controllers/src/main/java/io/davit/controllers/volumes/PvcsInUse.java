@@ -1,8 +1,8 @@
 package io.davit.controllers.volumes;
 
 import io.davit.controllers.workloads.PodStates;
-import io.davit.operator.runtime.controller.Cluster;
-import io.davit.operator.runtime.watch.Key;
+import io.davit.operator.cache.Key;
+import io.davit.operator.controller.Cluster;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.util.Objects;

@@ -1,10 +1,10 @@
 package io.davit.controllers.volumes;
 
 import io.davit.controllers.workloads.ControllerClient;
-import io.davit.operator.runtime.controller.Cluster;
-import io.davit.operator.runtime.controller.Controller;
-import io.davit.operator.runtime.informer.InformerCache;
-import io.davit.operator.runtime.watch.Key;
+import io.davit.operator.cache.Cache;
+import io.davit.operator.cache.Key;
+import io.davit.operator.controller.Cluster;
+import io.davit.operator.controller.Controller;
 import io.fabric8.kubernetes.api.model.ModifyVolumeStatus;
 import io.fabric8.kubernetes.api.model.PersistentVolume;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
@@ -30,10 +30,10 @@ public final class VacProtectionController implements Controller {
     }
 
     @Override
-    public Reconcile start(Cluster cluster) {
-        InformerCache<VolumeAttributesClass> classes = cluster.watch(VolumeAttributesClass.class, Key::of);
-        InformerCache<PersistentVolume> volumes = cluster.indexed(PersistentVolume.class, INDEX, each -> classes(each));
-        InformerCache<PersistentVolumeClaim> claims =
+    public Reconciler start(Cluster cluster) {
+        Cache<VolumeAttributesClass> classes = cluster.watch(VolumeAttributesClass.class);
+        Cache<PersistentVolume> volumes = cluster.indexed(PersistentVolume.class, INDEX, each -> classes(each));
+        Cache<PersistentVolumeClaim> claims =
                 cluster.indexed(PersistentVolumeClaim.class, INDEX, each -> classes(each));
         cluster.watchAll(PersistentVolume.class, each -> keys(classes(each)));
         cluster.watchAll(PersistentVolumeClaim.class, each -> keys(classes(each)));
@@ -43,7 +43,7 @@ public final class VacProtectionController implements Controller {
                     .filter(found -> volumes.find(INDEX, key.name()).isEmpty()
                             && claims.find(INDEX, key.name()).isEmpty())
                     .ifPresent(found -> Finalizers.remove(cluster, found, FINALIZER));
-            return Next.change();
+            return Result.done();
         });
     }
 

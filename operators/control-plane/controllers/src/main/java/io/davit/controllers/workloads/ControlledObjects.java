@@ -4,12 +4,12 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.davit.operator.cache.Cache;
+import io.davit.operator.cache.Key;
+import io.davit.operator.cache.SelectorKeys;
+import io.davit.operator.controller.Cluster;
 import io.davit.operator.runtime.api.Kind;
-import io.davit.operator.runtime.controller.Cluster;
-import io.davit.operator.runtime.informer.InformerCache;
-import io.davit.operator.runtime.match.SelectorKeys;
 import io.davit.operator.runtime.match.Selectors;
-import io.davit.operator.runtime.watch.Key;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.LabelSelector;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
@@ -38,8 +38,8 @@ public final class ControlledObjects<O extends HasMetadata, T extends HasMetadat
     private final Cluster cluster;
     private final ControllerClient controllerClient;
     private final Kind<O> ownerKind;
-    private final InformerCache<O> owners;
-    private final InformerCache<T> objects;
+    private final Cache<O> owners;
+    private final Cache<T> objects;
     private final Function<O, @Nullable LabelSelector> selector;
     private final BiPredicate<O, T> fits;
 
@@ -68,7 +68,7 @@ public final class ControlledObjects<O extends HasMetadata, T extends HasMetadat
     }
 
     /** Returns the informer of a kind, indexed for {@link #controlled}. */
-    public static <T extends HasMetadata> InformerCache<T> byController(Cluster cluster, Class<T> kind) {
+    public static <T extends HasMetadata> Cache<T> byController(Cluster cluster, Class<T> kind) {
         return cluster.indexed(
                 kind,
                 CONTROLLER,
@@ -80,7 +80,7 @@ public final class ControlledObjects<O extends HasMetadata, T extends HasMetadat
     }
 
     /** Returns the objects that the owner with this UID controls. */
-    public static <T extends HasMetadata> List<T> controlled(InformerCache<T> objects, String uid) {
+    public static <T extends HasMetadata> List<T> controlled(Cache<T> objects, String uid) {
         return objects.find(CONTROLLER, uid);
     }
 
@@ -113,7 +113,7 @@ public final class ControlledObjects<O extends HasMetadata, T extends HasMetadat
     /** Records a created or updated object in the cache before the watch reports it, and requeues the owner. */
     public T recordWrite(O owner, T object) {
         objects.wrote(object);
-        cluster.wake(Key.of(owner));
+        cluster.enqueue(Key.of(owner));
         return object;
     }
 
@@ -121,7 +121,7 @@ public final class ControlledObjects<O extends HasMetadata, T extends HasMetadat
     public O replaceStatus(O owner) {
         O written = controllerClient.replaceStatus(owner);
         owners.wrote(written);
-        cluster.wake(Key.of(written));
+        cluster.enqueue(Key.of(written));
         return written;
     }
 
@@ -132,10 +132,9 @@ public final class ControlledObjects<O extends HasMetadata, T extends HasMetadat
                 object, () -> controllerClient.request(object, "Background").ifPresent(answers::add));
         answers.stream()
                 .filter(answer -> answer.at("/metadata/deletionTimestamp").isTextual())
-                .map(answer ->
-                        cluster.api().value(answer, objects.scope().kind().type()))
-                .forEach(marked -> objects.wrote(cluster.api().observed(marked, "")));
-        cluster.wake(Key.of(owner));
+                .map(answer -> cluster.api().fromTree(answer, objects.type()))
+                .forEach(objects::wrote);
+        cluster.enqueue(Key.of(owner));
         return !answers.isEmpty();
     }
 
@@ -159,8 +158,8 @@ public final class ControlledObjects<O extends HasMetadata, T extends HasMetadat
         for (T each : free) {
             ArrayNode references = JsonNodeFactory.instance.arrayNode();
             ControllerRefs.references(each)
-                    .forEach(reference -> references.add(cluster.api().valueTree(reference)));
-            references.add(cluster.api().valueTree(ControllerRefs.reference(owner)));
+                    .forEach(reference -> references.add(cluster.api().toTree(reference)));
+            references.add(cluster.api().toTree(ControllerRefs.reference(owner)));
             all.add(controllerClient.patchMetadata(each, owned(each, references)));
         }
     }
@@ -170,7 +169,7 @@ public final class ControlledObjects<O extends HasMetadata, T extends HasMetadat
         ControllerRefs.references(object).stream()
                 .filter(reference ->
                         !reference.getUid().equals(owner.getMetadata().getUid()))
-                .forEach(reference -> references.add(cluster.api().valueTree(reference)));
+                .forEach(reference -> references.add(cluster.api().toTree(reference)));
         controllerClient.patchMetadata(object, owned(object, references));
     }
 
@@ -185,7 +184,7 @@ public final class ControlledObjects<O extends HasMetadata, T extends HasMetadat
     private boolean isStillThere(O owner) {
         return cluster.api()
                 .get(
-                        ownerKind,
+                        ownerKind.type(),
                         owner.getMetadata().getNamespace(),
                         owner.getMetadata().getName())
                 .filter(live ->

@@ -3,10 +3,10 @@ package io.davit.controllers.workloads;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.davit.operator.runtime.api.ApiClient;
+import io.davit.operator.client.ClusterClient;
+import io.davit.operator.controller.Controller.Reconciler;
+import io.davit.operator.controller.Controller.Result;
 import io.davit.operator.runtime.api.Kind;
-import io.davit.operator.runtime.controller.Controller.Next;
-import io.davit.operator.runtime.controller.Controller.Reconcile;
 import io.fabric8.kubernetes.api.model.DeleteOptions;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
@@ -26,9 +26,9 @@ public final class ControllerClient {
     private static final String JSON = "application/json";
     private static final Duration SOON = Duration.ofMillis(50);
 
-    private final ApiClient api;
+    private final ClusterClient api;
 
-    public ControllerClient(ApiClient api) {
+    public ControllerClient(ClusterClient api) {
         this.api = api;
     }
 
@@ -36,16 +36,16 @@ public final class ControllerClient {
      * Wraps a reconcile function to requeue a key whose object was modified or deleted concurrently, and to ignore one
      * whose namespace is terminating.
      */
-    public static Reconcile retrying(Reconcile reconcile) {
+    public static Reconciler retrying(Reconciler reconcile) {
         return key -> {
             try {
                 return reconcile.reconcile(key);
             } catch (KubernetesClientException e) {
                 if (isNamespaceEnding(e)) {
-                    return Next.change();
+                    return Result.done();
                 }
                 if (e.getCode() == 409 || e.getCode() == 404) {
-                    return Next.after(SOON);
+                    return Result.requeueAfter(SOON);
                 }
                 throw e;
             }
@@ -84,8 +84,7 @@ public final class ControllerClient {
     }
 
     private <T extends HasMetadata> T send(String method, String path, T object) {
-        return api.observed(
-                api.send(method, path + QUERY, JSON, object, Kind.of(object).type()), MANAGER);
+        return api.send(method, path + QUERY, JSON, object, Kind.of(object).type());
     }
 
     /** Patches the object's metadata if its UID still matches. */
@@ -93,7 +92,7 @@ public final class ControllerClient {
         ObjectNode patch = JsonNodeFactory.instance.objectNode();
         metadata.put("uid", object.getMetadata().getUid());
         patch.set("metadata", metadata);
-        return api.merge(Kind.of(object), object.getMetadata(), patch, MANAGER);
+        return api.merge(Kind.of(object).type(), object.getMetadata(), patch, MANAGER);
     }
 
     /** Deletes the object if its UID still matches. Returns false if it was already deleted. */

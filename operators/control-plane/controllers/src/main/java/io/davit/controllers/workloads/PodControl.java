@@ -1,7 +1,7 @@
 package io.davit.controllers.workloads;
 
-import io.davit.operator.runtime.controller.Cluster;
-import io.davit.operator.runtime.event.EventRecorder;
+import io.davit.operator.Events;
+import io.davit.operator.controller.Cluster;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
@@ -68,12 +68,12 @@ public final class PodControl<O extends HasMetadata> {
             Pod pod = pods.recordWrite(owner, controllerClient.create(wanted));
             record(
                     owner,
-                    EventRecorder.Type.Normal,
+                    Events.Type.NORMAL,
                     "SuccessfulCreate",
                     "Created pod: " + pod.getMetadata().getName());
         } catch (KubernetesClientException e) {
             if (!ControllerClient.isNamespaceEnding(e)) {
-                record(owner, EventRecorder.Type.Warning, "FailedCreate", "Error creating: " + e.getMessage());
+                record(owner, Events.Type.WARNING, "FailedCreate", "Error creating: " + e.getMessage());
             }
             throw e;
         }
@@ -88,18 +88,18 @@ public final class PodControl<O extends HasMetadata> {
             if (pods.delete(owner, pod)) {
                 record(
                         owner,
-                        EventRecorder.Type.Normal,
+                        Events.Type.NORMAL,
                         "SuccessfulDelete",
                         "Deleted pod: " + pod.getMetadata().getName());
             }
         } catch (KubernetesClientException e) {
-            record(owner, EventRecorder.Type.Warning, "FailedDelete", "Error deleting: " + e.getMessage());
+            record(owner, Events.Type.WARNING, "FailedDelete", "Error deleting: " + e.getMessage());
             throw e;
         }
     }
 
-    private void record(O owner, EventRecorder.Type type, String reason, String message) {
-        cluster.events().record(owner, source, type, reason, message);
+    private void record(O owner, Events.Type type, String reason, String message) {
+        cluster.events().from(source).record(owner, type, reason, message);
     }
 
     /** Applies the action to all pods concurrently, waits for all of them, and throws the first failure. */

@@ -2,8 +2,7 @@ package io.davit.controllers.disruption;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.davit.operator.runtime.api.ApiClient;
-import io.davit.operator.runtime.api.KubernetesJson;
+import io.davit.operator.client.ClusterClient;
 import io.davit.test.DavitExtension;
 import io.fabric8.kubernetes.api.model.OwnerReference;
 import io.fabric8.kubernetes.api.model.OwnerReferenceBuilder;
@@ -17,7 +16,7 @@ class CustomScalesTest {
 
     @Test
     void theSizeIsUnknownWhenTheDefinitionIsGone(KubernetesClient client) {
-        CustomScales scales = new CustomScales(new ApiClient(client, new KubernetesJson(), Duration.ofSeconds(10)));
+        CustomScales scales = new CustomScales(ClusterClient.of(client, Duration.ofSeconds(10)));
         OwnerReference owner = new OwnerReferenceBuilder()
                 .withApiVersion("example.com/v1")
                 .withKind("Fleet")

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.davit.controllers.ControlPlane;
-import io.davit.operator.runtime.controller.Controller;
+import io.davit.operator.controller.Controller;
 import io.davit.operator.runtime.schedule.OperatorClock;
 import io.davit.test.RunningDavit;
 import io.fabric8.kubernetes.api.model.HasMetadata;

@@ -2,11 +2,10 @@ package io.davit.scheduler.autoscaler;
 
 import static java.util.stream.Collectors.toSet;
 
-import io.davit.operator.runtime.controller.Cluster;
-import io.davit.operator.runtime.controller.Controller;
-import io.davit.operator.runtime.event.EventRecorder.Type;
-import io.davit.operator.runtime.informer.InformerCache;
-import io.davit.operator.runtime.watch.Key;
+import io.davit.operator.cache.Cache;
+import io.davit.operator.cache.Key;
+import io.davit.operator.controller.Cluster;
+import io.davit.operator.controller.Controller;
 import io.davit.scheduler.Scheduler;
 import io.davit.scheduler.cluster.Listers;
 import io.davit.scheduler.plugin.FilterPlugin;
@@ -58,12 +57,12 @@ public final class ClusterAutoscaler implements Controller {
     }
 
     @Override
-    public Reconcile start(Cluster cluster) {
+    public Reconciler start(Cluster cluster) {
         Scan scan = new Scan(cluster);
-        cluster.wake(ALL);
+        cluster.enqueue(ALL);
         return key -> {
             scan.run();
-            return Next.after(INTERVAL);
+            return Result.requeueAfter(INTERVAL);
         };
     }
 
@@ -71,8 +70,8 @@ public final class ClusterAutoscaler implements Controller {
     private final class Scan {
 
         private final Cluster cluster;
-        private final InformerCache<Node> nodes;
-        private final InformerCache<Pod> pods;
+        private final Cache<Node> nodes;
+        private final Cache<Pod> pods;
         private final Listers known;
         private final List<FilterPlugin.Named> filters =
                 Profile.usual(Scheduler.DEFAULT).filters();
@@ -84,8 +83,8 @@ public final class ClusterAutoscaler implements Controller {
 
         Scan(Cluster cluster) {
             this.cluster = cluster;
-            this.nodes = cluster.watch(Node.class, node -> null);
-            this.pods = cluster.watch(Pod.class, pod -> null);
+            this.nodes = cluster.cache(Node.class);
+            this.pods = cluster.cache(Pod.class);
             this.known = Listers.of(cluster);
             this.drain = new NodeRemoval(cluster, machines);
         }
@@ -159,7 +158,7 @@ public final class ClusterAutoscaler implements Controller {
         }
 
         private void tell(Pod pod, String reason, String message) {
-            cluster.events().record(pod, COMPONENT, Type.Normal, reason, message);
+            cluster.events().from(COMPONENT).normal(pod, reason, message);
         }
 
         private void shrink(List<Node> staying, List<Pod> all, Instant now, boolean busy) {

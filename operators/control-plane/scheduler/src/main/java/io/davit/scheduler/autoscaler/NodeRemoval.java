@@ -1,7 +1,7 @@
 package io.davit.scheduler.autoscaler;
 
-import io.davit.operator.runtime.controller.Cluster;
-import io.davit.operator.runtime.event.EventRecorder.Type;
+import io.davit.operator.Events.Type;
+import io.davit.operator.controller.Cluster;
 import io.davit.operator.runtime.match.Taints;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Node;
@@ -55,7 +55,7 @@ final class NodeRemoval {
                                 .build())
                         .endSpec()
                         .build());
-        tell(node, Type.Normal, REASON, "marked the node as toBeDeleted/unschedulable");
+        tell(node, Type.NORMAL, REASON, "marked the node as toBeDeleted/unschedulable");
     }
 
     /** Performs the next step of a node's removal. */
@@ -67,7 +67,7 @@ final class NodeRemoval {
         if (left.isEmpty()) {
             cluster.api().delete(node);
             machines.stop(name);
-            tell(node, Type.Normal, REASON, "node removed by cluster autoscaler");
+            tell(node, Type.NORMAL, REASON, "node removed by cluster autoscaler");
             return;
         }
         List<Pod> staying = left.stream()
@@ -76,7 +76,7 @@ final class NodeRemoval {
         boolean refused = false;
         for (Pod pod : staying) {
             if (cluster.client().pods().resource(pod).evict()) {
-                tell(pod, Type.Normal, REASON, "deleting pod for node scale down");
+                tell(pod, Type.NORMAL, REASON, "deleting pod for node scale down");
             } else {
                 refused = true;
             }
@@ -103,10 +103,10 @@ final class NodeRemoval {
                         .removeMatchingFromTaints(taint -> TAINT.equals(taint.getKey()))
                         .endSpec()
                         .build());
-        tell(node, Type.Warning, "ScaleDownFailed", "failed to drain the node, aborting ScaleDown");
+        tell(node, Type.WARNING, "ScaleDownFailed", "failed to drain the node, aborting ScaleDown");
     }
 
     private void tell(HasMetadata about, Type type, String reason, String message) {
-        cluster.events().record(about, ClusterAutoscaler.COMPONENT, type, reason, message);
+        cluster.events().from(ClusterAutoscaler.COMPONENT).record(about, type, reason, message);
     }
 }

@@ -1,8 +1,8 @@
 package io.davit.scheduler.autoscaler;
 
+import io.davit.operator.cache.Key;
 import io.davit.operator.runtime.match.PodRequests;
 import io.davit.operator.runtime.match.Selectors;
-import io.davit.operator.runtime.watch.Key;
 import io.davit.scheduler.cluster.NodeInfo;
 import io.davit.scheduler.cluster.PodInfo;
 import io.davit.scheduler.decision.DisruptionBudgets;

@@ -1,8 +1,7 @@
 package io.davit.scheduler.binding;
 
+import io.davit.operator.controller.Cluster;
 import io.davit.operator.runtime.api.Kind;
-import io.davit.operator.runtime.controller.Cluster;
-import io.davit.operator.runtime.event.EventRecorder;
 import io.davit.scheduler.cluster.PodInfo;
 import io.davit.scheduler.profile.Extender;
 import io.davit.scheduler.profile.Profile;
@@ -37,7 +36,7 @@ public final class Binder {
             return false;
         }
         String message = "Successfully assigned %s/%s to %s".formatted(demand.namespace(), demand.name(), node);
-        cluster.events().record(pod, pod.getSpec().getSchedulerName(), EventRecorder.Type.Normal, "Scheduled", message);
+        cluster.events().from(pod.getSpec().getSchedulerName()).normal(pod, "Scheduled", message);
         return true;
     }
 
@@ -46,7 +45,7 @@ public final class Binder {
         String path = Kind.of(Pod.class).path(meta.getNamespace(), meta.getName());
         try {
             cluster.api()
-                    .tell(
+                    .send(
                             "POST",
                             path + "/binding",
                             "application/json",
@@ -77,8 +76,7 @@ public final class Binder {
      * @param nominated the nominated node, or an empty string
      */
     public void report(Pod pod, String reason, String message, String nominated) {
-        cluster.events()
-                .record(pod, pod.getSpec().getSchedulerName(), EventRecorder.Type.Warning, "FailedScheduling", message);
+        cluster.events().from(pod.getSpec().getSchedulerName()).warning(pod, "FailedScheduling", message);
         PodCondition before = PodStatusPatch.condition(pod, SCHEDULED);
         if (before == null || !message.equals(before.getMessage()) || !nominated.equals(PodInfo.nominatedNode(pod))) {
             status.condition(pod, SCHEDULED, "False", reason, message, nominated);

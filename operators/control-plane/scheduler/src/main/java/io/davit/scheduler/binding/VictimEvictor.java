@@ -1,9 +1,8 @@
 package io.davit.scheduler.binding;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.davit.operator.controller.Cluster;
 import io.davit.operator.runtime.api.Kind;
-import io.davit.operator.runtime.controller.Cluster;
-import io.davit.operator.runtime.event.EventRecorder;
 import io.davit.scheduler.cluster.PodInfo;
 import io.fabric8.kubernetes.api.model.DeleteOptions;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -28,10 +27,9 @@ public final class VictimEvictor {
             if (!victim.isLeaving()) {
                 remove(victim.pod(), scheduler);
                 cluster.events()
-                        .record(
+                        .from(scheduler)
+                        .normal(
                                 victim.pod(),
-                                scheduler,
-                                EventRecorder.Type.Normal,
                                 "Preempted",
                                 "Preempted by pod %s on node %s"
                                         .formatted(by.getMetadata().getUid(), node));

@@ -1,6 +1,6 @@
 package io.davit.scheduler.cluster;
 
-import io.davit.operator.runtime.watch.Key;
+import io.davit.operator.cache.Key;
 import io.fabric8.kubernetes.api.model.PersistentVolume;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.storage.StorageClass;

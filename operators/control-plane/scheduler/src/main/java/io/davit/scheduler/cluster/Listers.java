@@ -1,6 +1,6 @@
 package io.davit.scheduler.cluster;
 
-import io.davit.operator.runtime.controller.Cluster;
+import io.davit.operator.controller.Cluster;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Namespace;
 import io.fabric8.kubernetes.api.model.PersistentVolume;
@@ -54,7 +54,7 @@ public record Listers(
         return from(new Source() {
             @Override
             public <T extends HasMetadata> ObjectLister<T> objects(Class<T> kind) {
-                return ObjectLister.of(cluster.watch(kind, object -> null));
+                return ObjectLister.of(cluster.cache(kind));
             }
         });
     }

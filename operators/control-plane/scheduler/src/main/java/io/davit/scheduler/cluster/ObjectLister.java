@@ -2,8 +2,8 @@ package io.davit.scheduler.cluster;
 
 import static java.util.stream.Collectors.toMap;
 
-import io.davit.operator.runtime.informer.InformerCache;
-import io.davit.operator.runtime.watch.Key;
+import io.davit.operator.cache.Cache;
+import io.davit.operator.cache.Key;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.Collection;
 import java.util.List;
@@ -19,7 +19,7 @@ public interface ObjectLister<T extends HasMetadata> {
     List<T> all();
 
     /** Returns a lister backed by an informer cache. */
-    static <T extends HasMetadata> ObjectLister<T> of(InformerCache<T> objects) {
+    static <T extends HasMetadata> ObjectLister<T> of(Cache<T> objects) {
         return new ObjectLister<>() {
             @Override
             public Optional<T> get(Key key) {

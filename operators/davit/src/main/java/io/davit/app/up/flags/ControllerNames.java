@@ -8,7 +8,7 @@ import io.davit.metrics.MetricsServer;
 import io.davit.node.KubeletController;
 import io.davit.node.simulation.SimulatedRuntime;
 import io.davit.node.volumes.LocalVolumeProvisioner;
-import io.davit.operator.runtime.controller.Controller;
+import io.davit.operator.controller.Controller;
 import io.davit.scheduler.Scheduler;
 import io.davit.scheduler.autoscaler.CloudProvider;
 import io.davit.scheduler.autoscaler.ClusterAutoscaler;

@@ -5,7 +5,7 @@ import io.davit.app.help.OptionGroup.Heading;
 import io.davit.controllers.nodes.EvictionRates;
 import io.davit.controllers.nodes.NodeLifecycleController;
 import io.davit.controllers.nodes.PodGcController;
-import io.davit.operator.runtime.controller.Controller;
+import io.davit.operator.controller.Controller;
 import java.util.List;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;

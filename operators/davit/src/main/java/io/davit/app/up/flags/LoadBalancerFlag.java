@@ -6,7 +6,7 @@ import io.davit.app.help.OptionGroup.Heading;
 import io.davit.balancer.IngressController;
 import io.davit.balancer.LoadBalancerController;
 import io.davit.balancer.LoopbackRange;
-import io.davit.operator.runtime.controller.Controller;
+import io.davit.operator.controller.Controller;
 import java.util.List;
 import picocli.CommandLine.Option;
 

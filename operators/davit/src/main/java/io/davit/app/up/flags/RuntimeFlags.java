@@ -18,7 +18,7 @@ import io.davit.containers.network.NodeLoadBalancerController;
 import io.davit.containers.settings.NodeSettings;
 import io.davit.metrics.MetricsServer;
 import io.davit.node.volumes.LocalVolumeProvisioner;
-import io.davit.operator.runtime.controller.Controller;
+import io.davit.operator.controller.Controller;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.PrintWriter;

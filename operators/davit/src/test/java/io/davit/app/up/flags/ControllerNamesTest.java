@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.davit.app.cli.CommandException;
-import io.davit.operator.runtime.controller.Controller;
+import io.davit.operator.controller.Controller;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

@@ -16,7 +16,7 @@ import io.davit.node.access.LogConsumer;
 import io.davit.node.access.PodAccess;
 import io.davit.node.access.ResourceUsage;
 import io.davit.node.simulation.SimulatedRuntime;
-import io.davit.operator.runtime.controller.Controller;
+import io.davit.operator.controller.Controller;
 import io.davit.scheduler.Scheduler;
 import io.davit.test.DavitExtension;
 import io.davit.test.kubectl.KubectlSession;

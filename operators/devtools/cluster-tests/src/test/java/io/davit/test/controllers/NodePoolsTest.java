@@ -6,7 +6,7 @@ import io.davit.await.Await;
 import io.davit.controllers.ControlPlane;
 import io.davit.node.KubeletController;
 import io.davit.node.simulation.SimulatedRuntime;
-import io.davit.operator.runtime.controller.Controller;
+import io.davit.operator.controller.Controller;
 import io.davit.operator.runtime.schedule.OperatorClock;
 import io.davit.scheduler.Scheduler;
 import io.davit.scheduler.autoscaler.CloudProvider;

@@ -3,7 +3,7 @@ package io.davit.test.controllers;
 import io.davit.controllers.ControlPlane;
 import io.davit.hpa.HpaController;
 import io.davit.hpa.decision.HpaSettings;
-import io.davit.operator.runtime.controller.Controller;
+import io.davit.operator.controller.Controller;
 import io.davit.operator.runtime.schedule.OperatorClock;
 import io.davit.test.TestControllers;
 import io.davit.test.TestNodes;

@@ -1,9 +1,10 @@
 package io.davit.test.controllers;
 
-import io.davit.operator.runtime.api.ApiClient;
+import io.davit.operator.client.ClusterClient;
+import io.davit.operator.controller.Cluster;
+import io.davit.operator.controller.Controller;
 import io.davit.operator.runtime.api.ClientVariant;
-import io.davit.operator.runtime.controller.Cluster;
-import io.davit.operator.runtime.controller.Controller;
+import io.davit.operator.runtime.controller.ControlPlaneCluster;
 import io.davit.operator.runtime.leaderelection.LeaderWriteInterceptor;
 import io.davit.operator.runtime.leaderelection.Leadership;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -43,7 +44,7 @@ final class WriteBudget implements Leadership {
             }
 
             @Override
-            public Reconcile start(Cluster cluster) {
+            public Reconciler start(Cluster cluster) {
                 return controller.start(mortal(cluster));
             }
         };
@@ -51,10 +52,10 @@ final class WriteBudget implements Leadership {
 
     private Cluster mortal(Cluster cluster) {
         KubernetesClient client = ClientVariant.of(cluster.client(), "leader", new LeaderWriteInterceptor(this));
-        ApiClient api = cluster.api().through(client);
+        ClusterClient api = cluster.api().through(client);
         return (Cluster) Proxy.newProxyInstance(
                 Cluster.class.getClassLoader(),
-                new Class<?>[] {Cluster.class},
+                new Class<?>[] {ControlPlaneCluster.class},
                 (self, method, arguments) -> switch (method.getName()) {
                     case "client" -> client;
                     case "api" -> api;

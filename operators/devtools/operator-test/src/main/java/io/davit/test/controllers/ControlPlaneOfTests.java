@@ -7,7 +7,7 @@ import io.davit.hpa.decision.HpaSettings;
 import io.davit.node.KubeletController;
 import io.davit.node.simulation.SimulatedRuntime;
 import io.davit.node.volumes.LocalVolumeProvisioner;
-import io.davit.operator.runtime.controller.Controller;
+import io.davit.operator.controller.Controller;
 import io.davit.operator.runtime.schedule.OperatorClock;
 import io.davit.pki.Signer;
 import io.davit.scheduler.Scheduler;

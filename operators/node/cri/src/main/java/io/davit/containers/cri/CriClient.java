@@ -30,7 +30,7 @@ import io.davit.containers.cri.CriProto.StatusResponse;
 import io.davit.containers.cri.CriProto.StopContainerRequest;
 import io.davit.containers.cri.CriProto.StreamingResponse;
 import io.davit.containers.cri.CriProto.VersionResponse;
-import io.davit.operator.runtime.watch.Key;
+import io.davit.operator.cache.Key;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.net.URI;
 import java.net.UnixDomainSocketAddress;

@@ -4,13 +4,11 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.davit.model.name.Cidr;
 import io.davit.model.name.Ip;
-import io.davit.operator.runtime.api.ApiClient;
-import io.davit.operator.runtime.api.Kind;
-import io.davit.operator.runtime.controller.Cluster;
-import io.davit.operator.runtime.controller.Controller;
-import io.davit.operator.runtime.event.EventRecorder;
-import io.davit.operator.runtime.informer.InformerCache;
-import io.davit.operator.runtime.watch.Key;
+import io.davit.operator.cache.Cache;
+import io.davit.operator.cache.Key;
+import io.davit.operator.client.ClusterClient;
+import io.davit.operator.controller.Cluster;
+import io.davit.operator.controller.Controller;
 import io.fabric8.kubernetes.api.model.Node;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -55,8 +53,8 @@ public final class NodeIpamController implements Controller {
     }
 
     @Override
-    public Reconcile start(Cluster cluster) {
-        InformerCache<Node> nodes = cluster.watch(Node.class, any -> ALL);
+    public Reconciler start(Cluster cluster) {
+        Cache<Node> nodes = cluster.watch(Node.class, any -> ALL);
         return key -> {
             for (Node node : nodes.all()) {
                 if (node.getSpec().getPodCIDR() == null) {
@@ -64,15 +62,11 @@ public final class NodeIpamController implements Controller {
                             .ifPresentOrElse(
                                     block -> nodes.wrote(assign(cluster.api(), node, block)),
                                     () -> cluster.events()
-                                            .record(
-                                                    node,
-                                                    name(),
-                                                    EventRecorder.Type.Warning,
-                                                    "CIDRNotAvailable",
-                                                    "no block is left in " + range));
+                                            .from(name())
+                                            .warning(node, "CIDRNotAvailable", "no block is left in " + range));
                 }
             }
-            return Next.change();
+            return Result.done();
         };
     }
 
@@ -92,9 +86,9 @@ public final class NodeIpamController implements Controller {
                 .toString();
     }
 
-    private Node assign(ApiClient api, Node node, String block) {
+    private Node assign(ClusterClient api, Node node, String block) {
         ObjectNode patch = JsonNodeFactory.instance.objectNode();
         patch.putObject("spec").put("podCIDR", block).putArray("podCIDRs").add(block);
-        return api.merge(Kind.of(Node.class), node.getMetadata(), patch, name());
+        return api.merge(Node.class, node.getMetadata(), patch, name());
     }
 }

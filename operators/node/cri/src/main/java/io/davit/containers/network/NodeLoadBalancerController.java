@@ -4,12 +4,11 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.davit.network.state.IpAddresses;
+import io.davit.operator.cache.Cache;
+import io.davit.operator.cache.Key;
+import io.davit.operator.controller.Cluster;
+import io.davit.operator.controller.Controller;
 import io.davit.operator.runtime.api.Kind;
-import io.davit.operator.runtime.controller.Cluster;
-import io.davit.operator.runtime.controller.Controller;
-import io.davit.operator.runtime.event.EventRecorder;
-import io.davit.operator.runtime.informer.InformerCache;
-import io.davit.operator.runtime.watch.Key;
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.Service;
 import java.util.Comparator;
@@ -43,9 +42,9 @@ public final class NodeLoadBalancerController implements Controller {
     }
 
     @Override
-    public Reconcile start(Cluster cluster) {
-        InformerCache<Service> services = cluster.watch(Service.class, any -> ALL);
-        InformerCache<Node> nodes = cluster.watch(Node.class, any -> ALL);
+    public Reconciler start(Cluster cluster) {
+        Cache<Service> services = cluster.watch(Service.class, any -> ALL);
+        Cache<Node> nodes = cluster.watch(Node.class, any -> ALL);
         return key -> {
             List<String> addresses = nodes.all().stream()
                     .filter(NodeLoadBalancerController::serves)
@@ -61,7 +60,7 @@ public final class NodeLoadBalancerController implements Controller {
                             .thenComparing(each -> each.getMetadata().getCreationTimestamp()))
                     .forEach(service ->
                             report(cluster, service, claim(cluster, service, owners) ? addresses : List.of()));
-            return Next.change();
+            return Result.done();
         };
     }
 
@@ -80,8 +79,7 @@ public final class NodeLoadBalancerController implements Controller {
             if (owners.containsKey(port)) {
                 String message = "Error syncing load balancer: port %s of the nodes is used by %s"
                         .formatted(port, owners.get(port));
-                cluster.events()
-                        .record(service, COMPONENT, EventRecorder.Type.Warning, "SyncLoadBalancerFailed", message);
+                cluster.events().from(COMPONENT).warning(service, "SyncLoadBalancerFailed", message);
                 return false;
             }
         }
@@ -100,7 +98,7 @@ public final class NodeLoadBalancerController implements Controller {
                             service.getMetadata().getNamespace(),
                             service.getMetadata().getName());
             cluster.api()
-                    .tell("PATCH", path + "/status?fieldManager=" + COMPONENT, "application/merge-patch+json", patch);
+                    .send("PATCH", path + "/status?fieldManager=" + COMPONENT, "application/merge-patch+json", patch);
         }
     }
 }

@@ -17,10 +17,10 @@ import io.davit.network.service.Viewpoint;
 import io.davit.network.state.IpAddresses;
 import io.davit.network.state.NetworkInformers;
 import io.davit.network.state.NetworkState;
-import io.davit.operator.runtime.controller.Cluster;
-import io.davit.operator.runtime.controller.Controller.Next;
-import io.davit.operator.runtime.informer.InformerCache;
-import io.davit.operator.runtime.watch.Key;
+import io.davit.operator.cache.Cache;
+import io.davit.operator.cache.Key;
+import io.davit.operator.controller.Cluster;
+import io.davit.operator.controller.Controller.Result;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Namespace;
 import io.fabric8.kubernetes.api.model.Node;
@@ -69,7 +69,7 @@ public final class NodeNetwork implements AutoCloseable {
     private final CriClient cri;
     private final PacketFilter filter = PacketFilter.ofMachine();
     private final NetworkInformers live;
-    private final InformerCache<NetworkPolicy> policies;
+    private final Cache<NetworkPolicy> policies;
 
     /** The addresses of this node's sandboxes by pod UID, which are known before they appear in the pods' status. */
     private final Map<String, String> assigned = new ConcurrentHashMap<>();
@@ -135,12 +135,12 @@ public final class NodeNetwork implements AutoCloseable {
         assigned.remove(uid);
     }
 
-    public synchronized Next reconcile() {
+    public synchronized Result reconcile() {
         NetworkState network = live.state();
         Node node = network.node(settings.name()).orElse(null);
         Cidr range = node == null ? null : podRange(node);
         if (node == null || range == null) {
-            return Next.change();
+            return Result.done();
         }
         try {
             if (dns == null) {
@@ -156,7 +156,7 @@ public final class NodeNetwork implements AutoCloseable {
             problem = String.valueOf(e.getMessage());
             throw e;
         }
-        return Next.after(CHECK);
+        return Result.requeueAfter(CHECK);
     }
 
     private void connect(Cidr range) {

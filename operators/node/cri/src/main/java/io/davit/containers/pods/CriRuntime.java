@@ -10,7 +10,7 @@ import io.davit.node.ContainerRuntime;
 import io.davit.node.access.ClusterView;
 import io.davit.node.access.PodAccess;
 import io.davit.node.access.PodContainers;
-import io.davit.operator.runtime.watch.Key;
+import io.davit.operator.cache.Key;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerStatus;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -201,7 +201,7 @@ public final class CriRuntime implements ContainerRuntime, AutoCloseable {
 
     private void notice(Owner owner) {
         known.add(owner);
-        node.cluster().wake(owner.pod());
+        node.cluster().enqueue(owner.pod());
     }
 
     private void rotateLogs() throws IOException {

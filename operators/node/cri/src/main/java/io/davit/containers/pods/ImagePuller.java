@@ -5,7 +5,7 @@ import io.davit.containers.linux.NodeException;
 import io.davit.node.ContainerRuntime.Preparing;
 import io.davit.node.ContainerRuntime.Start;
 import io.davit.node.ContainerRuntime.StartFailed;
-import io.davit.operator.runtime.watch.Key;
+import io.davit.operator.cache.Key;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.time.Duration;
@@ -124,7 +124,7 @@ final class ImagePuller {
         synchronized (this) {
             pulls.put(name, result);
         }
-        node.cluster().wake(Key.of(pod));
+        node.cluster().enqueue(Key.of(pod));
     }
 
     synchronized void cancel() {

@@ -4,7 +4,7 @@ import io.davit.containers.cri.CriClient;
 import io.davit.containers.network.NodeNetwork;
 import io.davit.containers.settings.NodeSettings;
 import io.davit.containers.volumes.NodeDirectory;
-import io.davit.operator.runtime.controller.Cluster;
+import io.davit.operator.controller.Cluster;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Quantity;
 import java.util.Map;

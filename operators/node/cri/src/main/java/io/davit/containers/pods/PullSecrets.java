@@ -4,8 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.davit.containers.cri.CriProto.AuthConfig;
 import io.davit.containers.linux.NodeException;
-import io.davit.operator.runtime.api.ApiClient;
-import io.davit.operator.runtime.api.Kind;
+import io.davit.operator.client.ClusterClient;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Secret;
 import java.io.IOException;
@@ -23,10 +22,9 @@ final class PullSecrets {
     private PullSecrets() {}
 
     /** Returns the {@code AuthConfig} of the first Secret that has an entry for the image. */
-    static Optional<AuthConfig> find(ApiClient api, Pod pod, String image) {
+    static Optional<AuthConfig> find(ClusterClient api, Pod pod, String image) {
         return pod.getSpec().getImagePullSecrets().stream()
-                .flatMap(name ->
-                        api.get(Kind.of(Secret.class), pod.getMetadata().getNamespace(), name.getName()).stream())
+                .flatMap(name -> api.get(Secret.class, pod.getMetadata().getNamespace(), name.getName()).stream())
                 .flatMap(secret -> entry(secret, image).stream())
                 .findFirst()
                 .map(PullSecrets::auth);

@@ -2,7 +2,7 @@ package io.davit.containers.pods;
 
 import io.davit.containers.cri.CriException;
 import io.davit.node.ContainerRuntime;
-import io.davit.operator.runtime.watch.Key;
+import io.davit.operator.cache.Key;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerStatus;
 import io.fabric8.kubernetes.api.model.LifecycleHandler;
@@ -140,7 +140,7 @@ final class RunningContainer implements Prober.Listener, AutoCloseable {
 
     @Override
     public void changed() {
-        node.cluster().wake(Key.of(pod));
+        node.cluster().enqueue(Key.of(pod));
     }
 
     @Override

@@ -20,7 +20,6 @@ import io.davit.node.ContainerRuntime.StartFailed;
 import io.davit.node.ContainerRuntime.Started;
 import io.davit.node.ContainerRuntime.State;
 import io.davit.node.ContainerRuntime.Unprepared;
-import io.davit.operator.runtime.api.Kind;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerStatus;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -174,7 +173,7 @@ final class RunningPod implements AutoCloseable {
                 ? ""
                 : node.cluster()
                         .api()
-                        .get(Kind.of(RuntimeClass.class), null, name)
+                        .get(RuntimeClass.class, null, name)
                         .orElseThrow(() -> new NodeException("RuntimeClass \"" + name + "\" not found"))
                         .getHandler();
     }

@@ -2,7 +2,7 @@ package io.davit.containers.volumes;
 
 import io.davit.containers.cri.CriClient.Owner;
 import io.davit.containers.linux.NodeException;
-import io.davit.operator.runtime.watch.Key;
+import io.davit.operator.cache.Key;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.io.IOException;
 import java.nio.file.Files;

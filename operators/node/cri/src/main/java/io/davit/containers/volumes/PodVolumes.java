@@ -3,8 +3,7 @@ package io.davit.containers.volumes;
 import io.davit.containers.linux.Mounts;
 import io.davit.containers.linux.NodeException;
 import io.davit.containers.volumes.AtomicWriter.Content;
-import io.davit.operator.runtime.api.ApiClient;
-import io.davit.operator.runtime.api.Kind;
+import io.davit.operator.client.ClusterClient;
 import io.fabric8.kubernetes.api.model.HostPathVolumeSource;
 import io.fabric8.kubernetes.api.model.PersistentVolume;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
@@ -38,7 +37,7 @@ public final class PodVolumes {
     private static final int SETGID = 02000;
     private static final String API_ACCESS = "kube-api-access-";
 
-    private final ApiClient api;
+    private final ClusterClient api;
     private final NodeDirectory node;
     private final Map<String, Quantity> allocatable;
     private final TokenCache tokens;
@@ -49,7 +48,7 @@ public final class PodVolumes {
     /** The host path that a container mounts. */
     public record Source(Path path, boolean readOnly) {}
 
-    public PodVolumes(ApiClient api, NodeDirectory node, Map<String, Quantity> allocatable) {
+    public PodVolumes(ClusterClient api, NodeDirectory node, Map<String, Quantity> allocatable) {
         this.api = api;
         this.node = node;
         this.allocatable = allocatable;
@@ -171,9 +170,9 @@ public final class PodVolumes {
 
     private Path claimed(Pod pod, String claim) throws IOException {
         PersistentVolumeSpec spec = api.get(
-                        Kind.of(PersistentVolumeClaim.class), pod.getMetadata().getNamespace(), claim)
+                        PersistentVolumeClaim.class, pod.getMetadata().getNamespace(), claim)
                 .map(found -> found.getSpec().getVolumeName())
-                .flatMap(name -> api.get(Kind.of(PersistentVolume.class), null, name))
+                .flatMap(name -> api.get(PersistentVolume.class, null, name))
                 .orElseThrow(() -> new NodeException("persistentvolumeclaim \"" + claim + "\" is not bound"))
                 .getSpec();
         if (spec.getHostPath() != null) {

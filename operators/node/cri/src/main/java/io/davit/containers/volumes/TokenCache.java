@@ -2,7 +2,7 @@ package io.davit.containers.volumes;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.davit.node.configuration.PodTokens;
-import io.davit.operator.runtime.api.ApiClient;
+import io.davit.operator.client.ClusterClient;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.ServiceAccountTokenProjection;
 import java.time.Duration;
@@ -20,10 +20,10 @@ final class TokenCache {
 
     private record Token(String text, Instant renewal) {}
 
-    private final ApiClient api;
+    private final ClusterClient api;
     private final Map<ServiceAccountTokenProjection, Token> tokens = new HashMap<>();
 
-    TokenCache(ApiClient api) {
+    TokenCache(ClusterClient api) {
         this.api = api;
     }
 

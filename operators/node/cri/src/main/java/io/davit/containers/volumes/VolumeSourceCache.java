@@ -2,8 +2,7 @@ package io.davit.containers.volumes;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.davit.operator.runtime.api.ApiClient;
-import io.davit.operator.runtime.api.Kind;
+import io.davit.operator.client.ClusterClient;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.Secret;
 import java.util.Base64;
@@ -15,18 +14,18 @@ import java.util.function.Supplier;
 /** Reads ConfigMaps and Secrets for volumes. Pods that use the same object share one request. */
 public final class VolumeSourceCache {
 
-    private final ApiClient api;
+    private final ClusterClient api;
     private final Map<String, Optional<Map<String, byte[]>>> read = new HashMap<>();
 
     /** Creates a reader that fetches each object once. Not thread-safe. */
-    public VolumeSourceCache(ApiClient api) {
+    public VolumeSourceCache(ClusterClient api) {
         this.api = api;
     }
 
     Optional<Map<String, byte[]>> configMap(String namespace, String name) {
         return once(
                 "configmap/" + namespace + "/" + name,
-                () -> api.get(Kind.of(ConfigMap.class), namespace, name).map(found -> {
+                () -> api.get(ConfigMap.class, namespace, name).map(found -> {
                     Map<String, byte[]> all = decoded(found.getBinaryData());
                     found.getData().forEach((key, value) -> all.put(key, value.getBytes(UTF_8)));
                     return all;
@@ -36,7 +35,7 @@ public final class VolumeSourceCache {
     Optional<Map<String, byte[]>> secret(String namespace, String name) {
         return once(
                 "secret/" + namespace + "/" + name,
-                () -> api.get(Kind.of(Secret.class), namespace, name).map(found -> decoded(found.getData())));
+                () -> api.get(Secret.class, namespace, name).map(found -> decoded(found.getData())));
     }
 
     private Optional<Map<String, byte[]>> once(String key, Supplier<Optional<Map<String, byte[]>>> request) {

@@ -1,7 +1,7 @@
 package io.davit.node.access;
 
 import io.davit.network.state.NetworkState;
-import io.davit.operator.runtime.api.ApiClient;
+import io.davit.operator.client.ClusterClient;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.time.Instant;
 import java.util.Collection;
@@ -11,7 +11,7 @@ import java.util.Optional;
 public interface ClusterView {
 
     /** Returns an API client with a node's permissions. */
-    ApiClient api(String node);
+    ClusterClient api(String node);
 
     /** Returns all pods of the cluster. */
     Collection<Pod> pods();

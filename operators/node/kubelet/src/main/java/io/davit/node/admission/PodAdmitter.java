@@ -1,8 +1,8 @@
 package io.davit.node.admission;
 
-import io.davit.operator.runtime.informer.InformerCache;
-import io.davit.operator.runtime.informer.ObjectChange;
-import io.davit.operator.runtime.watch.Key;
+import io.davit.operator.cache.Cache;
+import io.davit.operator.cache.Key;
+import io.davit.operator.cache.ObjectChange;
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.util.HashMap;
@@ -15,15 +15,15 @@ import java.util.Optional;
  */
 public final class PodAdmitter {
 
-    private final InformerCache<Pod> pods;
-    private final InformerCache<Node> nodes;
+    private final Cache<Pod> pods;
+    private final Cache<Node> nodes;
 
     /** The resources of admitted pods, by node and UID. */
     private final Map<String, Map<String, PodFootprint>> accepted = new HashMap<>();
 
     private boolean complete;
 
-    public PodAdmitter(InformerCache<Pod> pods, InformerCache<Node> nodes) {
+    public PodAdmitter(Cache<Pod> pods, Cache<Node> nodes) {
         this.pods = pods;
         this.nodes = nodes;
         pods.onChange(this::changed);

@@ -1,7 +1,6 @@
 package io.davit.node.configuration;
 
-import io.davit.operator.runtime.api.ApiClient;
-import io.davit.operator.runtime.api.Kind;
+import io.davit.operator.client.ClusterClient;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.Secret;
 import java.util.HashSet;
@@ -21,17 +20,17 @@ public interface ConfigSources {
     Optional<Set<String>> secret(String name);
 
     /** Returns a lookup that reads from the API server. */
-    static ConfigSources of(ApiClient api, String namespace) {
+    static ConfigSources of(ClusterClient api, String namespace) {
         return new ConfigSources() {
             @Override
             public Optional<Set<String>> configMap(String name) {
-                return api.get(Kind.of(ConfigMap.class), namespace, name)
+                return api.get(ConfigMap.class, namespace, name)
                         .map(found -> keys(found.getData(), found.getBinaryData()));
             }
 
             @Override
             public Optional<Set<String>> secret(String name) {
-                return api.get(Kind.of(Secret.class), namespace, name).map(found -> keys(found.getData(), null));
+                return api.get(Secret.class, namespace, name).map(found -> keys(found.getData(), null));
             }
         };
     }

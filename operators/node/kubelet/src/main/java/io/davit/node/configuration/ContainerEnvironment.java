@@ -1,7 +1,6 @@
 package io.davit.node.configuration;
 
-import io.davit.operator.runtime.api.ApiClient;
-import io.davit.operator.runtime.api.Kind;
+import io.davit.operator.client.ClusterClient;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.EnvFromSource;
@@ -38,14 +37,14 @@ public final class ContainerEnvironment {
     private static final Pattern REFERENCE = Pattern.compile("\\$\\$|\\$\\(([^()]+)\\)");
     private static final String NONE = "None";
 
-    private final ApiClient api;
+    private final ClusterClient api;
     private final Pod pod;
     private final Container container;
     private final Map<String, Quantity> allocatable;
     private final Map<String, String> services = new LinkedHashMap<>();
     private final Map<String, String> own = new LinkedHashMap<>();
 
-    private ContainerEnvironment(ApiClient api, Pod pod, Container container, Map<String, Quantity> allocatable) {
+    private ContainerEnvironment(ClusterClient api, Pod pod, Container container, Map<String, Quantity> allocatable) {
         this.allocatable = allocatable;
         this.api = api;
         this.pod = pod;
@@ -59,7 +58,7 @@ public final class ContainerEnvironment {
      * @param allocatable the node's allocatable resources, the default for unset limits
      */
     public static ContainerEnvironment of(
-            ApiClient api,
+            ClusterClient api,
             Pod pod,
             Container container,
             Collection<Service> services,
@@ -179,14 +178,14 @@ public final class ContainerEnvironment {
     }
 
     /** Returns the data of a ConfigMap, or an empty map if it does not exist. */
-    public static Map<String, String> texts(ApiClient api, Pod pod, String name) {
+    public static Map<String, String> texts(ClusterClient api, Pod pod, String name) {
         return find(api, ConfigMap.class, pod.getMetadata().getNamespace(), name)
                 .map(ConfigMap::getData)
                 .orElse(Map.of());
     }
 
     /** Returns the data of a Secret, or an empty map if it does not exist. */
-    public static Map<String, byte[]> secrets(ApiClient api, Pod pod, String name) {
+    public static Map<String, byte[]> secrets(ClusterClient api, Pod pod, String name) {
         Map<String, byte[]> all = new LinkedHashMap<>();
         find(api, Secret.class, pod.getMetadata().getNamespace(), name)
                 .map(Secret::getData)
@@ -196,7 +195,7 @@ public final class ContainerEnvironment {
     }
 
     private static <T extends HasMetadata> Optional<T> find(
-            ApiClient api, Class<T> type, String namespace, String name) {
-        return api.get(Kind.of(type), namespace, name);
+            ClusterClient api, Class<T> type, String namespace, String name) {
+        return api.get(type, namespace, name);
     }
 }

@@ -3,7 +3,7 @@ package io.davit.node.configuration;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.davit.operator.runtime.api.ApiClient;
+import io.davit.operator.client.ClusterClient;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.ServiceAccountTokenProjection;
@@ -14,7 +14,7 @@ public final class PodTokens {
     private PodTokens() {}
 
     /** Returns the status of the TokenRequest. */
-    public static JsonNode request(ApiClient api, Pod pod, ServiceAccountTokenProjection wanted) {
+    public static JsonNode request(ClusterClient api, Pod pod, ServiceAccountTokenProjection wanted) {
         ObjectNode request = JsonNodeFactory.instance.objectNode();
         request.put("apiVersion", "authentication.k8s.io/v1").put("kind", "TokenRequest");
         ObjectNode spec = request.putObject("spec");

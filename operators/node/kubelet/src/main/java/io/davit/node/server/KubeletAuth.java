@@ -1,6 +1,6 @@
 package io.davit.node.server;
 
-import io.davit.operator.runtime.api.ApiClient;
+import io.davit.operator.client.ClusterClient;
 import io.fabric8.kubernetes.api.model.authentication.TokenReview;
 import io.fabric8.kubernetes.api.model.authentication.TokenReviewBuilder;
 import io.fabric8.kubernetes.api.model.authentication.UserInfo;
@@ -32,7 +32,7 @@ final class KubeletAuth {
     private KubeletAuth() {}
 
     /** Rejects the request unless it is authenticated and authorized. */
-    static void check(KubeletExchange request, String node, ApiClient api) {
+    static void check(KubeletExchange request, String node, ClusterClient api) {
         User user = user(request, api);
         String part = part(request.path());
         // a WebSocket upgrade uses GET, but is not read-only
@@ -71,7 +71,7 @@ final class KubeletAuth {
                 : path.startsWith("/metrics") ? "metrics" : path.startsWith("/logs") ? "log" : "proxy";
     }
 
-    private static User user(KubeletExchange request, ApiClient api) {
+    private static User user(KubeletExchange request, ClusterClient api) {
         User certified = certified(request);
         if (certified != null) {
             return certified;

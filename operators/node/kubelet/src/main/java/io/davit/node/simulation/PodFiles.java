@@ -8,7 +8,7 @@ import io.davit.node.configuration.PodTokens;
 import io.davit.node.simulation.shell.ContainerFileSystem;
 import io.davit.node.simulation.shell.Disk;
 import io.davit.node.simulation.shell.Shell;
-import io.davit.operator.runtime.api.ApiClient;
+import io.davit.operator.client.ClusterClient;
 import io.fabric8.kubernetes.api.model.DownwardAPIVolumeFile;
 import io.fabric8.kubernetes.api.model.KeyToPath;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -78,7 +78,7 @@ final class PodFiles {
      */
     private ContainerFileSystem files(ContainerInstance run, Map<String, Disk> disks, boolean lasting) {
         Pod pod = run.pod();
-        ApiClient api = around.api(pod.getSpec().getNodeName());
+        ClusterClient api = around.api(pod.getSpec().getNodeName());
         Disk own = disks.computeIfAbsent("container " + run.id(), any -> root(pod, run.started()));
         Map<String, Disk> mounted = new HashMap<>();
         for (VolumeMount mount : run.container().getVolumeMounts()) {
@@ -176,7 +176,7 @@ final class PodFiles {
     }
 
     /** The source of volume contents. */
-    private record Source(ApiClient api, Pod pod, Instant time) {
+    private record Source(ClusterClient api, Pod pod, Instant time) {
 
         /** Returns a volume's files by path; null for a volume that starts empty. */
         @Nullable

@@ -1,8 +1,7 @@
 package io.davit.node.simulation;
 
 import io.davit.node.simulation.shell.Disk;
-import io.davit.operator.runtime.api.ApiClient;
-import io.davit.operator.runtime.api.Kind;
+import io.davit.operator.client.ClusterClient;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
@@ -12,13 +11,12 @@ import java.util.Map;
 final class PvcDisks {
 
     private static final int MOST = 100;
-    private static final Kind<PersistentVolumeClaim> CLAIMS = Kind.of(PersistentVolumeClaim.class);
 
     /** By the PVC's UID, so that a new PVC with the same name starts empty. */
     private final Map<String, Disk> disks = new LinkedHashMap<>(16, 0.75f, true);
 
-    Disk of(ApiClient api, String namespace, String name) {
-        String uid = api.get(CLAIMS, namespace, name)
+    Disk of(ClusterClient api, String namespace, String name) {
+        String uid = api.get(PersistentVolumeClaim.class, namespace, name)
                 .map(claim -> claim.getMetadata().getUid())
                 .orElse(namespace + "/" + name);
         synchronized (disks) {

@@ -13,8 +13,7 @@ import io.davit.node.simulation.http.HttpConnectionHandler;
 import io.davit.node.simulation.shell.ContainerFileSystem;
 import io.davit.node.simulation.shell.Shell;
 import io.davit.node.simulation.shell.ShellEnvironment;
-import io.davit.operator.runtime.api.ApiClient;
-import io.davit.operator.runtime.api.Kind;
+import io.davit.operator.client.ClusterClient;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Service;
@@ -31,7 +30,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.ObjIntConsumer;
 import java.util.stream.Stream;
 
@@ -163,11 +161,10 @@ final class SimulatedAccess implements PodAccess {
 
     /** Returns the environment: the image's variables, then the container's. */
     private Map<String, String> variables(Pod pod, Container container) {
-        ApiClient api = around.api(pod.getSpec().getNodeName());
+        ClusterClient api = around.api(pod.getSpec().getNodeName());
         List<Service> services = new ArrayList<>();
-        api.get(Kind.of(Service.class), "default", "kubernetes").ifPresent(services::add);
-        api.list(Kind.of(Service.class), Set.of(pod.getMetadata().getNamespace()))
-                .forEach(services::add);
+        api.get(Service.class, "default", "kubernetes").ifPresent(services::add);
+        api.list(Service.class, pod.getMetadata().getNamespace()).forEach(services::add);
         Map<String, String> all = new LinkedHashMap<>();
         all.put("PATH", "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin");
         all.put("HOSTNAME", PodFiles.hostname(pod));

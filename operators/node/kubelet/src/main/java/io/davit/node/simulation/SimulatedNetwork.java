@@ -11,7 +11,7 @@ import io.davit.network.dns.PodResolver;
 import io.davit.network.state.IpAddresses;
 import io.davit.node.access.ClusterView;
 import io.davit.node.simulation.shell.ShellEnvironment;
-import io.davit.operator.runtime.watch.Key;
+import io.davit.operator.cache.Key;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.io.IOException;
 import java.net.ConnectException;
@@ -80,7 +80,7 @@ final class SimulatedNetwork implements ShellEnvironment {
         }
         Way.Place place = taken.flatMap(Way.Branch::reached)
                 .orElseThrow(() -> failed(host, end.isPresent() ? "Connection refused" : "No route to host"));
-        Pod there = around.network().pod(place.pod()).orElseThrow(() -> failed(host, "Connection refused"));
+        Pod there = around.network().pod(place.podKey()).orElseThrow(() -> failed(host, "Connection refused"));
         return connect(there, host, place.port(), path);
     }
 

@@ -1,12 +1,12 @@
 package io.davit.node.volumes;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.davit.operator.cache.Cache;
+import io.davit.operator.cache.Key;
+import io.davit.operator.controller.Cluster;
+import io.davit.operator.controller.Controller;
 import io.davit.operator.runtime.api.Kind;
-import io.davit.operator.runtime.controller.Cluster;
-import io.davit.operator.runtime.controller.Controller;
-import io.davit.operator.runtime.event.EventRecorder;
-import io.davit.operator.runtime.informer.InformerCache;
-import io.davit.operator.runtime.watch.Key;
+import io.davit.operator.runtime.controller.ControlPlaneCluster;
 import io.fabric8.kubernetes.api.model.DeletionPropagation;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.LocalVolumeSource;
@@ -65,15 +65,16 @@ public final class LocalVolumeProvisioner implements Controller {
     }
 
     @Override
-    public Reconcile start(Cluster cluster) {
-        InformerCache<StorageClass> classes = cluster.watch(StorageClass.class, any -> null);
-        InformerCache<PersistentVolumeClaim> claims = cluster.watch(
+    public Reconciler start(Cluster cluster) {
+        Cache<StorageClass> classes = cluster.cache(StorageClass.class);
+        Cache<PersistentVolumeClaim> claims = cluster.watch(
                 PersistentVolumeClaim.class,
                 claim -> isAsked(claim, classes) || needsExpansion(claim) ? Key.of(claim) : null);
-        InformerCache<PersistentVolume> volumes =
+        Cache<PersistentVolume> volumes =
                 cluster.watch(PersistentVolume.class, volume -> isLeft(volume) ? Key.of(volume) : null);
-        cluster.wake(START);
-        cluster.addStartupCheck(() -> classes.size() > 0 ? Optional.empty() : Optional.of("StorageClass " + CLASS));
+        cluster.enqueue(START);
+        ControlPlaneCluster.of(cluster)
+                .addStartupCheck(() -> classes.size() > 0 ? Optional.empty() : Optional.of("StorageClass " + CLASS));
         return key -> {
             if (key.namespace() != null) {
                 claims.get(key).filter(claim -> isAsked(claim, classes)).ifPresent(claim -> provide(cluster, claim));
@@ -87,12 +88,12 @@ public final class LocalVolumeProvisioner implements Controller {
                         .filter(this::isLeft)
                         .ifPresent(volume -> cluster.api().deleteUnchanged(volume, DeletionPropagation.BACKGROUND));
             }
-            return Next.change();
+            return Result.done();
         };
     }
 
     /** Returns whether the PVC is ready to be provisioned here. Some wait until a node is selected for their pod. */
-    private boolean isAsked(PersistentVolumeClaim claim, InformerCache<StorageClass> classes) {
+    private boolean isAsked(PersistentVolumeClaim claim, Cache<StorageClass> classes) {
         String volume = claim.getSpec().getVolumeName();
         Map<String, String> annotations =
                 Objects.requireNonNullElse(claim.getMetadata().getAnnotations(), Map.of());
@@ -117,7 +118,7 @@ public final class LocalVolumeProvisioner implements Controller {
     }
 
     /** These volumes have no size limit, so only the recorded capacity changes. */
-    private void expand(Cluster cluster, PersistentVolumeClaim claim, InformerCache<PersistentVolume> volumes) {
+    private void expand(Cluster cluster, PersistentVolumeClaim claim, Cache<PersistentVolume> volumes) {
         Quantity size = claim.getSpec().getResources().getRequests().get(STORAGE);
         if (size == null) {
             return;
@@ -129,12 +130,8 @@ public final class LocalVolumeProvisioner implements Controller {
                     setCapacity(cluster, volume, "", "spec", size);
                     setCapacity(cluster, claim, "/status", "status", size);
                     cluster.events()
-                            .record(
-                                    claim,
-                                    provisioner,
-                                    EventRecorder.Type.Normal,
-                                    "VolumeResizeSuccessful",
-                                    "Resize volume succeeded");
+                            .from(provisioner)
+                            .normal(claim, "VolumeResizeSuccessful", "Resize volume succeeded");
                 });
     }
 
@@ -142,7 +139,7 @@ public final class LocalVolumeProvisioner implements Controller {
             Cluster cluster, HasMetadata object, String subresource, String part, Quantity size) {
         ObjectMeta meta = object.getMetadata();
         cluster.api()
-                .tell(
+                .send(
                         "PATCH",
                         Kind.of(object).path(meta.getNamespace(), meta.getName()) + subresource,
                         "application/merge-patch+json",
@@ -207,7 +204,7 @@ public final class LocalVolumeProvisioner implements Controller {
         }
         if (create(cluster, volume)) {
             String message = "Successfully provisioned volume " + name;
-            cluster.events().record(claim, provisioner, EventRecorder.Type.Normal, "ProvisioningSucceeded", message);
+            cluster.events().from(provisioner).normal(claim, "ProvisioningSucceeded", message);
         }
     }
 
@@ -218,7 +215,7 @@ public final class LocalVolumeProvisioner implements Controller {
             return false;
         }
         String directory = cluster.api()
-                .get(Kind.of(Node.class), null, name)
+                .get(Node.class, null, name)
                 .map(node -> node.getMetadata().getAnnotations())
                 .map(annotations -> annotations.get(DIRECTORY))
                 .orElseThrow(() -> new IllegalStateException("node " + name + " has no annotation " + DIRECTORY));

@@ -5,7 +5,7 @@ import io.davit.network.dns.DnsResponse.Outcome;
 import io.davit.network.service.Frontend;
 import io.davit.network.state.IpAddresses;
 import io.davit.network.state.NetworkState;
-import io.davit.operator.runtime.watch.Key;
+import io.davit.operator.cache.Key;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.ServicePort;
 import io.fabric8.kubernetes.api.model.discovery.v1.Endpoint;
@@ -239,7 +239,7 @@ public final class ClusterDnsZone {
                 .forEach(service -> records.add(new DnsRecord.Pointer(name, fullName(Key.of(service)))));
         if (records.isEmpty()) {
             for (EndpointSlice slice : network.slicesWith(address)) {
-                Key service = NetworkState.serviceOf(slice).orElse(null);
+                Key service = NetworkState.serviceKey(slice).orElse(null);
                 if (service != null) {
                     slice.getEndpoints().stream()
                             .filter(each -> each.getAddresses().contains(address))

@@ -1,6 +1,6 @@
 package io.davit.network.ingress;
 
-import io.davit.operator.runtime.watch.Key;
+import io.davit.operator.cache.Key;
 import io.fabric8.kubernetes.api.model.networking.v1.IngressServiceBackend;
 
 /** The result of routing a request. */

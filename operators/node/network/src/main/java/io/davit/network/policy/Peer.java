@@ -2,7 +2,7 @@ package io.davit.network.policy;
 
 import io.davit.model.name.Ip;
 import io.davit.network.state.IpAddresses;
-import io.davit.operator.runtime.watch.Key;
+import io.davit.operator.cache.Key;
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.util.Collection;

@@ -2,7 +2,7 @@ package io.davit.network.policy;
 
 import static java.util.stream.Collectors.joining;
 
-import io.davit.operator.runtime.watch.Key;
+import io.davit.operator.cache.Key;
 import java.util.List;
 
 /** The result of evaluating NetworkPolicies for a connection in one direction. */

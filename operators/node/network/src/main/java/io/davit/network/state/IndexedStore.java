@@ -1,7 +1,7 @@
 package io.davit.network.state;
 
+import io.davit.operator.cache.Key;
 import io.davit.operator.runtime.informer.InformerCache;
-import io.davit.operator.runtime.watch.Key;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.Collection;
 import java.util.List;

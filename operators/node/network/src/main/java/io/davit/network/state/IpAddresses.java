@@ -129,7 +129,7 @@ public final class IpAddresses {
     static Set<String> withService(EndpointSlice slice) {
         Set<String> terms = canonical(
                 slice.getEndpoints().stream().map(each -> each.getAddresses()).flatMap(Collection::stream));
-        NetworkState.serviceOf(slice).ifPresent(service -> terms.add(service.toString()));
+        NetworkState.serviceKey(slice).ifPresent(service -> terms.add(service.toString()));
         return terms;
     }
 }

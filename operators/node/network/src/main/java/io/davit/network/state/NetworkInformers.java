@@ -1,9 +1,9 @@
 package io.davit.network.state;
 
-import io.davit.operator.runtime.controller.Cluster;
-import io.davit.operator.runtime.informer.InformerCache;
-import io.davit.operator.runtime.informer.ObjectChange;
-import io.davit.operator.runtime.watch.Key;
+import io.davit.operator.cache.Cache;
+import io.davit.operator.cache.Key;
+import io.davit.operator.cache.ObjectChange;
+import io.davit.operator.controller.Cluster;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,7 +21,7 @@ public final class NetworkInformers {
         this.state = state;
     }
 
-    private record Followed<T extends HasMetadata>(Class<T> kind, InformerCache<T> objects) {}
+    private record Followed<T extends HasMetadata>(Class<T> kind, Cache<T> objects) {}
 
     /** Watches all kinds that affect connectivity. Must be called during controller startup. */
     public static NetworkInformers of(Cluster cluster) {
@@ -40,7 +40,7 @@ public final class NetworkInformers {
     }
 
     private <T extends HasMetadata> void follow(Cluster cluster, Class<T> kind) {
-        InformerCache<T> objects = cluster.watch(kind, any -> null);
+        Cache<T> objects = cluster.cache(kind);
         kinds.add(new Followed<>(kind, objects));
         objects.onChange(change -> apply(kind, change));
     }

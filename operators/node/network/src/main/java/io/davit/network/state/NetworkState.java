@@ -1,6 +1,6 @@
 package io.davit.network.state;
 
-import io.davit.operator.runtime.watch.Key;
+import io.davit.operator.cache.Key;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Namespace;
 import io.fabric8.kubernetes.api.model.Node;
@@ -154,7 +154,7 @@ public final class NetworkState {
     }
 
     /** Returns the Service that an EndpointSlice belongs to. */
-    public static Optional<Key> serviceOf(EndpointSlice slice) {
+    public static Optional<Key> serviceKey(EndpointSlice slice) {
         return Optional.ofNullable(
                         Objects.requireNonNullElse(slice.getMetadata().getLabels(), Map.<String, String>of())
                                 .get(SERVICE))
@@ -175,5 +175,47 @@ public final class NetworkState {
 
     public Optional<Secret> secret(Key key) {
         return secrets.get(key);
+    }
+
+    /** @deprecated use {@link #remove(Class, Key)} */
+    @Deprecated
+    @SuppressWarnings("InlineMeSuggester")
+    public void remove(Class<? extends HasMetadata> kind, io.davit.operator.runtime.watch.Key key) {
+        remove(kind, new Key(key.namespace(), key.name()));
+    }
+
+    /** @deprecated use {@link #pod(Key)} */
+    @Deprecated
+    @SuppressWarnings("InlineMeSuggester")
+    public Optional<Pod> pod(io.davit.operator.runtime.watch.Key key) {
+        return pod(new Key(key.namespace(), key.name()));
+    }
+
+    /** @deprecated use {@link #service(Key)} */
+    @Deprecated
+    @SuppressWarnings("InlineMeSuggester")
+    public Optional<Service> service(io.davit.operator.runtime.watch.Key key) {
+        return service(new Key(key.namespace(), key.name()));
+    }
+
+    /** @deprecated use {@link #slicesOf(Key)} */
+    @Deprecated
+    @SuppressWarnings("InlineMeSuggester")
+    public List<EndpointSlice> slicesOf(io.davit.operator.runtime.watch.Key key) {
+        return slicesOf(new Key(key.namespace(), key.name()));
+    }
+
+    /** @deprecated use {@link #secret(Key)} */
+    @Deprecated
+    @SuppressWarnings("InlineMeSuggester")
+    public Optional<Secret> secret(io.davit.operator.runtime.watch.Key key) {
+        return secret(new Key(key.namespace(), key.name()));
+    }
+
+    /** @deprecated use {@link #serviceKey} */
+    @Deprecated
+    @SuppressWarnings("InlineMeSuggester")
+    public static Optional<io.davit.operator.runtime.watch.Key> serviceOf(EndpointSlice slice) {
+        return serviceKey(slice).map(key -> new io.davit.operator.runtime.watch.Key(key.namespace(), key.name()));
     }
 }

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.davit.network.NetworkFixture;
 import io.davit.network.state.NetworkState;
-import io.davit.operator.runtime.watch.Key;
+import io.davit.operator.cache.Key;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicyBuilder;

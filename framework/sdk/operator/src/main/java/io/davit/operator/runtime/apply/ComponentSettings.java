@@ -2,9 +2,9 @@ package io.davit.operator.runtime.apply;
 
 import io.davit.operator.Desired;
 import io.davit.operator.Resources;
+import io.davit.operator.cache.Key;
 import io.davit.operator.plan.OperatorPlan;
 import io.davit.operator.plan.Step;
-import io.davit.operator.runtime.watch.Key;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import java.util.function.Predicate;

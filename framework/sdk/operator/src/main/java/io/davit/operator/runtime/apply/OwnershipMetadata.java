@@ -1,8 +1,8 @@
 package io.davit.operator.runtime.apply;
 
 import io.davit.operator.Resources;
+import io.davit.operator.cache.Key;
 import io.davit.operator.runtime.api.Kind;
-import io.davit.operator.runtime.watch.Key;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.OwnerReference;
 import io.fabric8.kubernetes.api.model.OwnerReferenceBuilder;

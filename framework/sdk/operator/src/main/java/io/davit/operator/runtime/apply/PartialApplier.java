@@ -1,10 +1,10 @@
 package io.davit.operator.runtime.apply;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.davit.operator.cache.Key;
 import io.davit.operator.runtime.api.ApiClient;
 import io.davit.operator.runtime.api.Digest;
 import io.davit.operator.runtime.api.Kind;
-import io.davit.operator.runtime.watch.Key;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.util.List;

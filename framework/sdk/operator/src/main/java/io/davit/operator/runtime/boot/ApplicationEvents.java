@@ -6,6 +6,7 @@ import io.davit.operator.runtime.cluster.OperatorCluster;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.List;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -14,9 +15,14 @@ import org.slf4j.LoggerFactory;
  *
  * @param operators resolved on use, because the operators depend on the beans that record Events
  */
-record ApplicationEvents(Supplier<Operators> operators, String component) implements Events {
+record ApplicationEvents(Supplier<Operators> operators, String component, UnaryOperator<Events> limit)
+        implements Events {
 
     private static final Logger LOG = LoggerFactory.getLogger(ApplicationEvents.class);
+
+    ApplicationEvents(Supplier<Operators> operators, String component) {
+        this(operators, component, UnaryOperator.identity());
+    }
 
     @Override
     public void record(HasMetadata about, Type type, String reason, String message) {
@@ -27,7 +33,7 @@ record ApplicationEvents(Supplier<Operators> operators, String component) implem
                 .filter(cluster -> single || cluster.operators().stream().anyMatch(each -> each.reconciles(about)))
                 .findFirst()
                 .ifPresentOrElse(
-                        cluster -> cluster.events().from(component).record(about, type, reason, message),
+                        cluster -> limit.apply(cluster.events().from(component)).record(about, type, reason, message),
                         () -> LOG.warn(
                                 "Dropped the Event {} for {} {}: no started cluster is known to have the object",
                                 reason,
@@ -37,6 +43,11 @@ record ApplicationEvents(Supplier<Operators> operators, String component) implem
 
     @Override
     public Events from(String other) {
-        return new ApplicationEvents(operators, other);
+        return new ApplicationEvents(operators, other, limit);
+    }
+
+    @Override
+    public Events rateLimitedBy(String key) {
+        return new ApplicationEvents(operators, component, events -> events.rateLimitedBy(key));
     }
 }

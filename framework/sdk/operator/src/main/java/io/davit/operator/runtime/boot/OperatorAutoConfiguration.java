@@ -3,17 +3,19 @@ package io.davit.operator.runtime.boot;
 import io.davit.operator.Events;
 import io.davit.operator.Operator;
 import io.davit.operator.ReconcileTrigger;
+import io.davit.operator.client.ResourceController;
+import io.davit.operator.controller.Controller;
 import io.davit.operator.plan.InvalidOperatorException;
 import io.davit.operator.plan.OperatorPlan;
 import io.davit.operator.runtime.Operators;
 import io.davit.operator.runtime.api.KubernetesJson;
 import io.davit.operator.runtime.cluster.OperatorBeans;
 import io.davit.operator.runtime.connection.Connections;
-import io.davit.operator.runtime.controller.Controller;
-import io.davit.operator.runtime.controller.ControllerSource;
+import io.davit.operator.runtime.controller.ResourceControllerAdapter;
 import io.davit.operator.runtime.heap.HeapShrinker;
 import io.davit.operator.runtime.metrics.ApiMetrics;
 import io.davit.operator.runtime.metrics.Telemetry;
+import io.davit.operator.runtime.reconcile.ExternalCallInterceptor;
 import io.davit.operator.runtime.schedule.OperatorClock;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -142,7 +144,8 @@ public final class OperatorAutoConfiguration {
     Operators operators(
             ConfigurableListableBeanFactory beans,
             ObjectProvider<Controller> controllers,
-            ObjectProvider<ControllerSource> sources,
+            ObjectProvider<ResourceController> resourceControllers,
+            ObjectProvider<ExternalCallInterceptor> externalCalls,
             ObjectProvider<Reconciler<?>> reconcilers,
             ObjectProvider<ObservationRegistry> observations,
             ObjectProvider<MeterRegistry> meters,
@@ -166,10 +169,11 @@ public final class OperatorAutoConfiguration {
                         operators,
                         Stream.concat(
                                         controllers.orderedStream(),
-                                        sources.orderedStream().flatMap(ControllerSource::controllers))
+                                        resourceControllers.orderedStream().map(ResourceControllerAdapter::new))
                                 .toList(),
                         reconcilers.orderedStream().toList(),
-                        new AutowiredDependents(beans)),
+                        new AutowiredDependents(beans),
+                        externalCalls.getIfAvailable(() -> ExternalCallInterceptor.NONE)),
                 environment.getProperty("spring.application.name", "operator"));
         return new Operators(factory.clusters(config), clock, readiness::operatorsStarted);
     }

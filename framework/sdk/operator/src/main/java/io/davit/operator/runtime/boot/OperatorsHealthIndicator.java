@@ -3,6 +3,7 @@ package io.davit.operator.runtime.boot;
 import io.davit.operator.runtime.Operators;
 import io.davit.operator.runtime.cluster.OperatorCluster;
 import io.davit.operator.runtime.sharding.Shards;
+import java.util.List;
 import org.springframework.boot.health.contributor.AbstractHealthIndicator;
 import org.springframework.boot.health.contributor.Health;
 
@@ -22,7 +23,8 @@ final class OperatorsHealthIndicator extends AbstractHealthIndicator {
         operators
                 .clusters()
                 .forEach(cluster -> health.withDetail(
-                        cluster.name(), (cluster.isHealthy() ? "connected" : "disconnected") + role(cluster)));
+                        cluster.name(),
+                        (cluster.isHealthy() ? "connected" : "disconnected") + role(cluster) + forbidden(cluster)));
     }
 
     private static String role(OperatorCluster cluster) {
@@ -30,5 +32,10 @@ final class OperatorsHealthIndicator extends AbstractHealthIndicator {
                 .map(sharding -> ", %d of %d shards%s"
                         .formatted(sharding.shards().openCount(), Shards.COUNT, cluster.isLeading() ? ", leader" : ""))
                 .orElse(cluster.isLeading() ? ", leader" : ", standby");
+    }
+
+    private static String forbidden(OperatorCluster cluster) {
+        List<String> namespaces = cluster.forbiddenNamespaces();
+        return namespaces.isEmpty() ? "" : ", forbidden namespaces: " + String.join(", ", namespaces);
     }
 }

@@ -1,11 +1,11 @@
 package io.davit.operator.runtime.boot;
 
 import io.davit.operator.ReconcileTrigger;
+import io.davit.operator.cache.Key;
 import io.davit.operator.plan.OperatorPlan;
 import io.davit.operator.runtime.Operators;
 import io.davit.operator.runtime.cluster.OperatorCluster;
 import io.davit.operator.runtime.reconcile.RunningOperator;
-import io.davit.operator.runtime.watch.Key;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.List;
 import java.util.function.Supplier;

@@ -1,7 +1,7 @@
 package io.davit.operator.runtime.cluster;
 
+import io.davit.operator.controller.Controller;
 import io.davit.operator.runtime.api.ClientVariant;
-import io.davit.operator.runtime.controller.Controller;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.http.BasicBuilder;
 import io.fabric8.kubernetes.client.http.HttpRequest;

@@ -1,7 +1,8 @@
 package io.davit.operator.runtime.cluster;
 
+import io.davit.operator.controller.Controller;
 import io.davit.operator.plan.OperatorPlan;
-import io.davit.operator.runtime.controller.Controller;
+import io.davit.operator.runtime.reconcile.ExternalCallInterceptor;
 import io.javaoperatorsdk.operator.api.reconciler.Reconciler;
 import io.javaoperatorsdk.operator.api.reconciler.dependent.DependentResourceFactory;
 import java.util.Collection;
@@ -19,13 +20,14 @@ public record OperatorBeans(
         Map<OperatorPlan, Object> operators,
         Collection<Controller> controllers,
         Collection<Reconciler<?>> reconcilers,
-        DependentResourceFactory<?, ?> dependents) {
+        DependentResourceFactory<?, ?> dependents,
+        ExternalCallInterceptor externalCalls) {
 
     public OperatorBeans(
             Map<OperatorPlan, Object> operators,
             Collection<Controller> controllers,
             Collection<Reconciler<?>> reconcilers) {
-        this(operators, controllers, reconcilers, DependentResourceFactory.DEFAULT);
+        this(operators, controllers, reconcilers, DependentResourceFactory.DEFAULT, ExternalCallInterceptor.NONE);
     }
 
     public boolean isEmpty() {

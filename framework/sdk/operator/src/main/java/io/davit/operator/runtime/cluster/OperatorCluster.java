@@ -100,7 +100,8 @@ public final class OperatorCluster implements AutoCloseable {
                 ? shared
                 : shared.guardedBy(sharding::hasLease, client, new WorkerPool(settings.workers()));
         operators = beans.operators().entrySet().stream()
-                .<RunningOperator<?>>map(each -> operatorRuntime.operator(each.getKey(), each.getValue()))
+                .<RunningOperator<?>>map(
+                        each -> operatorRuntime.operator(each.getKey(), each.getValue(), beans.externalCalls()))
                 .toList();
         controllers = beans.controllers().stream()
                 .map(controller -> new RunningController(
@@ -172,7 +173,15 @@ public final class OperatorCluster implements AutoCloseable {
         return leadership.isLeading();
     }
 
-    /** Whether every watch is connected. */
+    /** Returns the configured namespaces in which the API server denies a watch. */
+    public List<String> forbiddenNamespaces() {
+        return settings.namespaces().stream()
+                .filter(informerFactory::isForbidden)
+                .sorted()
+                .toList();
+    }
+
+    /** Whether every watch is connected, except in {@linkplain #forbiddenNamespaces forbidden namespaces}. */
     public boolean isHealthy() {
         return started
                 && operators.stream().allMatch(RunningOperator::isHealthy)

@@ -1,9 +1,9 @@
 package io.davit.operator.runtime.cluster;
 
+import io.davit.operator.cache.Key;
 import io.davit.operator.runtime.reconcile.RunningOperator;
 import io.davit.operator.runtime.reconcile.SharedRuntime;
 import io.davit.operator.runtime.sharding.ShardedWork;
-import io.davit.operator.runtime.watch.Key;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Predicate;

@@ -15,7 +15,12 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** A {@link Controller}'s access to one cluster. */
+/**
+ * A {@link Controller}'s access to one cluster.
+ *
+ * @deprecated use {@link io.davit.operator.controller.Cluster}
+ */
+@Deprecated
 public interface Cluster {
 
     /** Returns the client for writes and uncached reads. Its writes fail unless this replica is the leader. */

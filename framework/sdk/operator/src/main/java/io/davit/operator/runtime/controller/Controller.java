@@ -5,34 +5,19 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * A low-level controller bean in the style of client-go: it reconciles a key whenever a watched object changes.
+ * The controller interface of earlier releases.
  *
- * <p>It shares informers, workers, leader election and metrics with the application's annotated operators.
- *
- * <pre>{@code
- * @Component
- * final class DefaultAccounts implements Controller {
- *     public String name() {
- *         return "serviceaccount-controller";
- *     }
- *
- *     public Reconcile start(Cluster cluster) {
- *         var namespaces = cluster.watch(Namespace.class, Key::of);
- *         var accounts = cluster.watch(ServiceAccount.class, account -> new Key(null, namespace(account)));
- *         return namespace -> {
- *             if (isActive(namespaces.get(namespace)) && accounts.get(new Key(namespace.name(), "default")).isEmpty()) {
- *                 cluster.client().resource(defaultAccount(namespace)).create();
- *             }
- *             return Next.change();
- *         };
- *     }
- * }
- * }</pre>
+ * @deprecated implement {@link io.davit.operator.controller.Controller}
  */
-public interface Controller {
+@Deprecated
+public interface Controller extends io.davit.operator.controller.Controller {
 
-    /** Returns the name used in metrics, logs and Events. */
-    String name();
+    @Override
+    default Reconciler start(io.davit.operator.controller.Cluster cluster) {
+        Reconcile reconcile = start(new ClusterAdapter((RunningController) cluster));
+        return key -> new Result(
+                reconcile.reconcile(new Key(key.namespace(), key.name())).after());
+    }
 
     /** Registers the watches and returns the reconcile function. Called once per cluster. */
     Reconcile start(Cluster cluster);
@@ -43,6 +28,7 @@ public interface Controller {
      * <p>It is level-triggered: it reads the current state, not the event. If it throws, the key is retried with
      * exponential backoff.
      */
+    @Deprecated
     interface Reconcile {
         Next reconcile(Key key) throws Exception;
     }
@@ -52,6 +38,7 @@ public interface Controller {
      *
      * @param after the delay, or empty to wait for the next change
      */
+    @Deprecated
     record Next(Optional<Duration> after) {
 
         private static final Next CHANGE = new Next(Optional.empty());

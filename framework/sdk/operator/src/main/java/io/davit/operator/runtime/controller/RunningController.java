@@ -1,17 +1,22 @@
 package io.davit.operator.runtime.controller;
 
-import io.davit.operator.runtime.api.ApiClient;
+import io.davit.operator.Events;
+import io.davit.operator.cache.Cache;
+import io.davit.operator.cache.Key;
+import io.davit.operator.cache.ObjectChange;
+import io.davit.operator.client.ClusterClient;
+import io.davit.operator.controller.Controller;
 import io.davit.operator.runtime.api.Kind;
-import io.davit.operator.runtime.event.EventRecorder;
 import io.davit.operator.runtime.informer.InformerCache;
 import io.davit.operator.runtime.informer.IsolatedCallbacks;
-import io.davit.operator.runtime.informer.ObjectChange;
 import io.davit.operator.runtime.informer.WatchScope;
-import io.davit.operator.runtime.metrics.Telemetry;
 import io.davit.operator.runtime.reconcile.SharedRuntime;
-import io.davit.operator.runtime.watch.Key;
+import io.davit.operator.runtime.schedule.OperatorClock;
+import io.davit.operator.runtime.workqueue.ControllerLoop;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.Tags;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -28,7 +33,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** A {@link Controller} in one cluster. */
-public final class RunningController implements Cluster, AutoCloseable {
+public final class RunningController implements ControlPlaneCluster, AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(RunningController.class);
 
@@ -36,13 +41,16 @@ public final class RunningController implements Cluster, AutoCloseable {
     private final KubernetesClient client;
     private final KubernetesClient common;
     private final SharedRuntime shared;
-    private final List<InformerCache<?>> watched = new ArrayList<>();
-    private final List<AutoCloseable> resources = new ArrayList<>();
-    private final List<Runnable> initial = new CopyOnWriteArrayList<>();
+    private final Set<InformerCache<?>> watched = new LinkedHashSet<>();
+    private final List<AutoCloseable> resources = new CopyOnWriteArrayList<>();
+    private final List<Runnable> initial = new ArrayList<>();
     private final List<Supplier<Optional<String>>> startupChecks = new ArrayList<>();
     private final ControllerLoop loop;
-    private final Controller.Reconcile reconcile;
-    private volatile boolean started;
+    private final ClusterClient api;
+    private final Controller.Reconciler reconciler;
+    private @Nullable String primaryKind;
+    private volatile boolean registered;
+    private boolean started;
 
     /**
      * Lets the controller register its watches, without starting them.
@@ -56,9 +64,10 @@ public final class RunningController implements Cluster, AutoCloseable {
         this.client = client;
         this.common = common;
         this.shared = shared.through(client);
-        this.loop = new ControllerLoop(
-                name, this::reconcile, shared.turns(), shared.backoff().get(), shared.clock(), shared.telemetry());
-        this.reconcile = controller.start(this);
+        this.api = new ClusterClient(this.shared.api());
+        this.loop = shared.loop(name, new Handler());
+        this.reconciler = controller.start(this);
+        this.registered = true;
     }
 
     public String name() {
@@ -68,8 +77,15 @@ public final class RunningController implements Cluster, AutoCloseable {
     /** Starts the watches and enqueues the keys of all existing objects. */
     public void start(Duration timeout) {
         shared.watches().start(watched, timeout);
-        started = true;
+        synchronized (initial) {
+            started = true;
+        }
         initial.forEach(Runnable::run);
+        initial.clear();
+    }
+
+    SharedRuntime runtime() {
+        return shared;
     }
 
     public boolean isQuiet() {
@@ -106,18 +122,28 @@ public final class RunningController implements Cluster, AutoCloseable {
     }
 
     @Override
-    public ApiClient api() {
-        return shared.api();
+    public ClusterClient api() {
+        return api;
     }
 
     @Override
-    public EventRecorder events() {
-        return shared.events();
+    public Events events() {
+        return shared.events().from(name);
     }
 
     @Override
-    public Telemetry telemetry() {
-        return shared.telemetry();
+    public Events eventsThrough(KubernetesClient other) {
+        return shared.events().through(shared.api().through(other)).from(name);
+    }
+
+    @Override
+    public MeterRegistry meters() {
+        return shared.telemetry().meters();
+    }
+
+    @Override
+    public Tags meterTags() {
+        return shared.telemetry().tags();
     }
 
     @Override
@@ -126,62 +152,56 @@ public final class RunningController implements Cluster, AutoCloseable {
     }
 
     @Override
-    public <T extends HasMetadata> InformerCache<T> watch(Class<T> kind, Function<T, @Nullable Key> key) {
-        return watchAll(kind, one(key));
-    }
-
-    private static <T> Function<T, Collection<Key>> one(Function<T, @Nullable Key> key) {
-        return object -> {
-            Key concerned = key.apply(object);
-            return concerned == null ? List.of() : List.of(concerned);
-        };
-    }
-
-    @Override
-    public <T extends HasMetadata> InformerCache<T> watchAll(Class<T> kind, Function<T, Collection<Key>> keys) {
-        return watch(WatchScope.all(Kind.of(kind), shared.namespaces()), keys);
+    public <T extends HasMetadata> Cache<T> cache(Class<T> kind, String labelSelector, String fieldSelector) {
+        requireStarting();
+        InformerCache<T> cache = shared.watches()
+                .of(new WatchScope<>(Kind.of(kind), labelSelector, fieldSelector, shared.namespaces(), ""));
+        if (watched.add(cache)) {
+            cache.strict();
+            cache.keepDecoded();
+            cache.onAccessRestored(loop::resume);
+        }
+        return cache;
     }
 
     @Override
-    public <T extends HasMetadata> InformerCache<T> indexed(
-            Class<T> kind, String index, Function<T, List<String>> keys) {
-        InformerCache<T> objects = shared.watches().of(WatchScope.all(Kind.of(kind), shared.namespaces()), index, keys);
-        objects.rejectUnreadable();
-        objects.keepDecoded();
-        watched.add(objects);
-        return objects;
+    public <T extends HasMetadata> Cache<T> watch(Cache<T> primary) {
+        if (primaryKind == null) {
+            primaryKind = Kind.of(primary.type()).name();
+        }
+        return watch(primary, Key::of);
     }
 
     @Override
-    public <T extends HasMetadata> InformerCache<T> watchSelected(
-            Class<T> kind, String fields, Function<T, @Nullable Key> key) {
-        return watch(new WatchScope<>(Kind.of(kind), "", fields, shared.namespaces(), ""), one(key));
-    }
-
-    private <T extends HasMetadata> InformerCache<T> watch(WatchScope<T> scope, Function<T, Collection<Key>> keys) {
-        InformerCache<T> objects = shared.watches().of(scope);
-        objects.onChange(change -> concerned(change, keys).forEach(this::wake));
-        objects.rejectUnreadable();
-        objects.keepDecoded();
-        watched.add(objects);
-        initial.add(() -> objects.all().stream()
+    public <T extends HasMetadata> Cache<T> watchAll(Cache<T> cache, Function<T, Collection<Key>> keys) {
+        requireStarting();
+        cache.onChange(change -> concerned(change, keys).forEach(this::enqueue));
+        whenStarted(() -> cache.all().stream()
                 .flatMap(object -> IsolatedCallbacks.keys(keys, object).stream())
                 .distinct()
-                .forEach(this::wake));
-        return objects;
+                .forEach(loop::enqueue));
+        return cache;
     }
 
-    @Override
-    public void wake(Key key) {
-        if (started) {
-            loop.wake(key);
-        } else {
-            initial.add(() -> loop.wake(key));
+    private void requireStarting() {
+        if (registered) {
+            throw new IllegalStateException(name + " must register its caches and watches in Controller.start");
         }
     }
 
-    private Controller.Next reconcile(Key key) throws Exception {
-        return reconcile.reconcile(key);
+    @Override
+    public void enqueue(Key key) {
+        whenStarted(() -> loop.enqueue(key));
+    }
+
+    private void whenStarted(Runnable action) {
+        synchronized (initial) {
+            if (!started) {
+                initial.add(action);
+                return;
+            }
+        }
+        action.run();
     }
 
     @Override
@@ -213,5 +233,30 @@ public final class RunningController implements Cluster, AutoCloseable {
             all.addAll(IsolatedCallbacks.keys(keys, after));
         }
         return all;
+    }
+
+    private final class Handler implements ControllerLoop.Handler {
+
+        @Override
+        public @Nullable String kind() {
+            return primaryKind;
+        }
+
+        @Override
+        public boolean isSuspended(Key key) {
+            return !shared.namespaces().isEmpty()
+                    && watched.stream().anyMatch(cache -> cache.isForbidden(key.namespace()));
+        }
+
+        @Override
+        public void reconcile(Key key) throws Exception {
+            OperatorClock clock = shared.clock();
+            Duration ahead = clock.ahead();
+            Controller.Result result = reconciler.reconcile(key);
+            // If a test has advanced the clock in the meantime, the controller may have measured from the earlier time.
+            Instant end = clock.now().minus(clock.ahead().minus(ahead));
+            loop.requeueAt(key, result.after().map(end::plus).orElse(null));
+            loop.resetBackoff(key);
+        }
     }
 }

@@ -1,7 +1,6 @@
 package io.davit.operator.runtime.discovery;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.davit.operator.runtime.api.ApiClient;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -37,7 +36,13 @@ public record Discovery(List<ServerResource> resources, Map<String, String> fail
         }
     }
 
-    public static Discovery read(ApiClient api) {
+    /** Sends a GET request. */
+    @FunctionalInterface
+    public interface Reader {
+        JsonNode read(String path, String accept, Class<JsonNode> response);
+    }
+
+    public static Discovery read(Reader api) {
         Map<String, ServerResource> found = new LinkedHashMap<>();
         List<ServerResource> allVersions = new ArrayList<>();
         Map<String, String> failed = new LinkedHashMap<>();

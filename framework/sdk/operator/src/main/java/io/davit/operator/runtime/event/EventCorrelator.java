@@ -1,8 +1,8 @@
 package io.davit.operator.runtime.event;
 
-import io.davit.operator.runtime.schedule.OperatorClock;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -17,14 +17,14 @@ final class EventCorrelator {
     private static final Duration PAUSE = Duration.ofSeconds(10);
     private static final Duration CLOSED = Duration.ofSeconds(1);
 
-    private final OperatorClock clock;
+    private final InstantSource clock;
     private final String instance = UUID.randomUUID().toString();
     private final Map<String, Series> series = remembering();
     private final Map<String, Budget> budgets = remembering();
     private final Map<String, Instant> closed = remembering();
     private Instant latest = Instant.EPOCH;
 
-    EventCorrelator(OperatorClock clock) {
+    EventCorrelator(InstantSource clock) {
         this.clock = clock;
     }
 
@@ -37,11 +37,11 @@ final class EventCorrelator {
      * Records that a namespace is terminating and rejects Events. A namespace with the same name may be created soon.
      */
     synchronized void close(String namespace) {
-        closed.put(namespace, clock.now().plus(CLOSED));
+        closed.put(namespace, clock.instant().plus(CLOSED));
     }
 
     synchronized boolean isClosed(String namespace) {
-        return clock.now().isBefore(closed.getOrDefault(namespace, Instant.MIN));
+        return clock.instant().isBefore(closed.getOrDefault(namespace, Instant.MIN));
     }
 
     record Series(int count, Instant first, Instant sent) {}
@@ -50,7 +50,7 @@ final class EventCorrelator {
 
     /** Counts an occurrence and returns its series, or empty if it is rate-limited. */
     synchronized Optional<Series> next(String uid, String message) {
-        Instant now = clock.now();
+        Instant now = clock.instant();
         String key = uid + " " + message;
         Series before = series.get(key);
         if (before != null && before.sent().plus(PAUSE).isAfter(now)) {

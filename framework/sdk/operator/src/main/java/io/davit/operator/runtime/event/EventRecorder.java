@@ -5,7 +5,6 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.davit.operator.Events;
 import io.davit.operator.runtime.api.ApiClient;
 import io.davit.operator.runtime.api.Kind;
-import io.davit.operator.runtime.schedule.OperatorClock;
 import io.fabric8.kubernetes.api.model.Event;
 import io.fabric8.kubernetes.api.model.EventBuilder;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -14,6 +13,7 @@ import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -32,7 +32,7 @@ public final class EventRecorder {
     private final EventCorrelator said;
     private final EventSender queue;
 
-    public EventRecorder(ApiClient api, OperatorClock clock) {
+    public EventRecorder(ApiClient api, InstantSource clock) {
         this(api, new EventCorrelator(clock), new EventSender());
     }
 
@@ -49,17 +49,32 @@ public final class EventRecorder {
 
     /** Returns the public view of this recorder for one reporting component. */
     public Events from(String component) {
+        return view(component, null);
+    }
+
+    private Events view(String component, @Nullable String limitKey) {
         return new Events() {
             @Override
             public void record(HasMetadata about, Events.Type type, String reason, String message) {
                 EventRecorder.Type known =
                         type == Events.Type.WARNING ? EventRecorder.Type.Warning : EventRecorder.Type.Normal;
-                EventRecorder.this.record(about, component, known, reason, message);
+                recordWithLimit(
+                        limitKey != null ? limitKey : about.getMetadata().getUid(),
+                        about,
+                        component,
+                        known,
+                        reason,
+                        message);
             }
 
             @Override
             public Events from(String other) {
-                return EventRecorder.this.from(other);
+                return view(other, limitKey);
+            }
+
+            @Override
+            public Events rateLimitedBy(String key) {
+                return view(component, key);
             }
         };
     }

@@ -1,8 +1,11 @@
 package io.davit.operator.runtime.informer;
 
+import io.davit.operator.cache.Cache;
+import io.davit.operator.cache.Key;
+import io.davit.operator.cache.ObjectChange;
 import io.davit.operator.runtime.api.Unreadable;
-import io.davit.operator.runtime.watch.Key;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -26,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A large cache holds its objects {@linkplain CompactStorage compressed}, so two reads may return different instances.
  */
-public final class InformerCache<T extends HasMetadata> {
+public final class InformerCache<T extends HasMetadata> implements Cache<T> {
 
     /** By namespace, then by name: the order in which methods are given objects. */
     public static final Comparator<HasMetadata> BY_NAME = Comparator.comparing((HasMetadata object) ->
@@ -36,10 +39,14 @@ public final class InformerCache<T extends HasMetadata> {
     private static final String LABEL = "label";
 
     private final SharedInformer<T> sharedInformer;
-    private final Map<String, Function<T, List<String>>> indexes = new ConcurrentHashMap<>();
+    private final Map<String, Index<T>> indexes = new ConcurrentHashMap<>();
     private final RecentWrites<T> recent;
     private final List<Consumer<ObjectChange<T>>> listeners = new CopyOnWriteArrayList<>();
-    private volatile boolean rejectsUnreadable;
+    private volatile boolean strict;
+    private volatile boolean started;
+
+    /** @param id identifies the index in the shared informer, where names of different controllers could collide */
+    private record Index<T>(String id, Function<? super T, List<String>> keys) {}
 
     InformerCache(SharedInformer<T> sharedInformer) {
         this.sharedInformer = sharedInformer;
@@ -53,7 +60,7 @@ public final class InformerCache<T extends HasMetadata> {
         return sharedInformer.scope();
     }
 
-    /** Registers a listener for subsequent changes that were not written through this view. */
+    @Override
     public void onChange(Consumer<ObjectChange<T>> listener) {
         listeners.add(listener);
     }
@@ -63,20 +70,49 @@ public final class InformerCache<T extends HasMetadata> {
         sharedInformer.onEviction(listener);
     }
 
-    /**
-     * Adds an index. Must be called before the informer starts.
-     *
-     * @param keys the index function
-     */
-    void index(String name, Function<T, List<String>> keys) {
-        indexes.putIfAbsent(name, keys);
-        recent.index(name, keys);
-        sharedInformer.index(name, keys);
+    /** Registers a listener that is called when a {@linkplain #isForbidden forbidden} namespace has synced. */
+    public void onAccessRestored(Runnable listener) {
+        sharedInformer.onAccessRestored(listener);
     }
 
-    /** Makes {@link #get} throw for an {@link Unreadable} object, for callers that do not check for placeholders. */
-    public void rejectUnreadable() {
-        rejectsUnreadable = true;
+    @Override
+    public boolean isForbidden(@Nullable String namespace) {
+        return sharedInformer.isForbidden(namespace);
+    }
+
+    boolean isForbiddenEverywhere() {
+        return sharedInformer.isForbiddenEverywhere();
+    }
+
+    @Override
+    public Class<T> type() {
+        return scope().kind().type();
+    }
+
+    @Override
+    public void addIndex(String name, Function<? super T, List<String>> keys) {
+        if (started) {
+            throw new IllegalStateException("add the index %s of %s in Controller.start".formatted(name, scope()));
+        }
+        Index<T> index = indexes.computeIfAbsent(name, any -> new Index<>(sharedInformer.index(keys), keys));
+        // A capturing lambda is a new instance each time that the same code adds it.
+        if (index.keys().getClass() != keys.getClass()) {
+            throw new IllegalArgumentException("%s already have another index named %s".formatted(scope(), name));
+        }
+        recent.index(name, index.keys()::apply);
+    }
+
+    private Index<T> index(String name) {
+        Index<T> index = indexes.get(name);
+        if (index == null) {
+            throw new IllegalArgumentException("%s have no index named %s".formatted(scope(), name));
+        }
+        return index;
+    }
+
+    /** Makes {@link #get} throw as {@link Cache} specifies. Annotated operators check for those cases themselves. */
+    public void strict() {
+        strict = true;
     }
 
     /** Never compresses the objects, for callers that scan the cache. Must be called before the informer starts. */
@@ -84,19 +120,38 @@ public final class InformerCache<T extends HasMetadata> {
         sharedInformer.keepDecoded();
     }
 
+    @Override
     public Optional<T> get(Key key) {
-        Optional<T> found = newest(key);
-        return rejectsUnreadable ? found.map(Unreadable::requireReadable) : found;
+        return strict ? getOrPlaceholder(key).map(Unreadable::requireReadable) : newest(key);
+    }
+
+    /** @deprecated use {@link #get(Key)} */
+    @Deprecated
+    @SuppressWarnings("InlineMeSuggester")
+    public Optional<T> get(io.davit.operator.runtime.watch.Key key) {
+        return get(new Key(key.namespace(), key.name()));
+    }
+
+    @Override
+    public Optional<T> getOrPlaceholder(Key key) {
+        if (isForbidden(key.namespace())) {
+            throw new KubernetesClientException(
+                    "the watch of %s is forbidden in namespace %s"
+                            .formatted(scope().kind().plural(), key.namespace()),
+                    403,
+                    null);
+        }
+        return newest(key);
     }
 
     private Optional<T> newest(Key key) {
         return recent.newest(key, sharedInformer.get(key));
     }
 
-    /** Returns the objects with the given index key, sorted by namespace and name. */
+    @Override
     public List<T> find(String index, String indexKey) {
         Map<Key, T> found = new HashMap<>();
-        sharedInformer.find(index, indexKey, object -> found.put(Key.of(object), object));
+        sharedInformer.find(index(index).id(), indexKey, object -> found.put(Key.of(object), object));
         recent.pending(index, indexKey).forEach(object -> found.put(Key.of(object), object));
         if (found.isEmpty()) {
             return List.of();
@@ -121,7 +176,7 @@ public final class InformerCache<T extends HasMetadata> {
                 .toList();
     }
 
-    /** Returns all objects, sorted by namespace and name. */
+    @Override
     public List<T> all() {
         return Stream.concat(sharedInformer.keys(), recent.pending().map(Key::of))
                 .distinct()
@@ -141,27 +196,37 @@ public final class InformerCache<T extends HasMetadata> {
 
     /** Returns the index keys of the objects that the watch has reported, without decoding the objects. */
     public Stream<String> indexKeys(String index) {
-        return sharedInformer.indexKeys(index).distinct();
+        return sharedInformer.indexKeys(index(index).id()).distinct();
     }
 
-    /** Performs a write. The cache then returns the response, and the matching watch event is suppressed. */
+    @Override
     public T write(Key key, Supplier<T> request) {
         recent.begin(key);
         try {
             T answer = request.get();
-            recent.wrote(answer);
+            wrote(answer);
             return answer;
         } finally {
             recent.end(key).forEach(this::tell);
         }
     }
 
-    /** Records an own write that bypassed {@link #write}, so that the cache returns the response. */
+    /** @deprecated use {@link #write(Key, Supplier)} */
+    @Deprecated
+    @SuppressWarnings("InlineMeSuggester")
+    public T write(io.davit.operator.runtime.watch.Key key, Supplier<T> request) {
+        return write(new Key(key.namespace(), key.name()), request);
+    }
+
+    @Override
     public void wrote(T object) {
+        if (strict) {
+            object.getMetadata().setManagedFields(null);
+        }
         recent.wrote(object);
     }
 
-    /** Performs a deletion. The cache then omits the object, and the matching watch event is suppressed. */
+    @Override
     public void delete(HasMetadata object, Runnable request) {
         recent.deleted(object);
         try {
@@ -177,7 +242,7 @@ public final class InformerCache<T extends HasMetadata> {
         return recent.pending().findAny().isEmpty();
     }
 
-    /** Returns whether the cache has synced and the watch is connected. */
+    @Override
     public boolean isHealthy() {
         return problem().isEmpty();
     }
@@ -187,17 +252,19 @@ public final class InformerCache<T extends HasMetadata> {
         return sharedInformer.problem();
     }
 
+    @Override
     public int size() {
         return sharedInformer.size();
     }
 
     CompletableFuture<Void> start() {
+        started = true;
         return sharedInformer.start();
     }
 
     /** Adds the label index that {@link #labelled} uses. */
     void indexLabels() {
-        index(
+        addIndex(
                 LABEL,
                 object -> labelsOf(object).entrySet().stream()
                         .map(label -> label.getKey() + "=" + label.getValue())
@@ -205,8 +272,7 @@ public final class InformerCache<T extends HasMetadata> {
     }
 
     private boolean matches(String index, String indexKey, T object) {
-        Function<T, List<String>> keys = indexes.get(index);
-        return keys != null && IsolatedCallbacks.keys(keys, object).contains(indexKey);
+        return IsolatedCallbacks.keys(index(index).keys(), object).contains(indexKey);
     }
 
     private static Map<String, String> labelsOf(HasMetadata object) {

@@ -1,8 +1,8 @@
 package io.davit.operator.runtime.informer;
 
+import io.davit.operator.cache.Key;
 import io.davit.operator.runtime.api.ApiClient;
 import io.davit.operator.runtime.api.Kind;
-import io.davit.operator.runtime.watch.Key;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PartialObjectMetadata;
 import java.time.Duration;
@@ -74,7 +74,7 @@ public final class InformerFactory implements AutoCloseable {
     public <T extends HasMetadata> InformerCache<T> dependents(
             WatchScope<T> scope, String index, Function<T, Optional<Key>> resourceOf) {
         InformerCache<T> cache = sharded(scope, resourceOf);
-        cache.index(
+        cache.addIndex(
                 index,
                 object -> resourceOf.apply(object).map(Key::toString).stream().toList());
         return cache;
@@ -126,7 +126,7 @@ public final class InformerFactory implements AutoCloseable {
     public <T extends HasMetadata> InformerCache<T> of(
             WatchScope<T> scope, String index, Function<T, List<String>> keys) {
         InformerCache<T> informerCache = of(scope);
-        informerCache.index(index, keys);
+        informerCache.addIndex(index, keys);
         return informerCache;
     }
 
@@ -159,13 +159,19 @@ public final class InformerFactory implements AutoCloseable {
         return informerCache;
     }
 
-    /** Starts the informers that are not running, and blocks until their caches have synced. */
+    /** Starts the informers that are not running, and blocks until their caches have synced, except in forbidden namespaces. */
     public void start(Collection<? extends InformerCache<?>> watches, Duration timeout) {
         Map<InformerCache<?>, CompletableFuture<Void>> starting = new LinkedHashMap<>();
         watches.forEach(watched -> starting.put(watched, watched.start()));
         starting.forEach((informerCache, start) -> {
             try {
                 start.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
+                if (informerCache.isForbiddenEverywhere()) {
+                    throw new IllegalStateException("the watch of %s is forbidden in every namespace: %s"
+                            .formatted(
+                                    informerCache.scope(),
+                                    informerCache.problem().orElse("")));
+                }
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
                 throw new IllegalStateException("interrupted while starting the watch of " + informerCache.scope(), e);
@@ -179,6 +185,11 @@ public final class InformerFactory implements AutoCloseable {
                         e);
             }
         });
+    }
+
+    /** Returns whether the API server denies any watch in this namespace. */
+    public boolean isForbidden(String namespace) {
+        return feeds.values().stream().anyMatch(informer -> informer.isForbidden(namespace));
     }
 
     /** For each watch, the {@code resourceVersion} up to which its changes have been reported. */

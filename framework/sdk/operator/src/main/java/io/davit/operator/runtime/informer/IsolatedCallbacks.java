@@ -1,6 +1,7 @@
 package io.davit.operator.runtime.informer;
 
-import io.davit.operator.runtime.watch.Key;
+import io.davit.operator.cache.Key;
+import io.davit.operator.cache.ObjectChange;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.Collection;
 import java.util.List;
@@ -18,7 +19,7 @@ public final class IsolatedCallbacks {
 
     /** Returns the keys that the function computes for an object; empty if it throws. */
     public static <T extends HasMetadata, K> Collection<K> keys(
-            Function<T, ? extends Collection<K>> function, T object) {
+            Function<? super T, ? extends Collection<K>> function, T object) {
         try {
             return function.apply(object);
         } catch (RuntimeException e) {

@@ -1,7 +1,7 @@
 package io.davit.operator.runtime.informer;
 
+import io.davit.operator.cache.Key;
 import io.davit.operator.runtime.api.ApiClient;
-import io.davit.operator.runtime.watch.Key;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PartialObjectMetadata;
 import java.util.Collection;

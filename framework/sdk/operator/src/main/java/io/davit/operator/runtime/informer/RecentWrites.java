@@ -1,6 +1,7 @@
 package io.davit.operator.runtime.informer;
 
-import io.davit.operator.runtime.watch.Key;
+import io.davit.operator.cache.Key;
+import io.davit.operator.cache.ObjectChange;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.Collection;
 import java.util.List;

@@ -1,10 +1,12 @@
 package io.davit.operator.runtime.informer;
 
+import io.davit.operator.cache.Informer;
+import io.davit.operator.cache.Key;
+import io.davit.operator.cache.ObjectChange;
 import io.davit.operator.runtime.api.ApiClient;
 import io.davit.operator.runtime.api.Causes;
 import io.davit.operator.runtime.api.Unreadable;
 import io.davit.operator.runtime.api.WatchStream;
-import io.davit.operator.runtime.watch.Key;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.io.IOException;
@@ -32,9 +34,10 @@ import org.slf4j.LoggerFactory;
  * reflector relists and reports the differences. An object that cannot be deserialized is kept as a {@linkplain
  * Unreadable placeholder}.
  */
-public final class Reflector<T extends HasMetadata> implements AutoCloseable {
+public final class Reflector<T extends HasMetadata> implements Informer<T> {
 
     private static final Logger LOG = LoggerFactory.getLogger(Reflector.class);
+    private static final int FORBIDDEN = 403;
     private static final int NOT_FOUND = 404;
     private static final int GONE = 410;
     private static final int TOO_MANY_REQUESTS = 429;
@@ -69,6 +72,8 @@ public final class Reflector<T extends HasMetadata> implements AutoCloseable {
     private volatile String revision = "";
     private volatile @Nullable String problem = "the cache has not synced yet";
     private volatile boolean closed;
+    private volatile boolean forbidden;
+    private volatile @Nullable Runnable accessListener;
 
     /** The number of consecutive failed attempts. */
     private int failures;
@@ -102,10 +107,7 @@ public final class Reflector<T extends HasMetadata> implements AutoCloseable {
         this.listener = listener;
     }
 
-    /**
-     * Starts the reflector if necessary. The future completes when the initial list has been delivered and the watch is
-     * connected.
-     */
+    @Override
     public synchronized CompletableFuture<Void> start() {
         if (thread == null) {
             replaceThread(started);
@@ -176,7 +178,7 @@ public final class Reflector<T extends HasMetadata> implements AutoCloseable {
         }
     }
 
-    /** Returns the reason why the cache may be stale, or null while the watch is connected. */
+    @Override
     public @Nullable String problem() {
         return problem;
     }
@@ -191,7 +193,7 @@ public final class Reflector<T extends HasMetadata> implements AutoCloseable {
      * started.
      */
     boolean matchesServer() {
-        if (!started.isDone()) {
+        if (!started.isDone() || forbidden) {
             return true;
         }
         List<T> listed =
@@ -203,12 +205,12 @@ public final class Reflector<T extends HasMetadata> implements AutoCloseable {
                 });
     }
 
-    /** Returns all cached objects. */
+    @Override
     public List<T> all() {
         return objects.all();
     }
 
-    /** Returns the cached object with this key, or null. */
+    @Override
     public @Nullable T get(Key key) {
         return objects.get(key);
     }
@@ -242,8 +244,25 @@ public final class Reflector<T extends HasMetadata> implements AutoCloseable {
         listListener = listener;
     }
 
+    /**
+     * Lets {@link #start} and {@link #relist} complete when the API server denies access. The reflector keeps retrying.
+     *
+     * @param onRestored called when the cache has synced after that
+     */
+    void tolerateForbidden(Runnable onRestored) {
+        accessListener = onRestored;
+    }
+
+    /** Returns whether a denial was {@linkplain #tolerateForbidden tolerated}, and the cache has not synced since. */
+    boolean isForbidden() {
+        return forbidden;
+    }
+
     private void run(CompletableFuture<Void> synced) {
         long lost = System.nanoTime();
+        if (forbidden) {
+            failures = 0; // a relist must not wait for the backoff
+        }
         while (!isCancelled()) {
             boolean resumes = !revision.isEmpty();
             try {
@@ -280,6 +299,12 @@ public final class Reflector<T extends HasMetadata> implements AutoCloseable {
                     failed(reason);
                 }
                 problem = reason;
+                if (code == FORBIDDEN && accessListener != null) {
+                    forbidden = true;
+                    revision = "";
+                    started.complete(null);
+                    synced.complete(null);
+                }
             } catch (Error e) {
                 // The handler may end the process. If it does not, the watch must go on.
                 problem = "the watch failed with an error";
@@ -339,6 +364,11 @@ public final class Reflector<T extends HasMetadata> implements AutoCloseable {
         try (WatchStream<T> events = api.watch(path, type, from, time)) {
             long connected = System.nanoTime();
             problem = null;
+            if (forbidden) {
+                forbidden = false;
+                LOG.info("Access to {} is restored", path);
+                Objects.requireNonNull(accessListener).run();
+            }
             started.complete(null);
             synced.complete(null);
             try {

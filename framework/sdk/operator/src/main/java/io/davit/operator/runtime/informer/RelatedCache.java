@@ -1,6 +1,6 @@
 package io.davit.operator.runtime.informer;
 
-import io.davit.operator.runtime.watch.Key;
+import io.davit.operator.cache.Key;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.Collection;
 import java.util.HashMap;

@@ -1,7 +1,8 @@
 package io.davit.operator.runtime.informer;
 
+import io.davit.operator.cache.Key;
+import io.davit.operator.cache.ObjectChange;
 import io.davit.operator.runtime.api.ApiClient;
-import io.davit.operator.runtime.watch.Key;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.HashMap;
 import java.util.List;
@@ -31,6 +32,8 @@ final class SharedInformer<T extends HasMetadata> implements AutoCloseable {
     private final List<Consumer<T>> evictionListeners = new CopyOnWriteArrayList<>();
 
     private final List<Consumer<Predicate<T>>> listListeners = new CopyOnWriteArrayList<>();
+    private final List<Runnable> accessListeners = new CopyOnWriteArrayList<>();
+    private final Map<Function<? super T, List<String>>, String> indexIds = new HashMap<>();
 
     /** @param filter selects the objects to cache */
     SharedInformer(WatchScope<T> scope, ApiClient api, Predicate<T> filter, Storage<T> storage) {
@@ -48,6 +51,9 @@ final class SharedInformer<T extends HasMetadata> implements AutoCloseable {
                         storage,
                         change -> IsolatedCallbacks.tell(listeners, change))));
         for (Reflector<T> reflector : reflectors.values()) {
+            if (reflectors.size() > 1) {
+                reflector.tolerateForbidden(() -> accessListeners.forEach(Runnable::run));
+            }
             reflector.onList(missing -> listListeners.forEach(listener ->
                     listener.accept(object -> reflector.equals(reflector(Key.of(object))) && missing.test(object))));
         }
@@ -83,9 +89,24 @@ final class SharedInformer<T extends HasMetadata> implements AutoCloseable {
                 reflectors.values().stream().map(Reflector::relist).toArray(CompletableFuture[]::new));
     }
 
-    /** Adds an index. Must be called before the informer starts. */
-    void index(String name, Function<T, List<String>> keys) {
-        reflectors.values().forEach(reflector -> reflector.index(name, keys));
+    /** Adds an index unless the function has one, and returns its ID. Must be called before the informer starts. */
+    synchronized String index(Function<? super T, List<String>> keys) {
+        String id = indexIds.computeIfAbsent(keys, any -> String.valueOf(indexIds.size()));
+        reflectors.values().forEach(reflector -> reflector.index(id, keys::apply));
+        return id;
+    }
+
+    void onAccessRestored(Runnable listener) {
+        accessListeners.add(listener);
+    }
+
+    boolean isForbidden(@Nullable String namespace) {
+        Reflector<T> reflector = reflectors.get(namespace);
+        return reflector != null && reflector.isForbidden();
+    }
+
+    boolean isForbiddenEverywhere() {
+        return reflectors.values().stream().allMatch(Reflector::isForbidden);
     }
 
     @Nullable
@@ -132,9 +153,11 @@ final class SharedInformer<T extends HasMetadata> implements AutoCloseable {
         return reflectors.values().stream().allMatch(Reflector::matchesServer);
     }
 
-    /** Returns the reason why the cache may be stale, if any. */
+    /** Returns the reason why the cache may be stale, if any. A forbidden namespace counts only if all are. */
     Optional<String> problem() {
+        boolean everywhere = isForbiddenEverywhere();
         return reflectors.values().stream()
+                .filter(reflector -> everywhere || !reflector.isForbidden())
                 .flatMap(reflector -> Stream.ofNullable(reflector.problem()))
                 .findFirst();
     }

@@ -1,8 +1,8 @@
 package io.davit.operator.runtime.informer;
 
+import io.davit.operator.cache.Key;
 import io.davit.operator.runtime.api.Kind;
 import io.davit.operator.runtime.api.LiveMetadata;
-import io.davit.operator.runtime.watch.Key;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PartialObjectMetadata;
 import java.net.URLEncoder;

@@ -1,9 +1,9 @@
 package io.davit.operator.runtime.reconcile;
 
+import io.davit.operator.cache.Key;
 import io.davit.operator.plan.Step;
 import io.davit.operator.runtime.api.Causes;
 import io.davit.operator.runtime.leaderelection.NotLeadingException;
-import io.davit.operator.runtime.watch.Key;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;

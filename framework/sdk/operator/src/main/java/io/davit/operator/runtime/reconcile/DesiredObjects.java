@@ -1,6 +1,7 @@
 package io.davit.operator.runtime.reconcile;
 
 import io.davit.operator.Waiting;
+import io.davit.operator.cache.Key;
 import io.davit.operator.plan.Input;
 import io.davit.operator.plan.Role;
 import io.davit.operator.plan.Step;
@@ -12,7 +13,6 @@ import io.davit.operator.runtime.apply.ComponentSettings;
 import io.davit.operator.runtime.apply.InvalidResultException;
 import io.davit.operator.runtime.explain.Explanation.Action;
 import io.davit.operator.runtime.informer.InformerCache;
-import io.davit.operator.runtime.watch.Key;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.util.ArrayList;

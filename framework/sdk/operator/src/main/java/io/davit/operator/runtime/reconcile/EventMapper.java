@@ -1,9 +1,9 @@
 package io.davit.operator.runtime.reconcile;
 
+import io.davit.operator.cache.Key;
+import io.davit.operator.cache.ObjectChange;
 import io.davit.operator.runtime.api.Kind;
 import io.davit.operator.runtime.api.Unreadable;
-import io.davit.operator.runtime.informer.ObjectChange;
-import io.davit.operator.runtime.watch.Key;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import java.util.Objects;

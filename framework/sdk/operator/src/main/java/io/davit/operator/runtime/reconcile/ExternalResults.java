@@ -3,7 +3,7 @@ package io.davit.operator.runtime.reconcile;
 import io.davit.operator.Events;
 import io.davit.operator.Now;
 import io.davit.operator.Progress;
-import io.davit.operator.runtime.watch.Key;
+import io.davit.operator.cache.Key;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.client.CustomResource;

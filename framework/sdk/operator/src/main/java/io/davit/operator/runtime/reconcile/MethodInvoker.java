@@ -1,5 +1,6 @@
 package io.davit.operator.runtime.reconcile;
 
+import io.davit.operator.cache.Key;
 import io.davit.operator.plan.Role;
 import io.davit.operator.plan.Step;
 import io.davit.operator.runtime.leaderelection.LeaderCallGuard;
@@ -18,12 +19,19 @@ public final class MethodInvoker {
     private final Object bean;
     private final UnaryOperator<HasMetadata> copy;
     private final LeaderCallGuard asLeader;
+    private final ExternalCallInterceptor interceptor;
 
     /**
      * @param type the bean's target class, without proxies
      */
     public MethodInvoker(Class<?> type, Collection<Step> steps, Object bean) {
-        this(type, steps, bean, UnaryOperator.identity(), new LeaderCallGuard(() -> true));
+        this(
+                type,
+                steps,
+                bean,
+                UnaryOperator.identity(),
+                new LeaderCallGuard(() -> true),
+                ExternalCallInterceptor.NONE);
     }
 
     /**
@@ -35,7 +43,9 @@ public final class MethodInvoker {
             Collection<Step> steps,
             Object bean,
             UnaryOperator<HasMetadata> copy,
-            LeaderCallGuard asLeader) {
+            LeaderCallGuard asLeader,
+            ExternalCallInterceptor interceptor) {
+        this.interceptor = interceptor;
         this.copy = copy;
         this.asLeader = asLeader;
         this.type = type;
@@ -54,7 +64,8 @@ public final class MethodInvoker {
             arguments[0] = copy.apply(resource);
         }
         return step.role() == Role.EXTERNAL || step.role() == Role.CLEANUP
-                ? asLeader.<@Nullable Object>call(() -> invoke(step.method(), arguments))
+                ? asLeader.<@Nullable Object>call(() -> interceptor.intercept(
+                        describe(step), Key.of((HasMetadata) arguments[0]), () -> invoke(step.method(), arguments)))
                 : invoke(step.method(), arguments);
     }
 

@@ -1,6 +1,7 @@
 package io.davit.operator.runtime.reconcile;
 
 import io.davit.operator.Now;
+import io.davit.operator.cache.Key;
 import io.davit.operator.plan.Role;
 import io.davit.operator.plan.Step;
 import io.davit.operator.runtime.api.Kind;
@@ -10,7 +11,6 @@ import io.davit.operator.runtime.explain.Explanation.Action;
 import io.davit.operator.runtime.leaderelection.NotLeadingException;
 import io.davit.operator.runtime.status.Problem;
 import io.davit.operator.runtime.status.Problem.Severity;
-import io.davit.operator.runtime.watch.Key;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.time.Duration;

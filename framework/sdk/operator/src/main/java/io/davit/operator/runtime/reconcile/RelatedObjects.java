@@ -2,6 +2,7 @@ package io.davit.operator.runtime.reconcile;
 
 import io.davit.operator.Ref;
 import io.davit.operator.Selection;
+import io.davit.operator.cache.Key;
 import io.davit.operator.plan.OperatorPlan;
 import io.davit.operator.plan.Role;
 import io.davit.operator.plan.Step;
@@ -11,7 +12,6 @@ import io.davit.operator.runtime.informer.InformerCache;
 import io.davit.operator.runtime.informer.InformerFactory;
 import io.davit.operator.runtime.informer.RelatedCache;
 import io.davit.operator.runtime.informer.WatchScope;
-import io.davit.operator.runtime.watch.Key;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.ArrayList;
 import java.util.Collection;

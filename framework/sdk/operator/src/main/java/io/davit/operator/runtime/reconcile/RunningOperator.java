@@ -1,7 +1,10 @@
 package io.davit.operator.runtime.reconcile;
 
 import io.davit.model.selector.LabelSelector;
+import io.davit.operator.cache.Key;
+import io.davit.operator.cache.ObjectChange;
 import io.davit.operator.plan.OperatorPlan;
+import io.davit.operator.runtime.api.Causes;
 import io.davit.operator.runtime.api.Kind;
 import io.davit.operator.runtime.api.Unreadable;
 import io.davit.operator.runtime.apply.StaleObjectException;
@@ -10,19 +13,12 @@ import io.davit.operator.runtime.event.EventRecorder;
 import io.davit.operator.runtime.explain.Explanation;
 import io.davit.operator.runtime.explain.Explanations;
 import io.davit.operator.runtime.informer.InformerCache;
-import io.davit.operator.runtime.informer.ObjectChange;
 import io.davit.operator.runtime.leaderelection.NotLeadingException;
-import io.davit.operator.runtime.metrics.QueueMeters;
 import io.davit.operator.runtime.sharding.LocalShards;
 import io.davit.operator.runtime.status.Problem;
 import io.davit.operator.runtime.status.Problem.Severity;
-import io.davit.operator.runtime.watch.Key;
-import io.davit.operator.runtime.workqueue.Backoff;
-import io.davit.operator.runtime.workqueue.HotLoopLimiter;
-import io.davit.operator.runtime.workqueue.RequeueTimer;
-import io.davit.operator.runtime.workqueue.WorkQueue;
+import io.davit.operator.runtime.workqueue.ControllerLoop;
 import io.fabric8.kubernetes.api.model.HasMetadata;
-import io.micrometer.observation.Observation;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
@@ -30,8 +26,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -47,7 +41,7 @@ import org.slf4j.LoggerFactory;
 public final class RunningOperator<P extends HasMetadata> implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(RunningOperator.class);
-    private static final Duration SOON = Duration.ofMillis(50);
+
     /** After this many consecutive conflicts, they are reported and retried with backoff. */
     private static final int MOST_CONFLICTS = 10;
 
@@ -58,30 +52,20 @@ public final class RunningOperator<P extends HasMetadata> implements AutoCloseab
 
     private final OperatorContext<P> operator;
     private final LocalShards shards;
-    private final Backoff<Key> backoff;
     private final Explanations explanations = new Explanations();
     private final Finalizer finalizer;
     private final Finalization<P> finalization;
-    private final QueueMeters meters;
-    private final WorkQueue<Key> loop;
-    private final HotLoopLimiter<Key> hotLoopLimiter = new HotLoopLimiter<>();
-    private final RequeueTimer<Key> requeueTimer;
-    private final Map<Key, String> reasons = new ConcurrentHashMap<>();
-    private final Map<Key, String> uids = new ConcurrentHashMap<>();
-    private final Map<Key, Integer> conflicts = new ConcurrentHashMap<>();
-    private final Set<Key> triggered = ConcurrentHashMap.newKeySet();
+    private final ControllerLoop loop;
     private volatile boolean started;
 
     RunningOperator(OperatorContext<P> operator, SharedRuntime shared) {
         this.operator = operator;
         this.shards = shared.shards();
-        this.backoff = shared.backoff().get();
         this.finalizer = new Finalizer(
                 operator.api(), operator.plan().name(), operator.plan().formerFinalizers());
         this.finalization = new Finalization<>(operator, finalizer);
-        this.meters = new QueueMeters(operator.plan().name(), shared.telemetry());
-        this.loop = new WorkQueue<>(operator.plan().name(), shared.turns(), meters, this::process);
-        this.requeueTimer = new RequeueTimer<>(operator.clock(), key -> wake(key, "a scheduled requeue was due"));
+        this.loop = shared.loop(operator.plan().name(), new Handler());
+        watches().forEach(cache -> cache.onAccessRestored(this::resume));
         operator.resources().onEviction(resource -> handOver(Key.of(resource)));
         new EventMapper<>(operator, this::wake);
         operator.background().onNews(this::wake);
@@ -124,8 +108,7 @@ public final class RunningOperator<P extends HasMetadata> implements AutoCloseab
     /** Enqueues a watched resource, and makes its {@code @External} methods due. */
     public void trigger(Key key) {
         if (operator.resources().get(key).isPresent()) {
-            triggered.add(key);
-            wake(key, "a reconciliation was triggered");
+            wake(key, "a reconciliation was triggered", true);
         }
     }
 
@@ -171,10 +154,7 @@ public final class RunningOperator<P extends HasMetadata> implements AutoCloseab
 
     /** Returns whether the operator is idle. */
     public boolean isQuiet() {
-        return loop.isQuiet()
-                && operator.background().isQuiet()
-                && !requeueTimer.isDue()
-                && watches().allMatch(InformerCache::isCaughtUp);
+        return loop.isQuiet() && operator.background().isQuiet() && watches().allMatch(InformerCache::isCaughtUp);
     }
 
     public boolean isHealthy() {
@@ -187,14 +167,15 @@ public final class RunningOperator<P extends HasMetadata> implements AutoCloseab
      */
     public void adoptStrays() {
         try {
-            new UnwatchedResources<>(operator, finalizer)
-                    .find(key ->
-                            !shards.isOpen(key) || operator.resources().get(key).isPresent())
-                    .forEach(loop::addToBacklog);
-            backoff.reset(STRAYS);
+            new UnwatchedResources<>(operator, finalizer).forEach(key -> {
+                if (shards.isOpen(key) && operator.resources().get(key).isEmpty()) {
+                    loop.addToBacklog(key);
+                }
+            });
+            loop.resetBackoff(STRAYS);
         } catch (RuntimeException e) {
             LOG.warn("{} could not list the resources that left its selector: {}", plan().name(), e.getMessage());
-            requeueTimer.set(STRAYS, operator.clock().now().plus(pause(STRAYS)));
+            loop.retry(STRAYS);
         }
     }
 
@@ -213,59 +194,35 @@ public final class RunningOperator<P extends HasMetadata> implements AutoCloseab
         started = false;
         operator.background().endAll();
         operator.kinds().close();
-        requeueTimer.close();
-        meters.close();
+        loop.close();
     }
 
     private void wake(Key key, String reason) {
+        wake(key, reason, false);
+    }
+
+    private void wake(Key key, String reason, boolean trigger) {
         if (started) {
-            reasons.putIfAbsent(key, reason);
-            loop.wake(key);
+            operator.states().enqueued(key, reason, trigger);
+            loop.enqueue(key);
         }
     }
 
-    private void process(Key key) {
-        try {
-            if (key.equals(STRAYS)) {
-                reconcile(key);
-            } else if (!shards.run(key, () -> reconcile(key))) {
-                handOver(key);
-            }
-        } catch (NotLeadingException e) {
-            requeueTimer.set(key, operator.clock().now().plus(SOON));
+    /** Catches up with a namespace that was forbidden. */
+    private void resume() {
+        if (started) {
+            loop.resume();
+            loop.addToBacklog(STRAYS);
         }
     }
 
     /** Discards the state of a resource that another replica may reconcile before this one does again. */
     private void handOver(Key key) {
-        reasons.remove(key);
-        triggered.remove(key);
+        operator.states().remove(key);
         operator.external().forget(key);
         operator.related().forget(key);
         operator.partial().forget(key);
         forget(key);
-    }
-
-    private void reconcile(Key key) {
-        String trigger = Objects.requireNonNullElse(reasons.remove(key), START);
-        if (key.equals(STRAYS)) {
-            adoptStrays();
-            return;
-        }
-        if (triggered.remove(key)) {
-            operator.external().expire(key);
-        }
-        Optional<Instant> later = hotLoopLimiter.tooFast(key, operator.clock().now());
-        if (later.isPresent()) {
-            reasons.putIfAbsent(key, trigger);
-            requeueTimer.set(key, later.get());
-            return;
-        }
-        Observation.createNotStarted("controller.runtime.reconcile.time", operator.observations())
-                .contextualName(operator.plan().name() + " reconcile")
-                .lowCardinalityKeyValue("controller", operator.plan().name())
-                .highCardinalityKeyValue("resource", key.toString())
-                .observe(() -> run(key, trigger));
     }
 
     /** Handles a resource that left the cache because it was deleted or no longer matches the selector. */
@@ -273,6 +230,7 @@ public final class RunningOperator<P extends HasMetadata> implements AutoCloseab
         if (key.namespace() != null
                 && !operator.namespaces().isEmpty()
                 && !operator.namespaces().contains(key.namespace())) {
+            forget(key);
             return; // another installation may serve that namespace
         }
         Optional<P> stays = operator.plan().selector().isEmpty()
@@ -287,7 +245,7 @@ public final class RunningOperator<P extends HasMetadata> implements AutoCloseab
             ReconcileResult<P> done = finalization.run(stays.get(), true);
             if (!done.problems().isEmpty()) {
                 done.problems().forEach(problem -> tell(stays.get(), problem));
-                requeueTimer.set(key, operator.clock().now().plus(pause(key)));
+                loop.retry(key);
                 return;
             }
         } else {
@@ -297,11 +255,8 @@ public final class RunningOperator<P extends HasMetadata> implements AutoCloseab
     }
 
     private void forget(Key key) {
-        uids.remove(key);
-        conflicts.remove(key);
-        hotLoopLimiter.forget(key);
-        requeueTimer.clear(key);
-        backoff.reset(key);
+        operator.states().reset(key);
+        loop.forget(key);
         explanations.remove(key.toString());
     }
 
@@ -310,15 +265,15 @@ public final class RunningOperator<P extends HasMetadata> implements AutoCloseab
      * running.
      */
     private boolean isCleared(Key key, String uid) {
-        String before = uids.get(key);
-        if (before != null && !before.equals(uid)) {
-            if (!operator.background().end(key)) {
-                return false;
-            }
-            operator.external().forget(key);
+        if (operator.states().of(key).bind(uid)) {
+            return true;
         }
-        uids.put(key, uid);
-        return true;
+        if (!operator.background().end(key)) {
+            return false;
+        }
+        operator.external().forget(key);
+        operator.states().reset(key);
+        return operator.states().of(key).bind(uid);
     }
 
     private void run(Key key, String trigger) {
@@ -347,24 +302,26 @@ public final class RunningOperator<P extends HasMetadata> implements AutoCloseab
                     operator.resources().wrote(resource);
                 }
                 if (!isCleared(key, resource.getMetadata().getUid())) {
-                    requeueTimer.set(key, began.plus(pause(key)));
+                    loop.retry(key);
                     return;
                 }
-                done = new Reconciliation<>(operator, resource, conflicts.getOrDefault(key, 0) >= MOST_CONFLICTS).run();
+                done = new Reconciliation<>(
+                                operator, resource, operator.states().of(key).conflicts() >= MOST_CONFLICTS)
+                        .run();
             }
             if (done.problems().stream().noneMatch(problem -> problem.reason().equals("Conflict"))) {
-                conflicts.remove(key);
+                operator.states().of(key).resetConflicts();
             }
             finish(key, resource, done, trigger, began);
         } catch (StaleObjectException e) {
-            if (!e.isAdoption() && conflicts.merge(key, 1, Integer::sum) > MOST_CONFLICTS) {
+            if (!e.isAdoption() && operator.states().of(key).countConflict() > MOST_CONFLICTS) {
                 failed(key, e);
             } else {
                 LOG.debug("{}: {}", key, e.getMessage());
-                requeueTimer.set(key, began.plus(SOON));
+                loop.requeueSoon(key);
             }
         } catch (NotLeadingException e) {
-            requeueTimer.set(key, began.plus(SOON));
+            loop.requeueSoon(key);
         } catch (RuntimeException | LinkageError | StackOverflowError e) {
             failed(key, e);
         }
@@ -375,12 +332,8 @@ public final class RunningOperator<P extends HasMetadata> implements AutoCloseab
         String name = operator.kind().describe(key.namespace(), key.name());
         CredentialRedactor.warn(LOG, name + " was not reconciled: " + thrown.getMessage(), thrown);
         Instant now = operator.clock().now();
-        requeueTimer.set(key, now.plus(pause(key)));
-        Problem problem = new Problem(
-                null,
-                Severity.FAILED,
-                "ReconcileFailed",
-                Objects.requireNonNullElse(thrown.getMessage(), thrown.toString()));
+        loop.retry(key);
+        Problem problem = new Problem(null, Severity.FAILED, "ReconcileFailed", Causes.describe(thrown));
         try {
             operator.resources().get(key).ifPresent(resource -> {
                 tell(resource, problem);
@@ -401,11 +354,7 @@ public final class RunningOperator<P extends HasMetadata> implements AutoCloseab
             }
         }
         Instant next = next(key, done);
-        if (next == null) {
-            requeueTimer.clear(key);
-        } else {
-            requeueTimer.set(key, next);
-        }
+        loop.requeueAt(key, next);
         Explanation explanation = new Explanation(
                 Kind.describe(resource),
                 trigger,
@@ -439,22 +388,62 @@ public final class RunningOperator<P extends HasMetadata> implements AutoCloseab
                         problem.toString());
     }
 
-    /** Returns the backoff before a failed reconciliation is retried. */
-    private Duration pause(Key key) {
-        meters.retried();
-        return backoff.next(key);
-    }
-
     private @Nullable Instant next(Key key, ReconcileResult<P> done) {
         Instant now = operator.clock().now();
-        Instant again =
-                done.retryAfter() != null ? now.plus(done.retryAfter()) : done.retry() ? now.plus(pause(key)) : null;
+        Instant again = done.retryAfter() != null
+                ? now.plus(done.retryAfter())
+                : done.retry() ? now.plus(loop.nextBackoff(key)) : null;
         if (again == null && !operator.background().isBusyFor(key)) {
-            backoff.reset(key);
+            loop.resetBackoff(key);
         }
         return Stream.of(Optional.ofNullable(again), Optional.ofNullable(done.alarm()))
                 .flatMap(Optional::stream)
                 .min(Instant::compareTo)
                 .orElse(null);
+    }
+
+    private final class Handler implements ControllerLoop.Handler {
+
+        @Override
+        public String kind() {
+            return operator.kind().name();
+        }
+
+        /** An object that is missing from such a cache would be mistaken for a deleted one. */
+        @Override
+        public boolean isSuspended(Key key) {
+            return !operator.namespaces().isEmpty() && watches().anyMatch(cache -> cache.isForbidden(key.namespace()));
+        }
+
+        @Override
+        public void due(Key key) {
+            operator.states().enqueued(key, "a scheduled requeue was due", false);
+        }
+
+        @Override
+        public void admit(Key key, Runnable reconciliation) {
+            if (key.equals(STRAYS)) {
+                adoptStrays();
+            } else if (!shards.run(key, () -> throttle(key, reconciliation))) {
+                handOver(key);
+            }
+        }
+
+        private void throttle(Key key, Runnable reconciliation) {
+            operator.states()
+                    .of(key)
+                    .throttle(operator.clock().now())
+                    .ifPresentOrElse(later -> loop.requeueAt(key, later), reconciliation);
+        }
+
+        @Override
+        public void reconcile(Key key) {
+            ResourceState state = operator.states().of(key);
+            String reason = state.takeReason().orElse(START);
+            if (state.takeTrigger()) {
+                operator.external().expire(key);
+            }
+            run(key, reason);
+        }
     }
 }

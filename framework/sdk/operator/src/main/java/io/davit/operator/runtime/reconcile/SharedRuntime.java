@@ -1,5 +1,6 @@
 package io.davit.operator.runtime.reconcile;
 
+import io.davit.operator.cache.Key;
 import io.davit.operator.plan.OperatorPlan;
 import io.davit.operator.runtime.api.ApiClient;
 import io.davit.operator.runtime.api.ClientVariant;
@@ -10,8 +11,8 @@ import io.davit.operator.runtime.leaderelection.LeaderWriteInterceptor;
 import io.davit.operator.runtime.metrics.Telemetry;
 import io.davit.operator.runtime.schedule.OperatorClock;
 import io.davit.operator.runtime.sharding.LocalShards;
-import io.davit.operator.runtime.watch.Key;
 import io.davit.operator.runtime.workqueue.Backoff;
+import io.davit.operator.runtime.workqueue.ControllerLoop;
 import io.davit.operator.runtime.workqueue.WorkerPool;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.util.Set;
@@ -72,14 +73,20 @@ public record SharedRuntime(
                 backoff);
     }
 
+    /** Creates the loop of a controller or an operator. */
+    public ControllerLoop loop(String name, ControllerLoop.Handler handler) {
+        return new ControllerLoop(name, handler, turns, backoff.get(), clock, telemetry);
+    }
+
     /** Creates the running operator for a bean. */
-    public RunningOperator<?> operator(OperatorPlan plan, Object bean) {
+    public RunningOperator<?> operator(OperatorPlan plan, Object bean, ExternalCallInterceptor externalCalls) {
         return new RunningOperator<>(
                 OperatorContext.of(
                         plan,
                         bean,
                         api,
                         asLeader,
+                        externalCalls,
                         watches.forAnother(),
                         namespaces,
                         events,

@@ -1,9 +1,10 @@
 package io.davit.operator.runtime.reconcile;
 
-import io.davit.operator.runtime.watch.Key;
+import io.davit.operator.cache.Key;
 import io.fabric8.kubernetes.api.model.HasMetadata;
-import java.util.List;
-import java.util.function.Predicate;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.util.Set;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
@@ -20,24 +21,36 @@ final class UnwatchedResources<P extends HasMetadata> {
         this.finalizer = finalizer;
     }
 
-    /** @param isWatched whether the watch shows the resource */
-    List<Key> find(Predicate<Key> isWatched) {
-        return Stream.concat(operator.own().resources(), finalized())
-                .distinct()
-                .filter(key -> !isWatched.test(key))
-                .toList();
+    /** Passes each resource with dependents or the finalizer to the action. A failing namespace does not hide the others. */
+    void forEach(Consumer<Key> action) {
+        operator.own().resources().forEach(action);
+        // Only resources that do not match the selector can be missing from the cache.
+        if (operator.plan().selector().isEmpty() || !operator.plan().needsFinalizer()) {
+            return;
+        }
+        Set<String> namespaces = operator.resources().scope().namespaces();
+        if (namespaces.isEmpty()) {
+            finalized(namespaces).forEach(action);
+        }
+        KubernetesClientException failure = null;
+        for (String namespace : namespaces) {
+            try {
+                if (!operator.resources().isForbidden(namespace)) {
+                    finalized(Set.of(namespace)).forEach(action);
+                }
+            } catch (KubernetesClientException e) {
+                failure = e;
+            }
+        }
+        if (failure != null) {
+            throw failure;
+        }
     }
 
-    /**
-     * Returns the resources with the finalizer. Only those that do not match the selector can be missing from the
-     * cache.
-     */
-    private Stream<Key> finalized() {
-        return operator.plan().selector().isEmpty() || !operator.plan().needsFinalizer()
-                ? Stream.empty()
-                : operator.api()
-                        .list(operator.kind(), operator.namespaces())
-                        .filter(it -> finalizer.isOn(it) || finalizer.teardown().isOn(it))
-                        .map(Key::of);
+    private Stream<Key> finalized(Set<String> namespaces) {
+        return operator.api()
+                .list(operator.kind(), namespaces)
+                .filter(it -> finalizer.isOn(it) || finalizer.teardown().isOn(it))
+                .map(Key::of);
     }
 }

@@ -1,7 +1,7 @@
 package io.davit.operator.runtime.sharding;
 
+import io.davit.operator.cache.Key;
 import io.davit.operator.runtime.leaderelection.NotLeadingException;
-import io.davit.operator.runtime.watch.Key;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.function.BooleanSupplier;

@@ -1,9 +1,9 @@
 package io.davit.operator.runtime.sharding;
 
+import io.davit.operator.cache.Key;
 import io.davit.operator.runtime.lead.LeaseTimes;
 import io.davit.operator.runtime.leaderelection.LeaseHolder;
 import io.davit.operator.runtime.sharding.ShardTable.Replica;
-import io.davit.operator.runtime.watch.Key;
 import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
 import java.time.Duration;
 import java.util.HashMap;

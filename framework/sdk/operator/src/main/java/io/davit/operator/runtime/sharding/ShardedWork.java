@@ -1,6 +1,6 @@
 package io.davit.operator.runtime.sharding;
 
-import io.davit.operator.runtime.watch.Key;
+import io.davit.operator.cache.Key;
 import java.time.Duration;
 import java.util.function.Predicate;
 import java.util.stream.Stream;

@@ -1,6 +1,6 @@
 package io.davit.operator.runtime.sharding;
 
-import io.davit.operator.runtime.watch.Key;
+import io.davit.operator.cache.Key;
 import java.nio.charset.StandardCharsets;
 import java.util.BitSet;
 import java.util.stream.IntStream;

@@ -7,7 +7,9 @@ import org.jspecify.annotations.Nullable;
  * The namespace and name of an object.
  *
  * @param namespace null for cluster-scoped kinds
+ * @deprecated use {@link io.davit.operator.cache.Key}
  */
+@Deprecated
 public record Key(@Nullable String namespace, String name) {
 
     public static Key of(HasMetadata object) {

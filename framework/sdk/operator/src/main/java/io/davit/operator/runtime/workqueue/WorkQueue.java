@@ -26,9 +26,15 @@ public final class WorkQueue<K> implements QueueMeters.Queue {
 
     private final Set<K> again = new HashSet<>();
 
-    /**
-     * @param name unique among the queues that share the workers
-     */
+    /** Keeps equal keys apart in the worker pool, even if their queues have the same name. */
+    private record Item(WorkQueue<?> queue, Object key) {
+
+        @Override
+        public String toString() {
+            return key.toString();
+        }
+    }
+
     public WorkQueue(String name, WorkerPool workerPool, QueueMeters meters, Consumer<K> work) {
         this.name = name;
         this.workerPool = workerPool;
@@ -71,10 +77,10 @@ public final class WorkQueue<K> implements QueueMeters.Queue {
         if (before == null) {
             meters.added();
             long added = System.nanoTime();
-            workerPool.add(name, key, backlog, () -> run(key, added));
+            workerPool.add(name, new Item(this, key), backlog, () -> run(key, added));
         } else if (before && !backlog) {
             waiting.put(key, false);
-            workerPool.hurry(name, key);
+            workerPool.hurry(name, new Item(this, key));
         }
     }
 

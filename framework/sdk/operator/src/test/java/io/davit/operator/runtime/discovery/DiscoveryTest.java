@@ -46,7 +46,7 @@ class DiscoveryTest {
         config.setMasterUrl("http://127.0.0.1:" + server.getAddress().getPort());
         try (KubernetesClient client =
                 new KubernetesClientBuilder().withConfig(config).build()) {
-            return Discovery.read(new ApiClient(client, new KubernetesJson(), Duration.ofSeconds(30)));
+            return Discovery.read(new ApiClient(client, new KubernetesJson(), Duration.ofSeconds(30))::read);
         } finally {
             server.stop(0);
         }

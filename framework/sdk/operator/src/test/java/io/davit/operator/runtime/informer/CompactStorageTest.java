@@ -4,13 +4,14 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.davit.operator.cache.Key;
+import io.davit.operator.cache.ObjectChange;
 import io.davit.operator.runtime.TestServer;
 import io.davit.operator.runtime.api.ApiClient;
 import io.davit.operator.runtime.api.CachedJson;
 import io.davit.operator.runtime.api.Kind;
 import io.davit.operator.runtime.api.KubernetesJson;
 import io.davit.operator.runtime.api.ObservedMeta;
-import io.davit.operator.runtime.watch.Key;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import java.nio.ByteBuffer;

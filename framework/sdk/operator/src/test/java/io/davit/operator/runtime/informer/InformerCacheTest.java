@@ -2,13 +2,13 @@ package io.davit.operator.runtime.informer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.davit.operator.cache.Key;
 import io.davit.operator.runtime.ScriptedServer;
 import io.davit.operator.runtime.TestServer;
 import io.davit.operator.runtime.api.ApiClient;
 import io.davit.operator.runtime.api.Kind;
 import io.davit.operator.runtime.api.KubernetesJson;
 import io.davit.operator.runtime.connection.Connections;
-import io.davit.operator.runtime.watch.Key;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;

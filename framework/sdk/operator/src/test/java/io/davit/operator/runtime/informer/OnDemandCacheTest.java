@@ -2,12 +2,12 @@ package io.davit.operator.runtime.informer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.davit.operator.cache.Key;
 import io.davit.operator.runtime.TestServer;
 import io.davit.operator.runtime.api.ApiClient;
 import io.davit.operator.runtime.api.ClientVariant;
 import io.davit.operator.runtime.api.Kind;
 import io.davit.operator.runtime.api.KubernetesJson;
-import io.davit.operator.runtime.watch.Key;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PartialObjectMetadata;
 import io.fabric8.kubernetes.api.model.Secret;

@@ -2,6 +2,7 @@ package io.davit.operator.runtime.informer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.davit.operator.cache.ObjectChange;
 import io.davit.operator.runtime.ScriptedServer;
 import io.davit.operator.runtime.TestServer;
 import io.davit.operator.runtime.api.ApiClient;

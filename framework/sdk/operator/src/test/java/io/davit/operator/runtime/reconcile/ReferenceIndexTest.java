@@ -2,8 +2,8 @@ package io.davit.operator.runtime.reconcile;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.davit.operator.runtime.informer.ObjectChange;
-import io.davit.operator.runtime.watch.Key;
+import io.davit.operator.cache.Key;
+import io.davit.operator.cache.ObjectChange;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import java.util.Map;

@@ -3,10 +3,10 @@ package io.davit.controllers.workloads.cronjobs;
 import io.davit.controllers.workloads.ControlledObjects;
 import io.davit.controllers.workloads.ControllerClient;
 import io.davit.controllers.workloads.ControllerRefs;
-import io.davit.operator.runtime.controller.Cluster;
-import io.davit.operator.runtime.controller.Controller;
-import io.davit.operator.runtime.informer.InformerCache;
-import io.davit.operator.runtime.watch.Key;
+import io.davit.operator.cache.Cache;
+import io.davit.operator.cache.Key;
+import io.davit.operator.controller.Cluster;
+import io.davit.operator.controller.Controller;
 import io.fabric8.kubernetes.api.model.batch.v1.CronJob;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
 
@@ -25,9 +25,9 @@ public final class CronJobController implements Controller {
     }
 
     @Override
-    public Reconcile start(Cluster cluster) {
-        InformerCache<CronJob> crons = cluster.watch(CronJob.class, Key::of);
-        InformerCache<Job> jobs = ControlledObjects.byController(cluster, Job.class);
+    public Reconciler start(Cluster cluster) {
+        Cache<CronJob> crons = cluster.watch(CronJob.class);
+        Cache<Job> jobs = ControlledObjects.byController(cluster, Job.class);
         cluster.watch(
                 Job.class,
                 job -> ControllerRefs.controllerOf(job)
@@ -48,6 +48,6 @@ public final class CronJobController implements Controller {
                                         jobs, cron.getMetadata().getUid()),
                                 changes.lastChange(cron, cluster.now()))
                         .take())
-                .orElse(Next.change()));
+                .orElse(Result.done()));
     }
 }

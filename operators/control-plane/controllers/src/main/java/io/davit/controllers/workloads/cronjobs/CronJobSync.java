@@ -4,10 +4,9 @@ import io.davit.controllers.workloads.ControllerClient;
 import io.davit.controllers.workloads.ControllerRefs;
 import io.davit.model.cron.CronSchedule;
 import io.davit.model.text.TimeZones;
-import io.davit.operator.runtime.api.Kind;
-import io.davit.operator.runtime.controller.Cluster;
-import io.davit.operator.runtime.controller.Controller.Next;
-import io.davit.operator.runtime.event.EventRecorder;
+import io.davit.operator.Events;
+import io.davit.operator.controller.Cluster;
+import io.davit.operator.controller.Controller.Result;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.ObjectReference;
 import io.fabric8.kubernetes.api.model.ObjectReferenceBuilder;
@@ -69,10 +68,10 @@ final class CronJobSync {
         return cron.getStatus() == null ? new CronJobStatus() : cron.getStatus();
     }
 
-    Next take() {
+    Result take() {
         noteEnds();
-        Next next = cron.getMetadata().getDeletionTimestamp() != null || Boolean.TRUE.equals(spec.getSuspend())
-                ? Next.change()
+        Result next = cron.getMetadata().getDeletionTimestamp() != null || Boolean.TRUE.equals(spec.getSuspend())
+                ? Result.done()
                 : start();
         cleanUp();
         CronJobStatus status = new CronJobStatusBuilder()
@@ -94,7 +93,7 @@ final class CronJobSync {
             boolean known = active.stream().anyMatch(each -> refers(each, job));
             if (end.isEmpty() && !known) {
                 record(
-                        EventRecorder.Type.Warning,
+                        Events.Type.WARNING,
                         "UnexpectedJob",
                         "Saw a job that the controller did not create or forgot: " + name);
             } else if (end.isPresent() && known) {
@@ -109,7 +108,7 @@ final class CronJobSync {
         active.removeIf(each -> {
             boolean missing = jobs.stream().noneMatch(job -> refers(each, job))
                     && cluster.api()
-                            .get(Kind.of(Job.class), each.getNamespace(), each.getName())
+                            .get(Job.class, each.getNamespace(), each.getName())
                             .isEmpty();
             if (missing) {
                 record("MissingJob", "Active job went missing: " + each.getName());
@@ -119,21 +118,21 @@ final class CronJobSync {
     }
 
     /** Creates the Job that is due, and returns when the next one is. */
-    private Next start() {
+    private Result start() {
         String zoneName = spec.getTimeZone();
         Optional<ZoneId> zone = zoneName == null ? Optional.of(ZoneId.systemDefault()) : TimeZones.find(zoneName);
         if (zone.isEmpty()) {
             String message = "invalid timeZone: \"%s\": unknown time zone %s".formatted(zoneName, zoneName);
-            record(EventRecorder.Type.Warning, "UnknownTimeZone", message);
-            return Next.change();
+            record(Events.Type.WARNING, "UnknownTimeZone", message);
+            return Result.done();
         }
         CronSchedule schedule;
         try {
             schedule = CronSchedule.parse(spec.getSchedule(), zone.get());
         } catch (IllegalArgumentException e) {
             String message = "unparseable schedule: \"%s\" : %s".formatted(spec.getSchedule(), e.getMessage());
-            record(EventRecorder.Type.Warning, "UnparseableSchedule", message);
-            return Next.change();
+            record(Events.Type.WARNING, "UnparseableSchedule", message);
+            return Result.done();
         }
         Instant since = earliest();
         schedule.latest(since, now)
@@ -142,10 +141,10 @@ final class CronJobSync {
         Optional<Instant> next = schedule.next(earliest(), now);
         if (next.isEmpty()) {
             String message = "invalid schedule: %s : it does not occur within five years".formatted(spec.getSchedule());
-            record(EventRecorder.Type.Warning, "InvalidSchedule", message);
-            return Next.change();
+            record(Events.Type.WARNING, "InvalidSchedule", message);
+            return Result.done();
         }
-        return Next.after(Duration.between(now, next.get()));
+        return Result.requeueAfter(Duration.between(now, next.get()));
     }
 
     private Instant earliest() {
@@ -161,14 +160,14 @@ final class CronJobSync {
     private void startAt(Instant time, CronSchedule schedule, Instant since, ZoneId zone) {
         if (schedule.count(since, now, MANY + 1) > MANY) {
             record(
-                    EventRecorder.Type.Warning,
+                    Events.Type.WARNING,
                     "TooManyMissedTimes",
                     "too many missed start times. Set or decrease .spec.startingDeadlineSeconds or check clock skew");
         }
         Long deadline = spec.getStartingDeadlineSeconds();
         if (deadline != null && Duration.between(time, now).compareTo(Duration.ofSeconds(deadline)) > 0) {
             String missed = DateTimeFormatter.RFC_1123_DATE_TIME.format(time.atZone(ZoneOffset.UTC));
-            record(EventRecorder.Type.Warning, "MissSchedule", "Missed scheduled time to start a job: " + missed);
+            record(Events.Type.WARNING, "MissSchedule", "Missed scheduled time to start a job: " + missed);
             return;
         }
         if (active.stream().anyMatch(each -> jobName(time).equals(each.getName()))) {
@@ -200,14 +199,14 @@ final class CronJobSync {
                     ? Optional.empty()
                     : cluster.api()
                             .get(
-                                    Kind.of(Job.class),
+                                    Job.class,
                                     wanted.getMetadata().getNamespace(),
                                     wanted.getMetadata().getName())
                             .filter(found -> ControllerRefs.controls(cron, found)
                                     && end(found).isEmpty());
             if (present.isEmpty()) {
                 if (!ControllerClient.isTaken(e) && !ControllerClient.isNamespaceEnding(e)) {
-                    record(EventRecorder.Type.Warning, "FailedCreate", "Error creating job: " + e.getMessage());
+                    record(Events.Type.WARNING, "FailedCreate", "Error creating job: " + e.getMessage());
                     throw e;
                 }
                 return;
@@ -285,11 +284,11 @@ final class CronJobSync {
     }
 
     private void record(String reason, String message) {
-        record(EventRecorder.Type.Normal, reason, message);
+        record(Events.Type.NORMAL, reason, message);
     }
 
-    private void record(EventRecorder.Type type, String reason, String message) {
-        cluster.events().record(cron, CronJobController.NAME, type, reason, message);
+    private void record(Events.Type type, String reason, String message) {
+        cluster.events().from(CronJobController.NAME).record(cron, type, reason, message);
     }
 
     private static String text(Instant time) {

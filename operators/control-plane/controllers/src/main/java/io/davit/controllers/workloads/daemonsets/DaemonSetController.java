@@ -4,10 +4,10 @@ import io.davit.controllers.workloads.ControlledObjects;
 import io.davit.controllers.workloads.ControllerClient;
 import io.davit.controllers.workloads.PodControl;
 import io.davit.controllers.workloads.revisions.ControllerHistory;
-import io.davit.operator.runtime.controller.Cluster;
-import io.davit.operator.runtime.controller.Controller;
-import io.davit.operator.runtime.informer.InformerCache;
-import io.davit.operator.runtime.watch.Key;
+import io.davit.operator.cache.Cache;
+import io.davit.operator.cache.Key;
+import io.davit.operator.controller.Cluster;
+import io.davit.operator.controller.Controller;
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.apps.DaemonSet;
@@ -27,9 +27,9 @@ public final class DaemonSetController implements Controller {
     }
 
     @Override
-    public Reconcile start(Cluster cluster) {
-        InformerCache<DaemonSet> sets = cluster.watch(DaemonSet.class, Key::of);
-        InformerCache<Node> nodes = cluster.watchAll(
+    public Reconciler start(Cluster cluster) {
+        Cache<DaemonSet> sets = cluster.watch(DaemonSet.class);
+        Cache<Node> nodes = cluster.watchAll(
                 Node.class, node -> sets.all().stream().map(Key::of).toList());
         ControlledObjects<DaemonSet, Pod> pods = new ControlledObjects<>(
                 cluster, DaemonSet.class, Pod.class, set -> set.getSpec().getSelector());
@@ -43,6 +43,6 @@ public final class DaemonSetController implements Controller {
         return ControllerClient.retrying(key -> sets.get(key)
                 .filter(set -> !set.isMarkedForDeletion())
                 .map(set -> new DaemonSetSync(cluster, set, nodes.all(), pods, history, maker, backoff).take())
-                .orElse(Next.change()));
+                .orElse(Result.done()));
     }
 }

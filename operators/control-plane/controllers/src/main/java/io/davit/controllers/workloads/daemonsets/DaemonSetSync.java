@@ -8,11 +8,11 @@ import io.davit.controllers.workloads.PodControl;
 import io.davit.controllers.workloads.PodStates;
 import io.davit.controllers.workloads.ReplicaCounts;
 import io.davit.controllers.workloads.revisions.ControllerHistory;
+import io.davit.operator.Events;
+import io.davit.operator.cache.Key;
+import io.davit.operator.controller.Cluster;
+import io.davit.operator.controller.Controller.Result;
 import io.davit.operator.runtime.api.Unreadable;
-import io.davit.operator.runtime.controller.Cluster;
-import io.davit.operator.runtime.controller.Controller.Next;
-import io.davit.operator.runtime.event.EventRecorder;
-import io.davit.operator.runtime.watch.Key;
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.apps.DaemonSet;
@@ -110,7 +110,7 @@ final class DaemonSetSync {
         return set.getStatus() == null ? new DaemonSetStatus() : set.getStatus();
     }
 
-    Next take() {
+    Result take() {
         places.forEach(this::keep);
         unwanted.addAll(unschedulable());
         if (wanted.isEmpty() && unwanted.isEmpty() && isRolling()) {
@@ -127,8 +127,8 @@ final class DaemonSetSync {
         return Stream.concat(available, delays.stream())
                 .filter(time -> time.isAfter(now))
                 .min(Comparator.naturalOrder())
-                .map(time -> Next.after(Duration.between(now, time)))
-                .orElse(Next.change());
+                .map(time -> Result.requeueAfter(Duration.between(now, time)))
+                .orElse(Result.done());
     }
 
     /** Pods that wait for a node that no longer exists. The pod garbage collector deletes only those that were bound to it. */
@@ -185,10 +185,10 @@ final class DaemonSetSync {
         String message = "Found %s daemon pod %s on node %s, will try to %s it"
                 .formatted(failed ? "failed" : "succeeded", Key.of(pod), node, failed ? "kill" : "delete");
         cluster.events()
+                .from(DaemonSetController.SOURCE)
                 .record(
                         set,
-                        DaemonSetController.SOURCE,
-                        failed ? EventRecorder.Type.Warning : EventRecorder.Type.Normal,
+                        failed ? Events.Type.WARNING : Events.Type.NORMAL,
                         failed ? "FailedDaemonPod" : "SucceededDaemonPod",
                         message);
         unwanted.add(pod);

@@ -2,10 +2,9 @@ package io.davit.controllers.workloads.deployments;
 
 import io.davit.controllers.workloads.ControlledObjects;
 import io.davit.controllers.workloads.ControllerClient;
-import io.davit.operator.runtime.controller.Cluster;
-import io.davit.operator.runtime.controller.Controller;
-import io.davit.operator.runtime.informer.InformerCache;
-import io.davit.operator.runtime.watch.Key;
+import io.davit.operator.cache.Cache;
+import io.davit.operator.controller.Cluster;
+import io.davit.operator.controller.Controller;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.apps.ReplicaSet;
@@ -25,17 +24,17 @@ public final class DeploymentController implements Controller {
     }
 
     @Override
-    public Reconcile start(Cluster cluster) {
-        InformerCache<Deployment> deployments = cluster.watch(Deployment.class, Key::of);
+    public Reconciler start(Cluster cluster) {
+        Cache<Deployment> deployments = cluster.watch(Deployment.class);
         ControlledObjects<Deployment, ReplicaSet> sets = new ControlledObjects<>(
                 cluster,
                 Deployment.class,
                 ReplicaSet.class,
                 deployment -> deployment.getSpec().getSelector());
-        InformerCache<Pod> pods = ControlledObjects.byController(cluster, Pod.class);
+        Cache<Pod> pods = ControlledObjects.byController(cluster, Pod.class);
         return ControllerClient.retrying(key -> deployments
                 .get(key)
                 .map(deployment -> new DeploymentSync(cluster, deployment, sets, pods).take())
-                .orElse(Next.change()));
+                .orElse(Result.done()));
     }
 }

@@ -6,11 +6,10 @@ import io.davit.controllers.workloads.ControlledObjects;
 import io.davit.controllers.workloads.ControllerClient;
 import io.davit.controllers.workloads.ControllerRefs;
 import io.davit.controllers.workloads.PodStates;
-import io.davit.operator.runtime.api.Kind;
-import io.davit.operator.runtime.controller.Cluster;
-import io.davit.operator.runtime.controller.Controller.Next;
-import io.davit.operator.runtime.event.EventRecorder;
-import io.davit.operator.runtime.informer.InformerCache;
+import io.davit.operator.Events;
+import io.davit.operator.cache.Cache;
+import io.davit.operator.controller.Cluster;
+import io.davit.operator.controller.Controller.Result;
 import io.fabric8.kubernetes.api.model.LabelSelector;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
@@ -43,7 +42,7 @@ final class DeploymentSync {
     private final ControllerClient controllerClient;
     private final Deployment deployment;
     private final ControlledObjects<Deployment, ReplicaSet> sets;
-    private final InformerCache<Pod> pods;
+    private final Cache<Pod> pods;
     private final Rollout rollout;
     private final Instant now;
     private final DeploymentStatusCalculator report;
@@ -57,10 +56,7 @@ final class DeploymentSync {
     private long revision;
 
     DeploymentSync(
-            Cluster cluster,
-            Deployment deployment,
-            ControlledObjects<Deployment, ReplicaSet> sets,
-            InformerCache<Pod> pods) {
+            Cluster cluster, Deployment deployment, ControlledObjects<Deployment, ReplicaSet> sets, Cache<Pod> pods) {
         this.cluster = cluster;
         this.controllerClient = new ControllerClient(cluster.api());
         this.deployment = deployment;
@@ -80,15 +76,15 @@ final class DeploymentSync {
         old.remove(current);
     }
 
-    Next take() {
+    Result take() {
         if (selectsEverything()) {
             String message = "This deployment is selecting all pods. A non-empty selector is required.";
-            record(EventRecorder.Type.Warning, "SelectingAll", message);
-            return Next.change();
+            record(Events.Type.WARNING, "SelectingAll", message);
+            return Result.done();
         }
         if (deployment.getMetadata().getDeletionTimestamp() != null) {
             write(report.count(rollout, current, all()));
-            return Next.change();
+            return Result.done();
         }
         report.pause();
         refresh();
@@ -99,10 +95,10 @@ final class DeploymentSync {
                 cleanUp();
             }
             write(report.count(rollout, current, all()));
-            return Next.change();
+            return Result.done();
         }
         if (!(isRecreated() ? recreate() : roll())) {
-            return Next.change();
+            return Result.done();
         }
         DeploymentStatus status = report.withProgress(rollout, current, all());
         if (current != null && report.isComplete(status) && !(isRecreated() && haveOldPods())) {
@@ -110,8 +106,8 @@ final class DeploymentSync {
         }
         write(status);
         return report.deadline()
-                .map(end -> Next.after(Duration.between(now, end.plusSeconds(1))))
-                .orElse(Next.change());
+                .map(end -> Result.requeueAfter(Duration.between(now, end.plusSeconds(1))))
+                .orElse(Result.done());
     }
 
     private boolean selectsEverything() {
@@ -208,7 +204,7 @@ final class DeploymentSync {
             int size = wanted.getSpec().getReplicas();
             if (size > 0) {
                 record(
-                        EventRecorder.Type.Normal,
+                        Events.Type.NORMAL,
                         "ScalingReplicaSet",
                         "Scaled up replica set %s from 0 to %d".formatted(name(created), size));
             }
@@ -238,7 +234,7 @@ final class DeploymentSync {
         String message = "Failed to create new replica set \"%s\": %s".formatted(name(wanted), e.getMessage());
         report.notCreated(message);
         write(report.count(rollout, current, all()));
-        record(EventRecorder.Type.Warning, "ReplicaSetCreateError", message);
+        record(Events.Type.WARNING, "ReplicaSetCreateError", message);
         throw e;
     }
 
@@ -248,7 +244,7 @@ final class DeploymentSync {
      */
     private Optional<ReplicaSet> present(ReplicaSet wanted) {
         return cluster.api()
-                .get(Kind.of(ReplicaSet.class), wanted.getMetadata().getNamespace(), name(wanted))
+                .get(ReplicaSet.class, wanted.getMetadata().getNamespace(), name(wanted))
                 .filter(set -> ControllerRefs.controls(deployment, set)
                         && PodTemplates.areSame(
                                 set.getSpec().getTemplate(), wanted.getSpec().getTemplate()));
@@ -256,7 +252,7 @@ final class DeploymentSync {
 
     private ReplicaSet wanted() {
         String hash =
-                PodTemplates.hash(cluster.api().valueTree(deployment.getSpec().getTemplate()), report.collisions());
+                PodTemplates.hash(cluster.api().toTree(deployment.getSpec().getTemplate()), report.collisions());
         ReplicaSet set = NewReplicaSet.of(deployment, hash);
         int size = isRecreated()
                 ? rollout.replicas()
@@ -353,7 +349,7 @@ final class DeploymentSync {
                 .build());
         if (before != size) {
             record(
-                    EventRecorder.Type.Normal,
+                    Events.Type.NORMAL,
                     "ScalingReplicaSet",
                     "Scaled %s replica set %s from %d to %d"
                             .formatted(size > before ? "up" : "down", name(set), before, size));
@@ -381,8 +377,8 @@ final class DeploymentSync {
         }
     }
 
-    private void record(EventRecorder.Type type, String reason, String message) {
-        cluster.events().record(deployment, DeploymentController.NAME, type, reason, message);
+    private void record(Events.Type type, String reason, String message) {
+        cluster.events().from(DeploymentController.NAME).record(deployment, type, reason, message);
     }
 
     /** Returns all ReplicaSets, oldest first. */

@@ -4,10 +4,10 @@ import io.davit.controllers.workloads.ControlledObjects;
 import io.davit.controllers.workloads.ControllerClient;
 import io.davit.controllers.workloads.ControllerRefs;
 import io.davit.controllers.workloads.PodControl;
-import io.davit.operator.runtime.controller.Cluster;
-import io.davit.operator.runtime.controller.Controller;
-import io.davit.operator.runtime.informer.InformerCache;
-import io.davit.operator.runtime.watch.Key;
+import io.davit.operator.cache.Cache;
+import io.davit.operator.cache.Key;
+import io.davit.operator.controller.Cluster;
+import io.davit.operator.controller.Controller;
 import io.fabric8.kubernetes.api.model.OwnerReference;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
@@ -32,11 +32,11 @@ public final class JobController implements Controller {
     }
 
     @Override
-    public Reconcile start(Cluster cluster) {
-        InformerCache<Job> jobs = cluster.watch(Job.class, Key::of);
+    public Reconciler start(Cluster cluster) {
+        Cache<Job> jobs = cluster.watch(Job.class);
         ControlledObjects<Job, Pod> pods = new ControlledObjects<>(
                 cluster, Job.class, Pod.class, job -> job.getSpec().getSelector());
-        InformerCache<Pod> held = cluster.indexed(
+        Cache<Pod> held = cluster.indexed(
                 Pod.class, HELD, pod -> holder(pod).map(Key::toString).stream().toList());
         cluster.watch(Pod.class, pod -> holder(pod).orElse(null));
         TrackingFinalizers finalizers = new TrackingFinalizers(cluster, held);
@@ -49,7 +49,7 @@ public final class JobController implements Controller {
                     .forEach(finalizers::letGo);
             return job.filter(JobController::isOwn)
                     .map(own -> new JobSync(cluster, own, pods, maker, finalizers).take())
-                    .orElse(Next.change());
+                    .orElse(Result.done());
         });
     }
 

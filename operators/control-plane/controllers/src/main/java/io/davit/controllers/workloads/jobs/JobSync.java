@@ -6,9 +6,9 @@ import static io.davit.controllers.workloads.ReplicaCounts.orZero;
 import io.davit.controllers.workloads.ControlledObjects;
 import io.davit.controllers.workloads.PodControl;
 import io.davit.controllers.workloads.PodStates;
-import io.davit.operator.runtime.controller.Cluster;
-import io.davit.operator.runtime.controller.Controller.Next;
-import io.davit.operator.runtime.event.EventRecorder;
+import io.davit.operator.Events;
+import io.davit.operator.controller.Cluster;
+import io.davit.operator.controller.Controller.Result;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.fabric8.kubernetes.api.model.batch.v1.JobBuilder;
@@ -77,11 +77,11 @@ final class JobSync {
         this.end = JobOutcome.recorded(job);
     }
 
-    Next take() {
+    Result take() {
         List<Pod> all = pods.of(job);
         if (isFinished() || job.getMetadata().getDeletionTimestamp() != null) {
             all.forEach(finalizers::letGo);
-            return Next.change();
+            return Result.done();
         }
         List<Pod> active = active(all);
         count(all, active);
@@ -97,8 +97,8 @@ final class JobSync {
         report();
         return Stream.concat(next.stream(), JobOutcome.deadline(job).filter(time -> end.isEmpty()).stream())
                 .min(Comparator.naturalOrder())
-                .map(time -> Next.after(Duration.between(now, time)))
-                .orElse(Next.change());
+                .map(time -> Result.requeueAfter(Duration.between(now, time)))
+                .orElse(Result.done());
     }
 
     private JobStatus status() {
@@ -311,13 +311,13 @@ final class JobSync {
                 && counter.succeeded()
                         > Objects.requireNonNullElse(job.getSpec().getCompletions(), Integer.MAX_VALUE)) {
             record(
-                    EventRecorder.Type.Warning,
+                    Events.Type.WARNING,
                     "TooManySucceededPods",
                     "Too many succeeded pods running after completion count reached");
         }
         if (over) {
             end.ifPresent(said -> record(
-                    said.success() ? EventRecorder.Type.Normal : EventRecorder.Type.Warning,
+                    said.success() ? Events.Type.NORMAL : Events.Type.WARNING,
                     said.success() ? "Completed" : said.reason(),
                     said.success() ? "Job completed" : said.message()));
         }
@@ -343,10 +343,7 @@ final class JobSync {
                 suspended
                         ? condition(SUSPENDED, "True", "JobSuspended", "Job suspended")
                         : condition(SUSPENDED, "False", "JobResumed", "Job resumed"));
-        record(
-                EventRecorder.Type.Normal,
-                suspended ? "Suspended" : "Resumed",
-                suspended ? "Job suspended" : "Job resumed");
+        record(Events.Type.NORMAL, suspended ? "Suspended" : "Resumed", suspended ? "Job suspended" : "Job resumed");
     }
 
     private void write(JobStatus status) {
@@ -366,8 +363,8 @@ final class JobSync {
                 .build();
     }
 
-    private void record(EventRecorder.Type type, String reason, String message) {
-        cluster.events().record(job, JobController.NAME, type, reason, message);
+    private void record(Events.Type type, String reason, String message) {
+        cluster.events().from(JobController.NAME).record(job, type, reason, message);
     }
 
     private String time() {

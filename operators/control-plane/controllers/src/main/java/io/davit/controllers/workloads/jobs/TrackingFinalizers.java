@@ -4,9 +4,9 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.davit.controllers.workloads.ControllerClient;
-import io.davit.operator.runtime.controller.Cluster;
-import io.davit.operator.runtime.informer.InformerCache;
-import io.davit.operator.runtime.watch.Key;
+import io.davit.operator.cache.Cache;
+import io.davit.operator.cache.Key;
+import io.davit.operator.controller.Cluster;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.util.Map;
@@ -20,7 +20,7 @@ import java.util.concurrent.ConcurrentHashMap;
 final class TrackingFinalizers {
 
     private final ControllerClient controllerClient;
-    private final InformerCache<Pod> pods;
+    private final Cache<Pod> pods;
 
     /**
      * Released pods, by UID, that no longer exist but are still in the informer's cache. Removing the last finalizer deletes a terminating pod, and the response
@@ -28,7 +28,7 @@ final class TrackingFinalizers {
      */
     private final Map<String, Pod> gone = new ConcurrentHashMap<>();
 
-    TrackingFinalizers(Cluster cluster, InformerCache<Pod> pods) {
+    TrackingFinalizers(Cluster cluster, Cache<Pod> pods) {
         this.controllerClient = new ControllerClient(cluster.api());
         this.pods = pods;
     }

@@ -5,10 +5,10 @@ import io.davit.controllers.workloads.ControllerClient;
 import io.davit.controllers.workloads.ControllerRefs;
 import io.davit.controllers.workloads.PodControl;
 import io.davit.controllers.workloads.PodStates;
-import io.davit.operator.runtime.controller.Cluster;
-import io.davit.operator.runtime.controller.Controller;
-import io.davit.operator.runtime.informer.InformerCache;
-import io.davit.operator.runtime.watch.Key;
+import io.davit.operator.cache.Cache;
+import io.davit.operator.cache.Key;
+import io.davit.operator.controller.Cluster;
+import io.davit.operator.controller.Controller;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.ReplicationController;
@@ -68,13 +68,13 @@ public final class ReplicaSetController<T extends HasMetadata> implements Contro
     }
 
     @Override
-    public Reconcile start(Cluster cluster) {
-        InformerCache<T> owners = cluster.watch(adapter.kind(), Key::of);
+    public Reconciler start(Cluster cluster) {
+        Cache<T> owners = cluster.watch(adapter.kind(), Key::of);
         ControlledObjects<T, Pod> pods = new ControlledObjects<>(
                 cluster, adapter.kind(), Pod.class, owner -> adapter.spec(owner).getSelector());
         Keeper keeper = new Keeper(cluster, pods, new PodControl<>(cluster, source, pods), new Neighbours(cluster));
         return ControllerClient.retrying(
-                key -> owners.get(key).map(keeper::keep).orElse(Next.change()));
+                key -> owners.get(key).map(keeper::keep).orElse(Result.done()));
     }
 
     private final class Keeper {
@@ -91,7 +91,7 @@ public final class ReplicaSetController<T extends HasMetadata> implements Contro
             this.neighbours = neighbours;
         }
 
-        Next keep(T owner) {
+        Result keep(T owner) {
             Optional<ReplicaStatus.Failure> failure = Optional.empty();
             List<Pod> all = pods.of(owner);
             if (owner.getMetadata().getDeletionTimestamp() == null) {
@@ -121,8 +121,8 @@ public final class ReplicaSetController<T extends HasMetadata> implements Contro
                 LockSupport.parkNanos(REST_FOR_EACH_POD.multipliedBy(all.size()).toNanos());
             }
             return status.nextAvailable()
-                    .map(time -> Next.after(Duration.between(now, time)))
-                    .orElse(Next.change());
+                    .map(time -> Result.requeueAfter(Duration.between(now, time)))
+                    .orElse(Result.done());
         }
 
         private void correct(T owner, List<Pod> active, int missing) {
@@ -152,8 +152,8 @@ public final class ReplicaSetController<T extends HasMetadata> implements Contro
     /** The active pods of the same Deployment, by node. Pods on nodes with more replicas are deleted first. */
     private static final class Neighbours {
 
-        private final InformerCache<ReplicaSet> sets;
-        private final InformerCache<Pod> pods;
+        private final Cache<ReplicaSet> sets;
+        private final Cache<Pod> pods;
 
         Neighbours(Cluster cluster) {
             this.sets = ControlledObjects.byController(cluster, ReplicaSet.class);

@@ -8,9 +8,8 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.davit.controllers.workloads.ControlledObjects;
 import io.davit.controllers.workloads.ControllerClient;
 import io.davit.controllers.workloads.ControllerRefs;
-import io.davit.operator.runtime.api.ApiClient;
-import io.davit.operator.runtime.api.Kind;
-import io.davit.operator.runtime.controller.Cluster;
+import io.davit.operator.client.ClusterClient;
+import io.davit.operator.controller.Cluster;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.LabelSelector;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
@@ -44,7 +43,7 @@ public final class ControllerHistory<O extends HasMetadata> {
     private static final ObjectMapper SORTED =
             new ObjectMapper().enable(SerializationFeature.ORDER_MAP_ENTRIES_BY_KEYS);
 
-    private final ApiClient api;
+    private final ClusterClient api;
     private final ControllerClient controllerClient;
     private final ControlledObjects<O, ControllerRevision> revisions;
     private final Function<O, PodTemplateSpec> template;
@@ -128,7 +127,7 @@ public final class ControllerHistory<O extends HasMetadata> {
                     throw e;
                 }
                 Optional<ControllerRevision> present = api.get(
-                        Kind.of(ControllerRevision.class),
+                        ControllerRevision.class,
                         wanted.getMetadata().getNamespace(),
                         wanted.getMetadata().getName());
                 // It may have just been orphaned, or still belong to a deleted owner of the same name.
@@ -188,16 +187,16 @@ public final class ControllerHistory<O extends HasMetadata> {
     }
 
     public PodTemplateSpec template(ControllerRevision revision) {
-        JsonNode template = api.valueTree(revision.getData()).at("/spec/template");
+        JsonNode template = api.toTree(revision.getData()).at("/spec/template");
         if (template instanceof ObjectNode content) {
             content.remove("$patch");
         }
-        return api.value(template, PodTemplateSpec.class);
+        return api.fromTree(template, PodTemplateSpec.class);
     }
 
     private ObjectNode data(O owner) {
         ObjectNode data = JsonNodeFactory.instance.objectNode();
-        JsonNode content = api.valueTree(template.apply(owner));
+        JsonNode content = api.toTree(template.apply(owner));
         ((ObjectNode) content).put("$patch", "replace");
         data.putObject("spec").set("template", content);
         return data;

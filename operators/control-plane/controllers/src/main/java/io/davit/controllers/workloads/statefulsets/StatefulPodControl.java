@@ -4,10 +4,10 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.davit.controllers.workloads.ControlledObjects;
 import io.davit.controllers.workloads.ControllerClient;
-import io.davit.operator.runtime.controller.Cluster;
-import io.davit.operator.runtime.event.EventRecorder;
-import io.davit.operator.runtime.informer.InformerCache;
-import io.davit.operator.runtime.watch.Key;
+import io.davit.operator.Events;
+import io.davit.operator.cache.Cache;
+import io.davit.operator.cache.Key;
+import io.davit.operator.controller.Cluster;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.OwnerReference;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
@@ -25,10 +25,9 @@ final class StatefulPodControl {
     private final Cluster cluster;
     private final ControllerClient controllerClient;
     private final ControlledObjects<StatefulSet, Pod> pods;
-    private final InformerCache<PersistentVolumeClaim> claims;
+    private final Cache<PersistentVolumeClaim> claims;
 
-    StatefulPodControl(
-            Cluster cluster, ControlledObjects<StatefulSet, Pod> pods, InformerCache<PersistentVolumeClaim> claims) {
+    StatefulPodControl(Cluster cluster, ControlledObjects<StatefulSet, Pod> pods, Cache<PersistentVolumeClaim> claims) {
         this.cluster = cluster;
         this.controllerClient = new ControllerClient(cluster.api());
         this.pods = pods;
@@ -55,18 +54,13 @@ final class StatefulPodControl {
         String what = "Pod " + name;
         try {
             Pod created = pods.recordWrite(set, controllerClient.create(pod));
-            record(set, EventRecorder.Type.Normal, "SuccessfulCreate", "Create " + what, " successful");
+            record(set, Events.Type.NORMAL, "SuccessfulCreate", "Create " + what, " successful");
             return Optional.of(created);
         } catch (KubernetesClientException e) {
             if (ControllerClient.isTaken(e)) {
                 return Optional.empty(); // The previous pod still exists, or the cache is stale.
             }
-            record(
-                    set,
-                    EventRecorder.Type.Warning,
-                    "FailedCreate",
-                    "Create " + what,
-                    " failed error: " + e.getMessage());
+            record(set, Events.Type.WARNING, "FailedCreate", "Create " + what, " failed error: " + e.getMessage());
             throw e;
         }
     }
@@ -95,7 +89,7 @@ final class StatefulPodControl {
             claims.wrote(controllerClient.create(claim));
             record(
                     set,
-                    EventRecorder.Type.Normal,
+                    Events.Type.NORMAL,
                     "SuccessfulCreate",
                     "Create Claim %s Pod %s".formatted(name, pod),
                     " success");
@@ -103,7 +97,7 @@ final class StatefulPodControl {
             if (!ControllerClient.isTaken(e)) {
                 record(
                         set,
-                        EventRecorder.Type.Warning,
+                        Events.Type.WARNING,
                         "FailedCreate",
                         "Create Claim %s for Pod %s".formatted(name, pod),
                         " failed error: " + e.getMessage());
@@ -126,7 +120,7 @@ final class StatefulPodControl {
     void delete(StatefulSet set, Pod pod) {
         String what = "Delete Pod " + pod.getMetadata().getName();
         if (pods.delete(set, pod)) {
-            record(set, EventRecorder.Type.Normal, "SuccessfulDelete", what, " successful");
+            record(set, Events.Type.NORMAL, "SuccessfulDelete", what, " successful");
         }
     }
 
@@ -140,13 +134,7 @@ final class StatefulPodControl {
                     String message =
                             "PersistentVolumeClaim %s has a conflicting OwnerReference that acts as a manging controller, the retention policy is ignored for this claim"
                                     .formatted(claim.getMetadata().getName());
-                    cluster.events()
-                            .record(
-                                    set,
-                                    StatefulSetController.NAME,
-                                    EventRecorder.Type.Warning,
-                                    "ConflictingController",
-                                    message);
+                    cluster.events().from(StatefulSetController.NAME).warning(set, "ConflictingController", message);
                     return;
                 }
                 List<OwnerReference> after = owners.with(owner, before);
@@ -161,8 +149,8 @@ final class StatefulPodControl {
         }
     }
 
-    private void record(StatefulSet set, EventRecorder.Type type, String reason, String what, String result) {
+    private void record(StatefulSet set, Events.Type type, String reason, String what, String result) {
         String message = what + " in StatefulSet " + set.getMetadata().getName() + result;
-        cluster.events().record(set, StatefulSetController.NAME, type, reason, message);
+        cluster.events().from(StatefulSetController.NAME).record(set, type, reason, message);
     }
 }

@@ -3,10 +3,10 @@ package io.davit.controllers.workloads.statefulsets;
 import io.davit.controllers.workloads.ControlledObjects;
 import io.davit.controllers.workloads.ControllerClient;
 import io.davit.controllers.workloads.revisions.ControllerHistory;
-import io.davit.operator.runtime.controller.Cluster;
-import io.davit.operator.runtime.controller.Controller;
-import io.davit.operator.runtime.informer.InformerCache;
-import io.davit.operator.runtime.watch.Key;
+import io.davit.operator.cache.Cache;
+import io.davit.operator.cache.Key;
+import io.davit.operator.controller.Cluster;
+import io.davit.operator.controller.Controller;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -29,15 +29,15 @@ public final class StatefulSetController implements Controller {
     }
 
     @Override
-    public Reconcile start(Cluster cluster) {
-        InformerCache<StatefulSet> sets = cluster.watch(StatefulSet.class, Key::of);
+    public Reconciler start(Cluster cluster) {
+        Cache<StatefulSet> sets = cluster.watch(StatefulSet.class);
         ControlledObjects<StatefulSet, Pod> pods = new ControlledObjects<>(
                 cluster,
                 StatefulSet.class,
                 Pod.class,
                 set -> set.getSpec().getSelector(),
                 (set, pod) -> PodIdentity.ordinal(set, pod) >= 0);
-        InformerCache<PersistentVolumeClaim> claims =
+        Cache<PersistentVolumeClaim> claims =
                 cluster.watchAll(PersistentVolumeClaim.class, claim -> namedIn(claim, sets));
         // A pod of another owner, or of none, may hold the name that a StatefulSet waits for.
         cluster.watchAll(Pod.class, pod -> namedIn(pod, sets));
@@ -50,11 +50,11 @@ public final class StatefulSetController implements Controller {
         return ControllerClient.retrying(key -> sets.get(key)
                 .filter(set -> !set.isMarkedForDeletion())
                 .map(set -> new StatefulSetSync(cluster, set, pods.of(set), history, control).take())
-                .orElse(Next.change()));
+                .orElse(Result.done()));
     }
 
     /** The StatefulSets whose pod or PVC could have this object's name, which is {@code [template-]set-ordinal}. */
-    private static List<Key> namedIn(HasMetadata object, InformerCache<StatefulSet> sets) {
+    private static List<Key> namedIn(HasMetadata object, Cache<StatefulSet> sets) {
         String name = object.getMetadata().getName();
         int end = name.lastIndexOf('-');
         if (end < 0 || !name.chars().skip(end + 1L).allMatch(Character::isDigit)) {

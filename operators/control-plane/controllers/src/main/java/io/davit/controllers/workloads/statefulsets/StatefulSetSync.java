@@ -5,8 +5,8 @@ import static io.davit.controllers.workloads.ReplicaCounts.orZero;
 
 import io.davit.controllers.workloads.PodStates;
 import io.davit.controllers.workloads.revisions.ControllerHistory;
-import io.davit.operator.runtime.controller.Cluster;
-import io.davit.operator.runtime.controller.Controller.Next;
+import io.davit.operator.controller.Cluster;
+import io.davit.operator.controller.Controller.Result;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.apps.ControllerRevision;
@@ -74,7 +74,7 @@ final class StatefulSetSync {
         return revisions.update().getMetadata().getName();
     }
 
-    Next take() {
+    Result take() {
         pods.subMap(first, end).forEach((ordinal, pod) -> control.label(set, ordinal, pod));
         applyRetentionPolicy(pods.subMap(first, end), false);
         if (fill() && shrink() && isRolling()) {
@@ -85,8 +85,8 @@ final class StatefulSetSync {
                 .flatMap(pod -> PodStates.availableFrom(pod, orZero(spec.getMinReadySeconds())).stream())
                 .filter(time -> time.isAfter(now))
                 .min(Comparator.naturalOrder())
-                .map(time -> Next.after(Duration.between(now, time)))
-                .orElse(Next.change());
+                .map(time -> Result.requeueAfter(Duration.between(now, time)))
+                .orElse(Result.done());
     }
 
     private boolean isOrdered() {

@@ -1,8 +1,8 @@
 package io.davit.scheduler.plugin.devices;
 
 import io.davit.cel.Value;
+import io.davit.operator.cache.Key;
 import io.davit.operator.runtime.match.Taints;
-import io.davit.operator.runtime.watch.Key;
 import io.davit.scheduler.cluster.NodeInfo;
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.TaintBuilder;

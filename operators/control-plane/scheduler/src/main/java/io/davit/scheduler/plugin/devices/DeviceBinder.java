@@ -2,10 +2,10 @@ package io.davit.scheduler.plugin.devices;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.davit.operator.cache.Cache;
+import io.davit.operator.cache.Key;
+import io.davit.operator.controller.Cluster;
 import io.davit.operator.runtime.api.Kind;
-import io.davit.operator.runtime.controller.Cluster;
-import io.davit.operator.runtime.informer.InformerCache;
-import io.davit.operator.runtime.watch.Key;
 import io.davit.scheduler.plugin.SchedulingException;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.resource.v1.ResourceClaim;
@@ -26,9 +26,9 @@ public final class DeviceBinder {
     private static final String FINALIZER = "resource.kubernetes.io/delete-protection";
 
     private final Cluster cluster;
-    private final InformerCache<ResourceClaim> claims;
+    private final Cache<ResourceClaim> claims;
 
-    public DeviceBinder(Cluster cluster, InformerCache<ResourceClaim> claims) {
+    public DeviceBinder(Cluster cluster, Cache<ResourceClaim> claims) {
         this.cluster = cluster;
         this.claims = claims;
     }
@@ -53,7 +53,9 @@ public final class DeviceBinder {
             ObjectNode changes = patch.putObject("metadata").put("resourceVersion", meta.getResourceVersion());
             meta.getFinalizers().forEach(changes.withArray("finalizers")::add);
             changes.withArray("finalizers").add(FINALIZER);
-            meta = cluster.api().merge(KIND, meta, patch, MANAGER).getMetadata();
+            meta = cluster.api()
+                    .merge(ResourceClaim.class, meta, patch, MANAGER)
+                    .getMetadata();
         }
         replaceStatus(new ResourceClaimBuilder(claim)
                 .withMetadata(meta)
@@ -101,10 +103,6 @@ public final class DeviceBinder {
         ObjectMeta meta = claim.getMetadata();
         String path = KIND.path(meta.getNamespace(), meta.getName()) + "/status?fieldManager=" + MANAGER;
         claims.write(
-                Key.of(claim),
-                () -> cluster.api()
-                        .observed(
-                                cluster.api().send("PUT", path, "application/json", claim, ResourceClaim.class),
-                                MANAGER));
+                Key.of(claim), () -> cluster.api().send("PUT", path, "application/json", claim, ResourceClaim.class));
     }
 }

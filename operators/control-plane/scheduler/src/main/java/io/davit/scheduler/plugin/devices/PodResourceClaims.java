@@ -1,6 +1,6 @@
 package io.davit.scheduler.plugin.devices;
 
-import io.davit.operator.runtime.watch.Key;
+import io.davit.operator.cache.Key;
 import io.davit.scheduler.cluster.ObjectLister;
 import io.fabric8.kubernetes.api.model.OwnerReference;
 import io.fabric8.kubernetes.api.model.Pod;

@@ -2,8 +2,7 @@ package io.davit.scheduler.plugin.volumes;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.davit.operator.runtime.api.Kind;
-import io.davit.operator.runtime.controller.Cluster;
+import io.davit.operator.controller.Cluster;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.PersistentVolume;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
@@ -42,13 +41,13 @@ public final class VolumeBinder {
                 .put("namespace", meta.getNamespace())
                 .put("name", meta.getName())
                 .put("uid", meta.getUid());
-        cluster.api().merge(Kind.of(PersistentVolume.class), volume.getMetadata(), patch, MANAGER);
+        cluster.api().merge(PersistentVolume.class, volume.getMetadata(), patch, MANAGER);
     }
 
     private void select(PersistentVolumeClaim claim, String node) {
         ObjectNode patch = patch(claim.getMetadata());
         ((ObjectNode) patch.get("metadata")).putObject("annotations").put(PvcMatcher.SELECTED_NODE, node);
-        cluster.api().merge(Kind.of(PersistentVolumeClaim.class), claim.getMetadata(), patch, MANAGER);
+        cluster.api().merge(PersistentVolumeClaim.class, claim.getMetadata(), patch, MANAGER);
     }
 
     /** Returns a patch that fails if the object has changed since the decision. */

@@ -2,7 +2,7 @@ package io.davit.scheduler.plugin.volumes;
 
 import static java.util.stream.Collectors.toSet;
 
-import io.davit.operator.runtime.watch.Key;
+import io.davit.operator.cache.Key;
 import io.davit.scheduler.cluster.ClusterSnapshot;
 import io.davit.scheduler.cluster.NodeInfo;
 import io.davit.scheduler.cluster.PodInfo;

@@ -1,8 +1,8 @@
 package io.davit.scheduler.plugin.volumes;
 
+import io.davit.operator.cache.Key;
 import io.davit.operator.runtime.match.NodeMatcher;
 import io.davit.operator.runtime.match.Selectors;
-import io.davit.operator.runtime.watch.Key;
 import io.davit.scheduler.cluster.ClusterSnapshot;
 import io.davit.scheduler.cluster.NodeInfo;
 import io.davit.scheduler.plugin.FilterPlugin.Reason;

@@ -1,4 +1,4 @@
-package io.davit.operator.runtime.explain;
+package io.davit.model.text;
 
 import java.util.ArrayList;
 import java.util.List;

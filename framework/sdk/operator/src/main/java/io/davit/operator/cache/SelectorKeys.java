@@ -1,10 +1,11 @@
-package io.davit.operator.runtime.match;
+package io.davit.operator.cache;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -13,6 +14,9 @@ import org.jspecify.annotations.Nullable;
  * only candidates and must still be matched, because a selector is indexed by just one of its labels.
  */
 public final class SelectorKeys {
+
+    /** The {@linkplain Cache#addIndex index function} for {@link #ofObject}. Controllers that use it share one index. */
+    public static final Function<HasMetadata, List<String>> INDEX = SelectorKeys::ofObject;
 
     private SelectorKeys() {}
 

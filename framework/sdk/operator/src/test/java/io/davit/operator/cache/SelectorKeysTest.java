@@ -1,4 +1,4 @@
-package io.davit.operator.runtime.match;
+package io.davit.operator.cache;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,4 +1,4 @@
-package io.davit.operator.runtime.informer;
+package io.davit.operator.cache;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import org.jspecify.annotations.Nullable;
@@ -21,6 +21,7 @@ public record ObjectChange<T extends HasMetadata>(
         return present;
     }
 
+    /** Describes the change for a message, such as {@code was deleted}. */
     public String verb() {
         return before == null ? "was added" : after == null ? "was deleted" : "changed";
     }

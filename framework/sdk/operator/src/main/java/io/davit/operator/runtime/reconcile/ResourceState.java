@@ -1,0 +1,73 @@
+package io.davit.operator.runtime.reconcile;
+
+import java.time.Instant;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** What an operator keeps in memory about one resource. It is thread-safe. */
+final class ResourceState {
+
+    /** More reconciliations per second than this indicate a hot loop. */
+    private static final int MAX_RATE = 20;
+
+    private @Nullable String uid;
+    private @Nullable String reason;
+    private boolean triggered;
+    private int conflicts;
+    private Instant windowEnd = Instant.MIN;
+    private int runsInWindow;
+
+    /** Binds a new state to the resource. Returns false if it belongs to an earlier resource with the same name. */
+    synchronized boolean bind(String resourceUid) {
+        if (uid == null) {
+            uid = resourceUid;
+        }
+        return uid.equals(resourceUid);
+    }
+
+    /**
+     * Records why the resource is enqueued. The first reason is kept.
+     *
+     * @param trigger whether its {@code @External} methods become due
+     */
+    synchronized void enqueued(String why, boolean trigger) {
+        if (reason == null) {
+            reason = why;
+        }
+        triggered |= trigger;
+    }
+
+    synchronized Optional<String> takeReason() {
+        Optional<String> taken = Optional.ofNullable(reason);
+        reason = null;
+        return taken;
+    }
+
+    synchronized boolean takeTrigger() {
+        boolean taken = triggered;
+        triggered = false;
+        return taken;
+    }
+
+    /** Returns the number of consecutive reconciliations that had a conflict. */
+    synchronized int conflicts() {
+        return conflicts;
+    }
+
+    synchronized int countConflict() {
+        return ++conflicts;
+    }
+
+    synchronized void resetConflicts() {
+        conflicts = 0;
+    }
+
+    /** Counts a reconciliation. In a hot loop, returns the time until which it must wait instead. */
+    synchronized Optional<Instant> throttle(Instant now) {
+        if (!now.isBefore(windowEnd)) {
+            windowEnd = now.plusSeconds(1);
+            runsInWindow = 0;
+        }
+        return ++runsInWindow > MAX_RATE ? Optional.of(windowEnd) : Optional.empty();
+    }
+}

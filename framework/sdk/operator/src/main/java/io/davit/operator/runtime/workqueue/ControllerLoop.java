@@ -1,0 +1,186 @@
+package io.davit.operator.runtime.workqueue;
+
+import io.davit.operator.cache.Key;
+import io.davit.operator.runtime.api.Causes;
+import io.davit.operator.runtime.event.CredentialRedactor;
+import io.davit.operator.runtime.leaderelection.NotLeadingException;
+import io.davit.operator.runtime.metrics.QueueMeters;
+import io.davit.operator.runtime.metrics.Telemetry;
+import io.davit.operator.runtime.schedule.OperatorClock;
+import io.micrometer.observation.Observation;
+import io.micrometer.observation.ObservationRegistry;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The loop of every controller and annotated operator: a work queue with delayed requeues, backoff, metrics and log context. */
+public final class ControllerLoop implements AutoCloseable {
+
+    private static final Logger LOG = LoggerFactory.getLogger(ControllerLoop.class);
+    private static final Duration SOON = Duration.ofMillis(50);
+
+    /** What a loop runs. */
+    public interface Handler {
+
+        /** Returns the kind that the keys refer to, if there is one. */
+        @Nullable
+        String kind();
+
+        /** Returns whether the caches cannot be trusted for this key, which then waits for {@link ControllerLoop#resume}. */
+        boolean isSuspended(Key key);
+
+        /** Reconciles a key. If it throws, the key is retried with backoff. */
+        void reconcile(Key key) throws Exception;
+
+        /** Called before a scheduled requeue. */
+        default void due(Key key) {}
+
+        /** Runs the reconciliation, unless it must be skipped or postponed. Only one that runs counts in the metrics. */
+        default void admit(Key key, Runnable reconciliation) {
+            reconciliation.run();
+        }
+    }
+
+    private final String name;
+    private final Handler handler;
+    private final Backoff<Key> backoff;
+    private final OperatorClock clock;
+    private final ObservationRegistry observations;
+    private final QueueMeters meters;
+    private final WorkQueue<Key> queue;
+    private final RequeueTimer<Key> timer;
+    private final Set<Key> suspended = ConcurrentHashMap.newKeySet();
+
+    public ControllerLoop(
+            String name,
+            Handler handler,
+            WorkerPool workers,
+            Backoff<Key> backoff,
+            OperatorClock clock,
+            Telemetry telemetry) {
+        this.name = name;
+        this.handler = handler;
+        this.backoff = backoff;
+        this.clock = clock;
+        this.observations = telemetry.observations();
+        this.meters = new QueueMeters(name, telemetry);
+        this.queue = new WorkQueue<>(name, workers, meters, this::process);
+        this.timer = new RequeueTimer<>(clock, key -> {
+            handler.due(key);
+            queue.wake(key);
+        });
+    }
+
+    /** Enqueues the key ahead of the backlog. */
+    public void enqueue(Key key) {
+        queue.wake(key);
+    }
+
+    /** Enqueues the key with low priority. */
+    public void addToBacklog(Key key) {
+        queue.addToBacklog(key);
+    }
+
+    /** Replaces the key's scheduled requeue. Null cancels it. */
+    public void requeueAt(Key key, @Nullable Instant time) {
+        if (time == null) {
+            timer.clear(key);
+        } else {
+            timer.set(key, time);
+        }
+    }
+
+    /** Requeues the key after a moment, without counting a failure. */
+    public void requeueSoon(Key key) {
+        timer.set(key, clock.now().plus(SOON));
+    }
+
+    /** Requeues the key with backoff. */
+    public void retry(Key key) {
+        timer.set(key, clock.now().plus(nextBackoff(key)));
+    }
+
+    /** Counts a failure, and returns the delay before the next attempt. */
+    public Duration nextBackoff(Key key) {
+        meters.retried();
+        return backoff.next(key);
+    }
+
+    public void resetBackoff(Key key) {
+        backoff.reset(key);
+    }
+
+    /** Discards the key's backoff and scheduled requeue. */
+    public void forget(Key key) {
+        timer.clear(key);
+        backoff.reset(key);
+        suspended.remove(key);
+    }
+
+    /** Enqueues the waiting keys that are no longer {@linkplain Handler#isSuspended suspended}. */
+    public void resume() {
+        suspended.forEach(this::resume);
+    }
+
+    private void resume(Key key) {
+        if (!handler.isSuspended(key) && suspended.remove(key)) {
+            queue.addToBacklog(key);
+        }
+    }
+
+    /** Returns whether no key is being reconciled, queued or due. */
+    public boolean isQuiet() {
+        return queue.isQuiet() && !timer.isDue();
+    }
+
+    @Override
+    public void close() {
+        timer.close();
+        meters.close();
+    }
+
+    private void process(Key key) {
+        if (handler.isSuspended(key)) {
+            suspended.add(key);
+            resume(key); // in case the suspension ended before the key was added
+            return;
+        }
+        try {
+            handler.admit(key, () -> LogContext.run(name, handler.kind(), key, () -> observe(key)));
+        } catch (NotLeadingException e) {
+            requeueSoon(key);
+        }
+    }
+
+    private void observe(Key key) {
+        Observation.createNotStarted("controller.runtime.reconcile.time", observations)
+                .contextualName(name + " reconcile")
+                .lowCardinalityKeyValue("controller", name)
+                .highCardinalityKeyValue("resource", key.toString())
+                .observe(() -> reconcile(key));
+    }
+
+    private void reconcile(Key key) {
+        try {
+            handler.reconcile(key);
+        } catch (NotLeadingException e) {
+            requeueSoon(key);
+        } catch (OutOfMemoryError e) {
+            throw e;
+        } catch (Exception | Error e) {
+            Duration delay = nextBackoff(key);
+            LOG.warn(
+                    "{}: failed to reconcile {}, retrying in {} ms: {}",
+                    name,
+                    key,
+                    delay.toMillis(),
+                    CredentialRedactor.redact(Causes.summarize(e)));
+            LOG.debug("{}: {}", name, key, e);
+            timer.set(key, clock.now().plus(delay));
+        }
+    }
+}

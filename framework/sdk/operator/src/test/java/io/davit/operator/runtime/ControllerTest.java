@@ -1,0 +1,265 @@
+package io.davit.operator.runtime;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.davit.operator.External;
+import io.davit.operator.Operator;
+import io.davit.operator.Resources;
+import io.davit.operator.cache.Cache;
+import io.davit.operator.cache.Key;
+import io.davit.operator.client.ClusterClient;
+import io.davit.operator.client.ResourceController;
+import io.davit.operator.controller.Cluster;
+import io.davit.operator.controller.Controller;
+import io.davit.operator.runtime.informer.InformerCache;
+import io.fabric8.kubernetes.api.model.ConfigMap;
+import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
+import io.fabric8.kubernetes.api.model.Secret;
+import io.fabric8.kubernetes.api.model.SecretBuilder;
+import io.fabric8.kubernetes.api.model.Service;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.slf4j.LoggerFactory;
+import org.slf4j.MDC;
+import org.springframework.boot.logging.LoggingSystem;
+import org.springframework.context.ConfigurableApplicationContext;
+
+/** The public controller API, beside an annotated operator. */
+class ControllerTest {
+
+    /** Copies the Secret that an item names into a ConfigMap. */
+    static class Copier implements Controller {
+
+        final AtomicReference<Cluster> started = new AtomicReference<>();
+
+        @Override
+        public String name() {
+            return "copier";
+        }
+
+        @Override
+        public Reconciler start(Cluster cluster) {
+            started.set(cluster);
+            Cache<Item> items = cluster.watch(cluster.cache(Item.class, "for=copier", ""));
+            items.addIndex("value", item -> List.of(item.value()));
+            Cache<Secret> secrets = cluster.watchAll(
+                    Secret.class,
+                    secret -> items.find("value", Resources.name(secret)).stream()
+                            .map(Key::of)
+                            .toList());
+            cluster.watchOwned(cluster.cache(ConfigMap.class), Item.class);
+            return key -> {
+                items.get(key)
+                        .ifPresent(item -> secrets.get(new Key(key.namespace(), item.value()))
+                                .ifPresent(secret -> {
+                                    ConfigMap copy = new ConfigMapBuilder()
+                                            .withMetadata(Items.meta(key.name()).build())
+                                            .addToData(secret.getData())
+                                            .addToData("kind", MDC.get("kind"))
+                                            .build();
+                                    copy.addOwnerReference(item).setController(true);
+                                    cluster.api().apply(copy, name());
+                                }));
+                return Result.done();
+            };
+        }
+    }
+
+    /** Has an index with the same name on the same informer. */
+    static class Neighbor implements Controller {
+
+        final AtomicReference<Cache<Item>> cache = new AtomicReference<>();
+
+        @Override
+        public String name() {
+            return "neighbor";
+        }
+
+        @Override
+        public Reconciler start(Cluster cluster) {
+            Cache<Item> items = cluster.cache(Item.class, "for=copier", "");
+            items.addIndex("value", item -> List.of(Resources.name(item)));
+            cache.set(items);
+            return key -> Result.done();
+        }
+    }
+
+    /** Fails once, and then asks for a requeue. */
+    static class Counter implements ResourceController {
+
+        final AtomicInteger calls = new AtomicInteger();
+
+        @Override
+        public String name() {
+            return "counter";
+        }
+
+        @Override
+        public Class<Item> kind() {
+            return Item.class;
+        }
+
+        @Override
+        public Optional<Duration> reconcile(ClusterClient client, @Nullable String namespace, String name)
+                throws IOException {
+            if (name.equals("counted") && calls.incrementAndGet() == 1) {
+                throw new IOException("unavailable");
+            }
+            return Optional.of(Duration.ofHours(1));
+        }
+    }
+
+    @SuppressWarnings("deprecation")
+    static class Released implements io.davit.operator.runtime.controller.Controller {
+
+        final Set<String> values = ConcurrentHashMap.newKeySet();
+
+        @Override
+        public String name() {
+            return "released";
+        }
+
+        @Override
+        public Reconcile start(io.davit.operator.runtime.controller.Cluster cluster) {
+            InformerCache<Item> items = cluster.watch(Item.class, io.davit.operator.runtime.watch.Key::of);
+            return key -> {
+                items.get(key).ifPresent(item -> values.add(item.value()));
+                return Next.change();
+            };
+        }
+    }
+
+    @Operator(selector = "for=caller")
+    static class Caller {
+
+        @External(keep = true)
+        void call(Item item) throws Exception {
+            LoggerFactory.getLogger(Caller.class).warn("calling the service");
+            throw new ExecutionException(
+                    new IOException("login failed", new IOException("the certificate has expired")));
+        }
+    }
+
+    private static TestServer server;
+    private static Items items;
+    private static ConfigurableApplicationContext application;
+
+    @BeforeAll
+    static void start() {
+        server = new TestServer();
+        server.install(Item.class);
+        items = new Items(server);
+        // The API server has initialized logging, which the application would otherwise keep.
+        LoggingSystem.get(ControllerTest.class.getClassLoader()).cleanUp();
+        application = server.run(
+                List.of(Neighbor.class, Copier.class, Counter.class, Released.class, Caller.class),
+                "davit.operator.retry.initial-interval=50ms");
+        TestServer.await("started", application.getBean(Operators.class)::isStarted);
+    }
+
+    @AfterAll
+    static void stop() {
+        application.close();
+        server.close();
+    }
+
+    private static void applySecret(String name, String value) {
+        server.client()
+                .resource(new SecretBuilder()
+                        .withMetadata(Items.meta(name).build())
+                        .addToData("value", value)
+                        .build())
+                .serverSideApply();
+    }
+
+    @Test
+    void followsReferencedAndOwnedObjects() {
+        items.apply("copier", "copy", "source");
+        applySecret("source", "AAAA");
+        server.await(ConfigMap.class, "copy", it -> it.getData().equals(Map.of("value", "AAAA", "kind", "Item")));
+
+        applySecret("source", "BBBB");
+        ConfigMap copy =
+                server.await(ConfigMap.class, "copy", it -> it.getData().containsValue("BBBB"));
+
+        TestServer.await("quiet", application.getBean(Operators.class)::isQuiet);
+        server.client().resource(copy).delete();
+        server.await(
+                ConfigMap.class,
+                "copy",
+                it -> !it.getMetadata().getUid().equals(copy.getMetadata().getUid()));
+        assertThat(neighbors().find("value", "copy")).hasSize(1);
+        assertThat(neighbors().find("value", "source")).isEmpty();
+    }
+
+    private static Cache<Item> neighbors() {
+        return Objects.requireNonNull(application.getBean(Neighbor.class).cache.get());
+    }
+
+    @Test
+    void rejectsCachesAndIndexesThatWouldStayEmpty() {
+        Cluster cluster =
+                Objects.requireNonNull(application.getBean(Copier.class).started.get());
+
+        assertThatThrownBy(() -> cluster.cache(Service.class)).hasMessageContaining("in Controller.start");
+        assertThatThrownBy(() -> neighbors().addIndex("late", item -> List.of()))
+                .hasMessageContaining("in Controller.start");
+        assertThatThrownBy(() -> neighbors().find("typo", "a")).hasMessageContaining("no index named typo");
+    }
+
+    @Test
+    void retriesAndRequeuesAResourceController() {
+        AtomicInteger calls = application.getBean(Counter.class).calls;
+        items.apply("nobody", "counted", "1");
+        TestServer.await("retried", () -> calls.get() == 2);
+
+        application.getBean(Operators.class).advance(Duration.ofHours(1));
+
+        TestServer.await("requeued", () -> calls.get() == 3);
+    }
+
+    @Test
+    void namesTheResourceInLogLinesAndTheRootCauseInConditions() {
+        PrintStream console = System.out;
+        ByteArrayOutputStream output = new ByteArrayOutputStream();
+        System.setOut(new PrintStream(output, true, StandardCharsets.UTF_8));
+        try {
+            Item item = items.apply("caller", "shop", "1");
+
+            assertThat(items.await(item, "Failed"))
+                    .isEqualTo("call: IOException: login failed: the certificate has expired");
+            LoggerFactory.getLogger(Caller.class).warn("outside");
+            server.client().resource(item).delete();
+        } finally {
+            System.setOut(console);
+        }
+        assertThat(output.toString(StandardCharsets.UTF_8))
+                .containsPattern("] \\[Item default/shop [0-9a-f]{16}] \\S+ +: calling the service")
+                .containsPattern("main] \\S+ +: outside");
+    }
+
+    @Test
+    void runsAControllerOfAnEarlierRelease() {
+        items.apply("nobody", "released", "seen");
+
+        TestServer.await(
+                "reconciled", () -> application.getBean(Released.class).values.contains("seen"));
+    }
+}

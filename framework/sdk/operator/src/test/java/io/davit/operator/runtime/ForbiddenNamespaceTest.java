@@ -1,0 +1,212 @@
+package io.davit.operator.runtime;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.davit.operator.Desired;
+import io.davit.operator.Operator;
+import io.davit.operator.Ref;
+import io.davit.operator.Related;
+import io.davit.operator.cache.Key;
+import io.davit.operator.controller.Cluster;
+import io.davit.operator.controller.Controller;
+import io.davit.operator.runtime.cluster.OperatorCluster;
+import io.fabric8.kubernetes.api.model.ConfigMap;
+import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
+import io.fabric8.kubernetes.api.model.ObjectMeta;
+import io.fabric8.kubernetes.api.model.Secret;
+import io.fabric8.kubernetes.api.model.SecretBuilder;
+import io.fabric8.kubernetes.api.model.rbac.RoleBindingBuilder;
+import io.fabric8.kubernetes.api.model.rbac.RoleBuilder;
+import io.fabric8.kubernetes.client.http.BasicBuilder;
+import io.fabric8.kubernetes.client.http.HttpRequest;
+import io.fabric8.kubernetes.client.http.Interceptor;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.springframework.context.ConfigurableApplicationContext;
+
+/** An operator that watches several namespaces through a RoleBinding in each. */
+class ForbiddenNamespaceTest {
+
+    private static final String OTHER = "kube-public";
+
+    static class AsOperator implements Interceptor {
+
+        @Override
+        public void before(BasicBuilder builder, HttpRequest request, RequestTags tags) {
+            builder.setHeader("Impersonate-User", "operator");
+        }
+    }
+
+    @Operator(selector = "for=notes")
+    static class Notes {
+
+        @Related
+        Ref<Secret> secret(Item item) {
+            return Ref.to("secret");
+        }
+
+        @Desired
+        ConfigMap note(Item item, Optional<Secret> secret) {
+            return new ConfigMapBuilder()
+                    .addToData("secret", String.valueOf(secret.isPresent()))
+                    .build();
+        }
+    }
+
+    static class Collector implements Controller {
+
+        final Set<Key> seen = ConcurrentHashMap.newKeySet();
+
+        @Override
+        public String name() {
+            return "collector";
+        }
+
+        @Override
+        public Reconciler start(Cluster cluster) {
+            cluster.watch(Item.class);
+            cluster.cache(Secret.class);
+            return key -> {
+                seen.add(key);
+                return Result.done();
+            };
+        }
+    }
+
+    private final TestServer server = new TestServer();
+    private final Items items = new Items(server);
+
+    @BeforeEach
+    void install() {
+        server.install(Item.class);
+    }
+
+    @AfterEach
+    void stop() {
+        server.close();
+    }
+
+    private ConfigurableApplicationContext run() {
+        return server.run(
+                List.of(AsOperator.class, Notes.class, Collector.class),
+                "davit.operator.namespaces=default,deleted," + OTHER);
+    }
+
+    private void grant(String namespace, String... resources) {
+        ObjectMeta meta = Items.meta("operator").withNamespace(namespace).build();
+        server.client()
+                .resource(new RoleBuilder()
+                        .withMetadata(meta)
+                        .addNewRule()
+                        .withApiGroups("*")
+                        .withVerbs("*")
+                        .withResources(resources)
+                        .endRule()
+                        .build())
+                .serverSideApply();
+        server.client()
+                .resource(new RoleBindingBuilder()
+                        .withMetadata(meta)
+                        .withNewRoleRef("rbac.authorization.k8s.io", "Role", "operator")
+                        .addNewSubject()
+                        .withKind("User")
+                        .withName("operator")
+                        .endSubject()
+                        .build())
+                .serverSideApply();
+    }
+
+    private void createOtherItem() {
+        Item item = new Item();
+        item.setMetadata(Items.meta("other")
+                .withNamespace(OTHER)
+                .addToLabels("for", "notes")
+                .build());
+        item.setSpec(new Item.Spec("1"));
+        server.client().resource(item).create();
+    }
+
+    private Optional<ConfigMap> otherNote() {
+        return Optional.ofNullable(server.client()
+                .configMaps()
+                .inNamespace(OTHER)
+                .withName("other")
+                .get());
+    }
+
+    @Test
+    void suspendsOnlyTheNamespacesWithIncompleteCachesAndResumesThem() {
+        grant("default", "*");
+        grant(OTHER, "items", "items/status", "items/finalizers", "configmaps");
+        server.client()
+                .resource(new SecretBuilder()
+                        .withMetadata(Items.meta("secret").withNamespace(OTHER).build())
+                        .build())
+                .create();
+        createOtherItem();
+        try (var application = run()) {
+            Operators operators = application.getBean(Operators.class);
+            Set<Key> seen = application.getBean(Collector.class).seen;
+            Item own = items.reconcile("notes", "own", "1");
+            TestServer.await("quiet", () -> !seen.isEmpty() && operators.isQuiet());
+
+            assertThat(seen).containsExactly(Key.of(own));
+            assertThat(otherNote()).isEmpty();
+            assertThat(operators.clusters().getFirst().isHealthy()).isTrue();
+            assertThat(operators.clusters().getFirst().forbiddenNamespaces()).containsExactly("deleted", OTHER);
+
+            grant(OTHER, "*");
+
+            TestServer.await("resumed", () -> otherNote().isPresent() && seen.size() == 2);
+            assertThat(otherNote().orElseThrow().getData()).containsEntry("secret", "true");
+        }
+    }
+
+    @Test
+    void staysHealthyWhenItLosesANamespace() {
+        grant("default", "*");
+        grant(OTHER, "*");
+        try (var application = run()) {
+            TestServer.await("started", application.getBean(Operators.class)::isStarted);
+            OperatorCluster cluster =
+                    application.getBean(Operators.class).clusters().getFirst();
+
+            grant(OTHER, "pods");
+            server.restart(); // an open watch is not authorized again
+
+            TestServer.await("healthy", () -> cluster.forbiddenNamespaces().contains(OTHER) && cluster.isHealthy());
+            items.reconcile("notes", "own", "1");
+        }
+    }
+
+    @Test
+    void acquiresShardsWithoutWaitingForAForbiddenNamespace() {
+        grant("default", "*");
+        try (var application = server.run(
+                List.of(AsOperator.class, Notes.class),
+                "davit.operator.namespaces=default,deleted",
+                "davit.operator.sharding.enabled=true",
+                "davit.operator.leader-election.retry-period=100ms")) {
+            items.reconcile("notes", "own", "1");
+
+            assertThat(application.getBean(Operators.class).problem()).isEmpty();
+        }
+    }
+
+    @Test
+    void doesNotStartIfEveryNamespaceIsForbidden() {
+        try (var application = run()) {
+            Operators operators = application.getBean(Operators.class);
+
+            TestServer.await("reported", () -> operators.problem().isPresent());
+
+            assertThat(operators.problem().orElseThrow()).contains("is forbidden in every namespace");
+            assertThat(operators.isStarted()).isFalse();
+        }
+    }
+}
