@@ -7,13 +7,23 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Marks the operator's finalizer method. It runs before a deleted resource is removed, and is retried until it
- * succeeds. An operator has at most one.
+ * Marks a finalizer method. It runs before a deleted resource is removed, and when the resource stops matching the
+ * operator's selector, but only if the operator began the work that it undoes. It is retried until it succeeds, so it
+ * must be idempotent. The annotation {@code davit.io/deletion-policy: Retain} on the resource skips it.
  *
- * <p>It also runs when the resource stops matching the operator's selector. Parameters that take other methods' results
- * must be {@code Optional} or {@code List}, because those objects may no longer exist.
+ * <p>Parameters that take other methods' results must be {@code Optional} or {@code List}. The results of {@link
+ * External} methods are stored for it, and so are Secrets and ConfigMaps, in case they are deleted first.
  */
 @Documented
 @Target(ElementType.METHOD)
 @Retention(RetentionPolicy.RUNTIME)
-public @interface Cleanup {}
+public @interface Cleanup {
+    /**
+     * The {@link External} method whose work this one undoes. Such cleanups run in reverse dependency order. At most one
+     * cleanup names no method: it runs last, and covers the remaining ones.
+     */
+    String value() default "";
+
+    /** The time after which a call is interrupted and counts as failed, such as {@code 30s}. */
+    String timeout() default "10m";
+}

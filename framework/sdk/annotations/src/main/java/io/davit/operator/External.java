@@ -11,7 +11,12 @@ import java.lang.annotation.Target;
  * need.
  *
  * <p>The method is called when one of its arguments changes and also periodically, so it must be idempotent. If it
- * takes a {@link Progress} parameter, it runs in the background without a time limit.
+ * takes a {@link Progress} parameter, it runs in the background. A returned {@code Future}, {@code CompletionStage} or
+ * {@code Mono} is awaited.
+ *
+ * <p>A parameter with the method's own name receives its previous result, also after a restart. Such a result, and one
+ * that a {@link Cleanup} method takes, is stored encrypted, up to 64 KiB of JSON per resource. To create something only
+ * once even if a response is lost, take an {@link ExternalIdentity}.
  */
 @Documented
 @Target(ElementType.METHOD)
@@ -32,7 +37,22 @@ public @interface External {
 
     /**
      * Whether the method runs until it is interrupted, for example to follow a stream. The last value it {@linkplain
-     * Progress#report reports} is its result, so the resource can be {@code Ready} while it runs.
+     * Progress#report reports} is its result, so the resource can be {@code Ready} while it runs. It is restarted when the spec changes.
      */
     boolean endless() default false;
+
+    /**
+     * The time after which a call is interrupted and counts as failed, such as {@code 30s}. Defaults to 10 minutes, and
+     * to no limit for a method that runs in the background.
+     */
+    String timeout() default "";
+
+    /** Whether the resource's {@code Ready} condition waits while a call is in progress. A failure is always reported. */
+    boolean awaited() default true;
+
+    /**
+     * The name under which the method's result and idempotency key are stored. Defaults to the method's name, so set it
+     * to the old name when you rename the method.
+     */
+    String name() default "";
 }

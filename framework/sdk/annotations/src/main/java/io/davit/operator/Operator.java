@@ -42,6 +42,13 @@ public @interface Operator {
     String selector() default "";
 
     /**
+     * Whether a resource that stops matching the selector is released: no {@link Cleanup} method runs, and its objects
+     * remain. This always holds with {@code formerFieldManagers} or {@code formerFinalizers}, because the former
+     * implementation may manage such a resource.
+     */
+    boolean releaseUnselected() default false;
+
+    /**
      * Kinds that an earlier release of this operator created and this one does not. Their leftover objects are deleted.
      */
     Class<?>[] retired() default {};

@@ -13,6 +13,9 @@ import java.lang.annotation.Target;
  * argument. A {@code @Ready} method replaces these rules for the objects of the method after which its second parameter
  * is named. It is called for each object and returns a {@code boolean}, or throws {@link Waiting} or {@link Stalled}
  * with the cause.
+ *
+ * <p>For a {@link Task}, the method reads the outcome from a status: true if the task has succeeded, {@link Stalled} if
+ * it has failed, and false if it has not finished. A task is not started for a resource whose status has an outcome.
  */
 @Documented
 @Target({ElementType.PARAMETER, ElementType.METHOD})

@@ -63,7 +63,10 @@ final class OperatorAccount implements DisposableBean {
     OperatorAccount(KubernetesClient administrator, String name, Collection<Permission> rights, boolean unlimited) {
         this.administrator = administrator;
         this.name = name;
-        this.rights = RbacGenerator.merged(rights);
+        // The test's namespace is both the watched one and the operator's own.
+        this.rights = RbacGenerator.merged(rights.stream()
+                .map(each -> each.scope() == PermissionScope.OWN ? each.in(PermissionScope.WATCHED) : each)
+                .toList());
         this.unlimited = unlimited;
     }
 

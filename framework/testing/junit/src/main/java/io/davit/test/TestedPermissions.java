@@ -106,7 +106,7 @@ final class TestedPermissions {
                         List.of(permission.resource()),
                         permission.names(),
                         List.of()),
-                permission.scope() == PermissionScope.WATCHED ? namespace : "",
+                permission.scope() == PermissionScope.CLUSTER ? "" : namespace,
                 String.join("; ", permission.reasons()));
     }
 

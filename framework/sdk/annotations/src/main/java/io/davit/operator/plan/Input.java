@@ -12,6 +12,12 @@ public sealed interface Input {
     /** The callback for intermediate results. The method runs in the background. */
     record Progress() implements Input {}
 
+    /** The identity of an external resource. */
+    record Identity() implements Input {}
+
+    /** The state of the task with this name. */
+    record OfTask(String step) implements Input {}
+
     /** The Event recorder. */
     record Recorder() implements Input {}
 

@@ -69,8 +69,11 @@ public record OperatorPlan(
         return annotation(type).filter(Operator::orderedTeardown).isPresent();
     }
 
-    public Optional<Step> cleanup() {
-        return steps(Role.CLEANUP).findFirst();
+    /** Returns whether a resource that leaves the selector is left as it is. */
+    public boolean releasesUnselected() {
+        return annotation(type).filter(Operator::releaseUnselected).isPresent()
+                || !formerFinalizers().isEmpty()
+                || !formerFieldManagers().isEmpty();
     }
 
     /** Returns whether the resource is namespaced. */
@@ -87,7 +90,7 @@ public record OperatorPlan(
      * cannot have an owner reference because they are in other namespaces.
      */
     public boolean needsFinalizer() {
-        return cleanup().isPresent()
+        return steps(Role.CLEANUP).findAny().isPresent()
                 || hasOrderedTeardown()
                 || steps(Role.DESIRED).anyMatch(step -> !step.desired().keep() && !isOwned(step));
     }

@@ -2,11 +2,15 @@ package io.davit.operator.plan;
 
 import io.davit.operator.Admission;
 import io.davit.operator.Desired;
+import io.davit.operator.Done;
 import io.davit.operator.Events;
+import io.davit.operator.ExternalIdentity;
 import io.davit.operator.Now;
 import io.davit.operator.Operator;
 import io.davit.operator.Progress;
 import io.davit.operator.Ready;
+import io.davit.operator.TaskContext;
+import io.davit.operator.TaskState;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.CustomResource;
 import java.lang.reflect.Method;
@@ -129,7 +133,11 @@ final class PlanReader {
 
     /** Returns what other methods receive from a method. Objects are converted to the declared kinds. */
     private Shape gives(Method method) {
-        Shape returned = Shape.of(ResolvableType.forMethodReturnType(method, type));
+        ResolvableType declared = ResolvableType.forMethodReturnType(method, type);
+        if (role(method).hasSideEffects()) {
+            return voidAsDone(Shape.of(AsyncResults.isAwaited(declared.toClass()) ? declared.getGeneric(0) : declared));
+        }
+        Shape returned = Shape.of(declared);
         if (method.getAnnotation(Desired.class) instanceof Desired desired
                 && desired.kinds().length > 0
                 && HasMetadata.class.isAssignableFrom(returned.type())) {
@@ -139,6 +147,10 @@ final class PlanReader {
             return new Shape(returned.many(), desired.kinds().length == 1 ? desired.kinds()[0] : common);
         }
         return returned;
+    }
+
+    private static Shape voidAsDone(Shape shape) {
+        return shape.type() == void.class || shape.type() == Void.class ? new Shape(shape.many(), Done.class) : shape;
     }
 
     private Shape shape(Method method, Parameter parameter) {
@@ -168,7 +180,10 @@ final class PlanReader {
         if (parameter.getType() == Events.class) {
             return new Input.Recorder();
         }
-        if (parameter.getType() == Progress.class) {
+        if (parameter.getType() == ExternalIdentity.class) {
+            return new Input.Identity();
+        }
+        if (parameter.getType() == Progress.class || parameter.getType() == TaskContext.class) {
             progress(method, parameter);
             return new Input.Progress();
         }
@@ -188,6 +203,15 @@ final class PlanReader {
             return new Input.Time();
         }
         Shape given = gives(source);
+        if (parameter.getType() == TaskState.class) {
+            if (role(source) != Role.TASK || !voidAsDone(wanted).type().isAssignableFrom(given.type())) {
+                mistakes.add("%s: '%s' is not a @Task method that returns %s"
+                        .formatted(at(method), parameter.getName(), wanted));
+            } else if (role(method) == Role.READY || role(method) == Role.CLEANUP) {
+                mistakes.add("%s cannot take a TaskState; take the status instead".formatted(at(method)));
+            }
+            return new Input.OfTask(parameter.getName());
+        }
         if (!wanted.type().isAssignableFrom(given.type())) {
             mistakes.add("%s: '%s' is a %s, not a %s"
                     .formatted(
@@ -221,12 +245,14 @@ final class PlanReader {
 
     private void progress(Method method, Parameter parameter) {
         Class<?> type = gives(method).type();
-        Class<?> returned = type == void.class ? Void.class : type;
-        if (role(method) != Role.EXTERNAL) {
+        Class<?> returned = type == Done.class ? Void.class : type;
+        if (parameter.getType() == TaskContext.class && role(method) != Role.TASK) {
+            mistakes.add(at(method) + " takes a TaskContext; annotate it with @Task");
+        } else if (role(method) != Role.EXTERNAL && role(method) != Role.TASK) {
             mistakes.add(at(method) + " takes a Progress; only an @External method runs in the background");
         } else if (shape(method, parameter).type() != returned) {
-            mistakes.add("%s reports a different type than it returns; declare Progress<%s>"
-                    .formatted(at(method), returned.getSimpleName()));
+            mistakes.add("%s reports a different type than it returns; declare %s<%s>"
+                    .formatted(at(method), parameter.getType().getSimpleName(), returned.getSimpleName()));
         }
     }
 

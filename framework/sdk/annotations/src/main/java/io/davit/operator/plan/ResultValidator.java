@@ -105,7 +105,8 @@ final class ResultValidator {
         boolean ofObjects = step.inputs().size() == 2
                 && step.takes()
                         .flatMap(this::step)
-                        .anyMatch(source -> source.role().hasObjects());
+                        .anyMatch(source ->
+                                source.role().hasObjects() || (source.role() == Role.TASK && !source.isVoid()));
         if (!ofObjects || step.method().getReturnType() != boolean.class) {
             add(
                     step,

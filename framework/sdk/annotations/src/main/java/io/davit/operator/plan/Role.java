@@ -8,6 +8,7 @@ import io.davit.operator.External;
 import io.davit.operator.Ready;
 import io.davit.operator.Related;
 import io.davit.operator.Reported;
+import io.davit.operator.Task;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.Method;
 import java.util.Arrays;
@@ -23,6 +24,7 @@ public enum Role {
     /** A {@code @Desired} method with {@code partial = true}, whose objects are not dependents. */
     PARTIAL(Desired.class),
     EXTERNAL(External.class),
+    TASK(Task.class),
     REPORTED(Reported.class),
     READY(Ready.class),
     CLEANUP(Cleanup.class);
@@ -53,11 +55,16 @@ public enum Role {
 
     /** Returns whether other methods may take the result as a parameter. */
     boolean gives() {
-        return hasObjects() || this == EXTERNAL;
+        return hasObjects() || this == EXTERNAL || this == TASK;
     }
 
     /** Returns whether the method returns or references Kubernetes objects. */
     public boolean hasObjects() {
         return this == RELATED || this == DESIRED || this == PARTIAL;
+    }
+
+    /** Returns whether the method itself changes something, instead of only describing a desired state. */
+    public boolean hasSideEffects() {
+        return this == EXTERNAL || this == TASK || this == CLEANUP;
     }
 }

@@ -4,9 +4,12 @@ import io.davit.operator.Admission;
 import io.davit.operator.Progress;
 import io.davit.operator.Ref;
 import io.davit.operator.Selection;
+import io.davit.operator.TaskContext;
+import io.davit.operator.TaskState;
 import java.lang.reflect.Type;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.springframework.core.ResolvableType;
 
 /**
@@ -15,6 +18,9 @@ import org.springframework.core.ResolvableType;
  * @param type the type of the objects, whether they are returned or only referenced
  */
 public record Shape(Many many, Class<?> type) {
+
+    private static final Set<Class<?>> WRAPPERS =
+            Set.of(Ref.class, Progress.class, TaskContext.class, TaskState.class, Admission.class);
 
     /** The cardinality: exactly one, zero or one, or any number. */
     public enum Many {
@@ -39,9 +45,7 @@ public record Shape(Many many, Class<?> type) {
         if (container == List.class || container == Selection.class) {
             return new Shape(Many.LIST, of(argument).type());
         }
-        return container == Ref.class || container == Progress.class || container == Admission.class
-                ? new Shape(Many.ONE, argument.toClass())
-                : new Shape(Many.ONE, container);
+        return WRAPPERS.contains(container) ? new Shape(Many.ONE, argument.toClass()) : new Shape(Many.ONE, container);
     }
 
     /** Returns the type as written in source code, such as {@code List<Secret>}. */

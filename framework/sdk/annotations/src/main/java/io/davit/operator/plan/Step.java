@@ -1,14 +1,18 @@
 package io.davit.operator.plan;
 
+import io.davit.operator.Cleanup;
 import io.davit.operator.Desired;
+import io.davit.operator.Done;
 import io.davit.operator.External;
 import io.davit.operator.Related;
+import io.davit.operator.Task;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.Method;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -48,6 +52,54 @@ public record Step(Method method, Role role, Shape gives, List<Input> inputs) {
         return annotation(External.class);
     }
 
+    /** Returns the annotation of a {@link Role#TASK} method. */
+    public Task task() {
+        return annotation(Task.class);
+    }
+
+    /** Returns the annotation of a {@link Role#CLEANUP} method. */
+    public Cleanup cleanup() {
+        return annotation(Cleanup.class);
+    }
+
+    /** Returns the name under which the method's state is stored. */
+    public String storedName() {
+        String given = switch (role) {
+            case EXTERNAL -> external().name();
+            case TASK -> task().name();
+            default -> "";
+        };
+        return given.isEmpty() ? name() : given;
+    }
+
+    /** Returns the time limit of one call. */
+    public Optional<Duration> timeout() {
+        return switch (role) {
+            case CLEANUP -> Interval.parse(cleanup().timeout());
+            case EXTERNAL ->
+                Interval.parse(
+                        external().timeout().isEmpty() && !runsInBackground()
+                                ? "10m"
+                                : external().timeout());
+            default -> Optional.empty();
+        };
+    }
+
+    /** Returns the time limit of all attempts of a {@link Role#TASK} method. */
+    public Optional<Duration> deadline() {
+        return Interval.parse(task().deadline());
+    }
+
+    /** Returns whether a method with side effects returns no value. */
+    public boolean isVoid() {
+        return gives.type() == Done.class;
+    }
+
+    /** Returns whether the method takes the identity of its external resource. */
+    public boolean takesIdentity() {
+        return inputs.stream().anyMatch(Input.Identity.class::isInstance);
+    }
+
     /** Returns the resync interval of an {@link Role#EXTERNAL} method. */
     public Duration every() {
         return Interval.parse(external().every()).orElseThrow();
@@ -55,8 +107,11 @@ public record Step(Method method, Role role, Shape gives, List<Input> inputs) {
 
     /** Returns the names of the methods whose results this one takes. */
     public Stream<String> takes() {
-        return inputs.stream()
-                .flatMap(input -> input instanceof Input.Result given ? Stream.of(given.step()) : Stream.of());
+        return inputs.stream().flatMap(input -> switch (input) {
+            case Input.Result given -> Stream.of(given.step());
+            case Input.OfTask given -> Stream.of(given.step());
+            default -> Stream.empty();
+        });
     }
 
     /** Returns whether the method takes its own previous result. */
@@ -66,7 +121,7 @@ public record Step(Method method, Role role, Shape gives, List<Input> inputs) {
 
     /** Returns whether the method runs in the background, outside the reconciliation. */
     public boolean runsInBackground() {
-        return inputs.stream().anyMatch(Input.Progress.class::isInstance);
+        return role == Role.TASK || inputs.stream().anyMatch(Input.Progress.class::isInstance);
     }
 
     /** Returns whether the method takes the admission request, and so cannot run before a reconciliation. */

@@ -21,7 +21,7 @@ final class StepValidator {
 
     private static final Pattern PART = Pattern.compile("[a-z0-9]([-a-z0-9]{0,28}[a-z0-9])?");
     static final int SPEC = 0;
-    private static final int STATUS = 1;
+    static final int STATUS = 1;
 
     private final Class<?> type;
     private final Class<? extends HasMetadata> resource;
@@ -42,7 +42,10 @@ final class StepValidator {
         partsAreDistinct();
         steps.forEach(source -> atMostOne(
                 Role.READY, step -> step.takes().anyMatch(source.name()::equals), "the readiness of " + source.name()));
-        atMostOne(Role.CLEANUP, step -> true, "@Cleanup");
+        atMostOne(Role.CLEANUP, step -> step.cleanup().value().isEmpty(), "@Cleanup");
+        steps.forEach(source -> atMostOne(
+                Role.CLEANUP, step -> step.cleanup().value().equals(source.name()), "the cleanup of " + source.name()));
+        atMostOne(Role.TASK, step -> !step.isVoid(), "the status");
         atMostOne(Role.DEFAULTS, step -> true, "@Defaults");
         atMostOne(Role.REPORTED, step -> step.gives().type() != Condition.class, "the status");
     }
@@ -60,14 +63,15 @@ final class StepValidator {
                 part(step);
             }
             case READY -> results.readiness(step);
-            case EXTERNAL -> external(step);
+
             case REPORTED -> {
                 if (step.gives().type() != Condition.class) {
                     returns(step, STATUS, "the status or a Condition");
                 }
             }
-            case CLEANUP -> {}
+            case EXTERNAL, TASK, CLEANUP -> {}
         }
+        new SideEffectValidator(type, resource, steps, mistakes).check(step);
         IntStream.range(0, step.method().getParameterCount()).forEach(index -> readiness(step, index));
         results.restarts(step);
     }
@@ -83,19 +87,6 @@ final class StepValidator {
         if (!part.isEmpty() && !PART.matcher(part).matches()) {
             mistakes.add("%s: '%s' is not a valid name suffix; use at most 30 lower case letters, digits and '-'"
                     .formatted(at(step), part));
-        }
-    }
-
-    private void external(Step step) {
-        if (!step.external().keep() && steps.stream().noneMatch(other -> other.role() == Role.CLEANUP)) {
-            mistakes.add(at(step) + " manages an external resource; add a @Cleanup method or set keep = true");
-        }
-        if (Interval.parse(step.external().every()).isEmpty()) {
-            mistakes.add("%s: every = '%s' is not a valid interval; use a value such as 30s, 10m or 1h"
-                    .formatted(at(step), step.external().every()));
-        }
-        if (step.external().endless() && !step.runsInBackground()) {
-            mistakes.add(at(step) + " is endless; add a Progress parameter to report its result");
         }
     }
 

@@ -57,6 +57,11 @@ public final class Chart {
         files.put("files/rbac/aggregated.yaml", aggregated(definitions));
         files.put("files/rbac/cluster.yaml", RoleRules.of(rights, PermissionScope.CLUSTER));
         files.put("files/rbac/watched.yaml", RoleRules.of(rights, PermissionScope.WATCHED));
+        String own = RoleRules.of(rights, PermissionScope.OWN);
+        if (!own.isEmpty()) {
+            files.put("files/rbac/own.yaml", own);
+            files.put("templates/rbac-own.yaml", resource("templates/rbac-own.yaml"));
+        }
         definitions.forEach(definition ->
                 files.put("files/crds/" + definition.getMetadata().getName() + ".yaml", Yaml.of(kept(definition))));
         return files;

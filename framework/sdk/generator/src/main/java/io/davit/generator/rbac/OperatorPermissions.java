@@ -1,6 +1,7 @@
 package io.davit.generator.rbac;
 
 import io.davit.operator.Desired;
+import io.davit.operator.plan.ExternalPlan;
 import io.davit.operator.plan.OperatorPlan;
 import io.davit.operator.plan.Role;
 import io.davit.operator.plan.Step;
@@ -8,6 +9,7 @@ import io.fabric8.kubernetes.api.model.Event;
 import io.fabric8.kubernetes.client.CustomResource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** Derives an operator's permissions from the kinds that its methods use. */
@@ -25,6 +27,7 @@ final class OperatorPermissions {
     static Stream<Permission> of(OperatorPlan plan) {
         OperatorPermissions rights = new OperatorPermissions(plan);
         rights.onResource();
+        rights.onState();
         plan.steps(Role.DESIRED).forEach(rights::onDesired);
         plan.steps(Role.PARTIAL).forEach(rights::onPartial);
         plan.steps(Role.RELATED).forEach(rights::onRelated);
@@ -53,6 +56,21 @@ final class OperatorPermissions {
             add(Permission.on(resource, "/finalizers", name() + ", owner references", "update"));
         }
         add(Permission.on(Event.class, "", name(), "create", "patch"));
+    }
+
+    private void onState() {
+        ExternalPlan external = new ExternalPlan(plan);
+        if (!external.storesState()) {
+            return;
+        }
+        if (!plan.needsFinalizer()) {
+            add(Permission.on(plan.resource(), "", name() + ", external state", "patch"));
+        }
+        Set<String> reason = Set.of(name() + ", state key");
+        rights.add(new Permission(
+                PermissionScope.OWN, "", "secrets", List.of(external.keySecret()), List.of("get"), reason));
+        // RBAC cannot restrict create to a name.
+        rights.add(new Permission(PermissionScope.OWN, "", "secrets", List.of(), List.of("create"), reason));
     }
 
     private void onDesired(Step step) {

@@ -59,7 +59,8 @@ public record Permission(
         return reasons.stream().allMatch(DeclaredPermissions::isReason);
     }
 
-    Permission in(PermissionScope other) {
+    /** Returns a copy with another scope. */
+    public Permission in(PermissionScope other) {
         return new Permission(other, group, resource, names, verbs, reasons);
     }
 

@@ -6,5 +6,7 @@ public enum PermissionScope {
     CLUSTER,
 
     /** In the namespaces that the operator watches. */
-    WATCHED
+    WATCHED,
+    /** In the namespace in which the operator is installed. */
+    OWN
 }

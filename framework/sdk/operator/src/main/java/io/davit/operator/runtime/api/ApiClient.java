@@ -67,6 +67,11 @@ public final class ApiClient {
         return new ApiClient(requests.through(other), json, reachability);
     }
 
+    /** Returns the namespace of the pod or of the kubeconfig's context. */
+    public String namespace() {
+        return Objects.requireNonNullElse(requests.client().getNamespace(), "default");
+    }
+
     /** The mode of a server-side apply. */
     public enum Mode {
         WRITE,

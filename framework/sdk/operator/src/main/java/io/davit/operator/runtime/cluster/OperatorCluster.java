@@ -249,6 +249,7 @@ public final class OperatorCluster implements AutoCloseable {
         workerPools().forEach(pool -> pool.stop(Duration.ZERO));
         long deadline = System.nanoTime() + settings.stopTimeout().toNanos();
         workerPools().forEach(pool -> pool.stop(Duration.ofNanos(deadline - System.nanoTime())));
+        operators.forEach(operator -> operator.drain(deadline));
         operators.forEach(RunningOperator::close);
         controllers.forEach(RunningController::close);
         plain.close();

@@ -2,7 +2,7 @@ package io.davit.operator.runtime.reconcile;
 
 import io.davit.operator.Events;
 import io.davit.operator.Now;
-import io.davit.operator.Progress;
+import io.davit.operator.TaskState;
 import io.davit.operator.plan.Input;
 import io.davit.operator.plan.OperatorPlan;
 import io.davit.operator.plan.Role;
@@ -79,7 +79,10 @@ final class ArgumentResolver {
                 case Input.Resource ignored -> resource;
                 case Input.Time ignored -> now;
                 case Input.Recorder ignored -> events;
-                case Input.Progress ignored -> (Progress<Object>) soFar -> {};
+                // These are filled in when the call starts.
+                case Input.Progress placeholder -> placeholder;
+                case Input.Identity placeholder -> placeholder;
+                case Input.OfTask task -> taskState(step, task.step());
                 case Input.Asked ignored ->
                     throw new IllegalStateException(step + " can be called only during admission");
                 case Input.Previous previous -> copies(present.apply(step.name()), previous.many());
@@ -97,7 +100,7 @@ final class ArgumentResolver {
     boolean areKnown(Step step, Object[] arguments) {
         for (int i = 0; i < arguments.length; i++) {
             if (step.inputs().get(i) instanceof Input.Result given
-                    && results.get(given.step()) instanceof StepResult.None(Problem cause)
+                    && resultOf(given.step()) instanceof StepResult.None(Problem cause)
                     && !cause.reason().equals("Missing")
                     && arguments[i].equals(Optional.empty())) {
                 return false;
@@ -106,12 +109,12 @@ final class ArgumentResolver {
         return true;
     }
 
-    /** Returns the arguments with the progress callback of a background method filled in. */
-    static Object[] with(Step step, Object[] arguments, Progress<Object> progress) {
+    /** Returns the arguments with those of one type replaced. */
+    static Object[] with(Step step, Object[] arguments, Class<? extends Input> input, Object value) {
         Object[] renewed = arguments.clone();
         for (int i = 0; i < renewed.length; i++) {
-            if (step.inputs().get(i) instanceof Input.Progress) {
-                renewed[i] = progress;
+            if (input.isInstance(step.inputs().get(i))) {
+                renewed[i] = value;
             }
         }
         return renewed;
@@ -130,8 +133,20 @@ final class ArgumentResolver {
         return renewed;
     }
 
+    private @Nullable StepResult resultOf(String method) {
+        StepResult result = results.get(method);
+        return result instanceof StepResult.OfTask task ? task.result() : result;
+    }
+
+    private TaskState<Object> taskState(Step step, String task) throws NotYet {
+        if (results.get(task) instanceof StepResult.OfTask result) {
+            return result.state();
+        }
+        throw new NotYet(waiting(step, "Waiting", "waits for " + task));
+    }
+
     private Object result(Step step, Input.Result input) throws Exception {
-        StepResult result = results.get(input.step());
+        StepResult result = resultOf(input.step());
         return switch (result) {
             case StepResult.Objects objects -> {
                 UnreadableObjects.reject(objects.objects());
@@ -147,7 +162,7 @@ final class ArgumentResolver {
             when input.many() == Many.OPTIONAL && !mustWait(input, cause) ->
                 copies(present.apply(input.step()), Many.OPTIONAL);
             case StepResult.None(Problem cause) -> throw new NotYet(cause);
-            case null -> copies(present.apply(input.step()), input.many());
+            case null, default -> copies(present.apply(input.step()), input.many());
         };
     }
 

@@ -1,12 +1,9 @@
 package io.davit.operator.runtime.reconcile;
 
-import io.davit.operator.Now;
 import io.davit.operator.cache.Key;
-import io.davit.operator.plan.Role;
 import io.davit.operator.plan.Step;
-import io.davit.operator.runtime.api.Causes;
-import io.davit.operator.runtime.event.CredentialRedactor;
 import io.davit.operator.runtime.leaderelection.NotLeadingException;
+import io.davit.operator.runtime.state.StateRecord;
 import io.davit.operator.runtime.status.Problem;
 import io.davit.operator.runtime.status.Problem.Severity;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -15,105 +12,112 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
-/** Resolves the arguments of a {@code @Cleanup} method from whatever results still exist. */
+/** Resolves the arguments of a {@code @Cleanup} method from live objects, stored copies and stored results. */
 final class CleanupArguments<P extends HasMetadata> {
-
-    private static final Logger LOG = LoggerFactory.getLogger(CleanupArguments.class);
-
+    private final ExternalCleanup<P> context;
     private final OperatorContext<P> operator;
     private final P resource;
-    private final Key key;
-    private final Now now;
+    private final Step cleanup;
+    private final Map<String, List<?>> found = new HashMap<>();
 
-    CleanupArguments(OperatorContext<P> operator, P resource, Now now) {
-        this.operator = operator;
+    CleanupArguments(ExternalCleanup<P> context, P resource, Step cleanup) {
+        this.context = context;
+        this.operator = context.operator();
         this.resource = resource;
-        this.key = Key.of(resource);
-        this.now = now;
+        this.cleanup = cleanup;
     }
 
-    Object[] of(Step cleanup) throws Exception {
-        return new ArgumentResolver(operator, resource, now, Map.of(), this::present).of(cleanup);
+    Object[] resolve() throws Exception {
+        findInputs(cleanup);
+        return new ArgumentResolver(
+                        operator, resource, context.now(), Map.of(), name -> found.getOrDefault(name, List.of()))
+                .of(cleanup);
     }
 
-    private List<?> present(String method) {
-        Step step = step(method);
+    private void findInputs(Step step) throws Exception {
+        for (String name : step.takes().toList()) {
+            if (!found.containsKey(name)) {
+                found.put(name, find(operator.plan().step(name)));
+            }
+        }
+    }
+
+    private List<?> find(Step step) throws Exception {
+        CleanupCopies<P> copies = new CleanupCopies<>(operator, context.state().store());
         return switch (step.role()) {
-            case DESIRED -> operator.own().of(key, step);
-            case RELATED -> related(step);
-            case PARTIAL -> List.of();
-            default ->
-                operator.external().last(key, method).or(() -> repeat(step)).map(ExternalResults.Call::value).stream()
-                        .toList();
+            case DESIRED -> copies.complete(step, operator.own().of(Key.of(resource), step));
+            case RELATED -> copies.complete(step, related(step));
+            case EXTERNAL -> external(step).<List<?>>map(DesiredObjects::each).orElse(List.of());
+            case TASK -> context.state().task(step).latest(resource).stream().toList();
+            default -> List.of();
         };
     }
 
-    private List<?> related(Step step) {
+    private List<?> related(Step step) throws Exception {
+        findInputs(step);
         try {
-            Object named = operator.methods().call(step, arguments(step));
-            if (named == null) {
-                return List.of();
-            }
+            Object named = operator.methods().callForValue(step, arguments(step));
             return switch (operator.related()
-                    .find(key, step, named, operator.methods().describe(step))) {
+                    .find(Key.of(resource), step, named, operator.methods().describe(step))) {
                 case RelatedObjects.Found.Objects(var objects) -> objects;
                 case RelatedObjects.Found.Missing missing -> missing.others();
             };
         } catch (NotLeadingException | KubernetesClientException e) {
             throw e; // the object may exist
         } catch (Exception e) {
-            // Arguments of a cleanup are best effort.
-            return List.of();
+            return List.of(); // an object on the way to it is gone
         }
     }
 
     /**
-     * Calls an {@code @External} method again if a restart lost its cached result. This is safe because the method must
-     * be idempotent.
+     * Returns the method's last result. A call that left none may still have created something, so it is repeated,
+     * unless the cleanup can find that by its idempotency key.
      */
-    private Optional<ExternalResults.Call> repeat(Step external) {
-        if (external.runsInBackground()) {
+    private Optional<Object> external(Step step) throws Exception {
+        ExternalMethod method = context.state().method(step);
+        Optional<Object> last = method.result().last();
+        if (last.isPresent() || !mayRepeat(step)) {
+            return last;
+        }
+        findInputs(step);
+        Object[] arguments;
+        try {
+            arguments = arguments(step);
+        } catch (ArgumentResolver.NotYet e) {
+            operator.warn(
+                    resource,
+                    "ResultMissing",
+                    "the cleanup runs without the result of %s: %s".formatted(step.name(), e.getMessage()));
             return Optional.empty();
         }
         try {
-            Object[] arguments = arguments(external);
-            ExternalResults.Call call = new ExternalResults.Call(
-                    ExternalResults.given(arguments), operator.methods().call(external, arguments), now.instant());
-            operator.external().add(key, external.name(), call);
-            return Optional.of(call);
-        } catch (NotLeadingException e) {
-            throw e;
-        } catch (Exception e) {
-            // A method that never succeeded must not block the deletion.
-            LOG.warn(
-                    "The cleanup of {} runs without the result of {}: {}",
-                    key,
-                    operator.methods().describe(external),
-                    CredentialRedactor.redact(Causes.describe(e)));
-            return Optional.empty();
+            return Optional.of(method.call(arguments, context.now(), context.problems(), context.actions()));
+        } catch (ArgumentResolver.NotYet e) {
+            if (method.result().isRejected() && !operator.background().isRunning(Key.of(resource), step)) {
+                return method.result().last();
+            }
+            context.problems().add(e.problem());
+            throw new ArgumentResolver.NotYet(new Problem(
+                    cleanup.name(),
+                    Severity.WAITING,
+                    "Waiting",
+                    "waits for the result of %s; to skip the cleanup, set the annotation %s to Retain"
+                            .formatted(step.name(), DeletionPolicy.ANNOTATION)));
         }
+    }
+
+    private boolean mayRepeat(Step step) {
+        StateRecord stored = context.state().store().get();
+        return stored.hasBegun(step.storedName())
+                && !stored.isUndone(step.storedName())
+                && !step.runsInBackground()
+                && !(cleanup.takesIdentity() && cleanup.cleanup().value().equals(step.name()));
     }
 
     private Object[] arguments(Step step) throws Exception {
         Map<String, StepResult> results = new HashMap<>();
-        step.takes().forEach(source -> results.put(source, result(source)));
-        return new ArgumentResolver(operator, resource, now, results, unused -> List.of()).of(step);
-    }
-
-    private StepResult result(String method) {
-        List<?> present = present(method);
-        if (step(method).role() != Role.EXTERNAL) {
-            return new StepResult.Objects(present);
-        }
-        return present.isEmpty()
-                ? new StepResult.None(new Problem(method, Severity.WAITING, "Missing", "waits for " + method))
-                : new StepResult.Value(present.getFirst());
-    }
-
-    private Step step(String method) {
-        return operator.plan().step(method);
+        found.forEach((name, objects) -> results.put(name, new StepResult.Objects(objects)));
+        return new ArgumentResolver(operator, resource, context.now(), results, any -> List.of()).of(step);
     }
 }

@@ -1,21 +1,23 @@
 package io.davit.operator.runtime.reconcile;
 
 import io.davit.operator.Now;
-import io.davit.operator.Waiting;
 import io.davit.operator.cache.Key;
+import io.davit.operator.plan.Role;
 import io.davit.operator.plan.Step;
 import io.davit.operator.runtime.api.Kind;
 import io.davit.operator.runtime.api.LiveMetadata;
 import io.davit.operator.runtime.api.ObservedMeta;
-import io.davit.operator.runtime.apply.StaleObjectException;
 import io.davit.operator.runtime.explain.Explanation.Action;
-import io.davit.operator.runtime.leaderelection.NotLeadingException;
+import io.davit.operator.runtime.status.Problem;
+import io.davit.operator.runtime.status.Problem.Severity;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.client.KubernetesClientException;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,40 +26,47 @@ import org.jspecify.annotations.Nullable;
  */
 final class Finalization<P extends HasMetadata> {
 
-    private static final Duration SOON = Duration.ofSeconds(1);
-
     private final OperatorContext<P> operator;
     private final Finalizer finalizer;
 
-    Finalization(OperatorContext<P> operator, Finalizer finalizer) {
+    Finalization(OperatorContext<P> operator) {
         this.operator = operator;
-        this.finalizer = finalizer;
+        this.finalizer = operator.finalizer();
     }
 
     /**
      * @param stays whether the resource continues to exist, so that its dependents are not garbage collected
      */
-    ReconcileResult<P> run(P resource, boolean stays) {
+    ReconcileResult<P> run(P resource, ExternalState state, boolean stays) {
         Key key = Key.of(resource);
         Now now = Now.at(operator.clock().now());
         Problems problems = new Problems(Kind.describe(resource));
         List<Action> actions = new ArrayList<>();
         P written = null;
         boolean ordered = finalizer.teardown().isOn(resource);
-        if (!operator.background().end(key)) {
-            problems.thrown(
-                    "deletion", new Waiting("Stopping", "its background task has not stopped yet").retryAfter(SOON));
-        } else if (stays || ordered || finalizer.isOn(resource)) {
+        boolean finalized = finalizer.isOn(resource) && (!stays || wasManaged(resource));
+        operator.background().interrupt(key);
+        operator.background().of(key).forEach(call -> call.enforceTimeout(now));
+        Optional<Step> running = operator.background()
+                .of(key)
+                .map(Call::step)
+                .filter(step -> step.role() != Role.CLEANUP)
+                .findFirst();
+        if (running.isPresent()) {
+            problems.add(
+                    new Problem(running.get().name(), Severity.WAITING, "Stopping", "the call has not stopped yet"));
+        } else if (stays && operator.plan().releasesUnselected()) {
+            written = release(resource, state, finalized);
+        } else if (stays || ordered || finalized) {
             // Without the finalizer nothing was done that needs a cleanup.
-            operator.plan()
-                    .cleanup()
-                    .filter(any -> finalizer.isOn(resource))
-                    .ifPresent(step -> cleanUp(step, resource, now, problems, actions));
+            if (finalized) {
+                new ExternalCleanup<>(operator, state, now, problems, actions).run(resource);
+            }
             if (problems.all().isEmpty() && !ordered) {
                 delete(deletable(key, stays ? resource : null), problems, actions);
             }
-            if (problems.all().isEmpty() && finalizer.isOn(resource)) {
-                written = finalizer.remove(resource);
+            if (problems.all().isEmpty() && finalized) {
+                written = finalizer.remove(state.refresh(resource));
             }
             if (problems.all().isEmpty() && ordered) {
                 if (written != null && !stays) {
@@ -70,22 +79,42 @@ final class Finalization<P extends HasMetadata> {
             }
         }
         if (problems.all().isEmpty()) {
-            operator.external().forget(key);
+
             operator.related().forget(key);
             operator.partial().forget(key);
         } else if (!stays) {
             written = operator.status()
-                    .write(resource, null, List.of(), problems.all(), now.instant(), problems::addRetried)
+                    .write(
+                            written != null ? written : state.refresh(resource),
+                            null,
+                            List.of(),
+                            problems.all(),
+                            now.instant(),
+                            problems::addRetried)
                     .orElse(null);
         }
-        return new ReconcileResult<>(
-                written,
-                Map.of(),
-                actions,
-                List.copyOf(problems.all()),
-                now.next().orElse(null),
-                problems.retry(),
-                problems.retryAfter().orElse(null));
+        return ReconcileResult.of(written, Map.of(), actions, problems, now);
+    }
+
+    /**
+     * Returns whether this operator has reconciled a resource that does not match its selector. The default finalizer
+     * does not prove that, because java-operator-sdk uses the same name.
+     */
+    private boolean wasManaged(P resource) {
+        String name = operator.plan().name();
+        ObjectMeta metadata = resource.getMetadata();
+        return !name.equals(resource.getFullResourceName())
+                || operator.external().annotation().value(metadata) != null
+                || Stream.ofNullable(metadata.getManagedFields())
+                        .flatMap(List::stream)
+                        .anyMatch(entry -> name.equals(entry.getManager()));
+    }
+
+    /** Removes the operator's own finalizers. The state remains, in case the resource matches the selector again. */
+    private P release(P resource, ExternalState state, boolean finalized) {
+        state.store().flush();
+        P current = state.refresh(resource);
+        return finalizer.teardown().release(finalized ? finalizer.release(current) : current);
     }
 
     /**
@@ -96,7 +125,7 @@ final class Finalization<P extends HasMetadata> {
      */
     void sweep(Key key) {
         operator.background().end(key);
-        operator.external().forget(key);
+
         operator.related().forget(key);
         operator.partial().forget(key);
         List<? extends HasMetadata> left = deletable(key, null).stream()
@@ -107,21 +136,6 @@ final class Finalization<P extends HasMetadata> {
                         .isEmpty()) {
             left.forEach(
                     object -> operator.applier().delete(object, operator.own().of(object.getClass())));
-        }
-    }
-
-    private void cleanUp(Step step, P resource, Now now, Problems problems, List<Action> actions) {
-        P complete = Specs.withDefaults(operator, resource, problems);
-        if (complete == null) {
-            return;
-        }
-        try {
-            operator.methods().call(step, new CleanupArguments<>(operator, complete, now).of(step));
-            actions.add(new Action(step.name(), "called", operator.methods().describe(step), List.of()));
-        } catch (StaleObjectException | NotLeadingException e) {
-            throw e;
-        } catch (Exception e) {
-            problems.thrown(step.name(), e);
         }
     }
 

@@ -59,6 +59,13 @@ final class Finalizer {
         return write(resource, each -> !isOurs(each), false);
     }
 
+    /** Removes this finalizer if it is present, unless an earlier implementation has the same one. */
+    <P extends HasMetadata> P release(P resource) {
+        return resource.hasFinalizer(name) && !former.contains(name)
+                ? write(resource, each -> !each.equals(name), false)
+                : resource;
+    }
+
     private <P extends HasMetadata> P write(P resource, Predicate<String> keep, boolean add) {
         ObjectMeta meta = resource.getMetadata();
         ObjectNode patch = JsonNodeFactory.instance.objectNode();

@@ -1,9 +1,12 @@
 package io.davit.operator.runtime.reconcile;
 
+import io.davit.operator.Done;
 import io.davit.operator.cache.Key;
+import io.davit.operator.plan.AsyncResults;
 import io.davit.operator.plan.Role;
 import io.davit.operator.plan.Step;
 import io.davit.operator.runtime.leaderelection.LeaderCallGuard;
+import io.davit.operator.runtime.state.StateAnnotation;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
@@ -61,12 +64,36 @@ public final class MethodInvoker {
         UnreadableObjects.reject(Arrays.asList(given));
         Object[] arguments = given.clone();
         if (arguments[0] instanceof HasMetadata resource) {
-            arguments[0] = copy.apply(resource);
+            HasMetadata copied = copy.apply(resource);
+            hideState(resource, copied);
+            arguments[0] = copied;
         }
-        return step.role() == Role.EXTERNAL || step.role() == Role.CLEANUP
+        return step.role().hasSideEffects()
                 ? asLeader.<@Nullable Object>call(() -> interceptor.intercept(
-                        describe(step), Key.of((HasMetadata) arguments[0]), () -> invoke(step.method(), arguments)))
+                        describe(step),
+                        Key.of((HasMetadata) arguments[0]),
+                        () -> AsyncResults.await(invoke(step.method(), arguments))))
                 : invoke(step.method(), arguments);
+    }
+
+    /** Like {@link #call}, but returns {@link Done} for a method without a result, and rejects any other null. */
+    Object callForValue(Step step, Object[] arguments) throws Exception {
+        Object value = call(step, arguments);
+        if (step.isVoid() || step.role() == Role.CLEANUP) {
+            return Done.INSTANCE;
+        }
+        if (value == null) {
+            throw DesiredObjects.returnedNull(describe(step));
+        }
+        return value;
+    }
+
+    /** A method that copies the resource's annotations, for example to a pod template, must not pass on the state. */
+    @SuppressWarnings("ReferenceEquality")
+    private static void hideState(HasMetadata cached, HasMetadata copied) {
+        if (copied != cached) {
+            copied.getMetadata().setAnnotations(StateAnnotation.others(copied.getMetadata()));
+        }
     }
 
     private @Nullable Object invoke(Method method, Object[] arguments) throws Exception {

@@ -1,5 +1,6 @@
 package io.davit.operator.runtime.reconcile;
 
+import io.davit.operator.cache.Key;
 import io.davit.operator.plan.OperatorPlan;
 import io.davit.operator.plan.Role;
 import io.davit.operator.plan.Step;
@@ -18,11 +19,13 @@ import io.davit.operator.runtime.informer.WatchScope;
 import io.davit.operator.runtime.leaderelection.LeaderCallGuard;
 import io.davit.operator.runtime.schedule.OperatorClock;
 import io.davit.operator.runtime.status.StatusWriter;
+import io.davit.operator.runtime.workqueue.Backoff;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.micrometer.observation.Observation;
 import io.micrometer.observation.ObservationRegistry;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -48,7 +51,8 @@ record OperatorContext<P extends HasMetadata>(
         DependentCaches own,
         RelatedObjects related,
         OptionalKinds kinds,
-        ExternalResults external,
+        Finalizer finalizer,
+        ExternalSupport external,
         BackgroundWork background,
         EventRecorder events,
         OperatorClock clock,
@@ -65,6 +69,7 @@ record OperatorContext<P extends HasMetadata>(
             Set<String> namespaces,
             EventRecorder events,
             OperatorClock clock,
+            Backoff<Key> backoff,
             ObservationRegistry observations) {
         Kind<P> kind = Kind.of((Class<P>) plan.resource());
         OwnershipMetadata metadata = new OwnershipMetadata(plan.name(), kind);
@@ -89,12 +94,18 @@ record OperatorContext<P extends HasMetadata>(
                 ownership,
                 new Applier(api, metadata, ownership),
                 new PartialApplier(api, plan.name()),
-                new StatusWriter<>(api, kind, plan.name(), ownership::claimStatus),
+                new StatusWriter<>(
+                        api,
+                        kind,
+                        plan.name(),
+                        ownership::claimStatus,
+                        plan.steps(Role.TASK).map(TaskCondition::type).collect(Collectors.toSet())),
                 own,
                 related,
                 new OptionalKinds(
                         plan, api, informerFactory, Stream.concat(own.watches().stream(), related.watches().stream())),
-                new ExternalResults(),
+                new Finalizer(api, plan.name(), plan.formerFinalizers()),
+                ExternalSupport.of(plan, api, clock, backoff),
                 new BackgroundWork(),
                 events,
                 clock,
@@ -139,6 +150,11 @@ record OperatorContext<P extends HasMetadata>(
                 .anyMatch(type -> type == object.getClass()
                         || HasMetadata.getFullResourceName(type)
                                 .equals(HasMetadata.getFullResourceName(object.getClass())));
+    }
+
+    /** Records a Warning Event. */
+    void warn(HasMetadata resource, String reason, String message) {
+        events.record(resource, plan.name(), EventRecorder.Type.Warning, reason, message);
     }
 
     /** Runs a step of a reconciliation in its own observation. */

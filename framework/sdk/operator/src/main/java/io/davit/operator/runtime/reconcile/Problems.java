@@ -28,6 +28,7 @@ final class Problems {
     private final List<Problem> all = new ArrayList<>();
     private @Nullable Duration retryAfter;
     private boolean retry;
+    private int callRetries;
 
     Problems(String resource) {
         this.resource = resource;
@@ -45,6 +46,15 @@ final class Problems {
     void addRetried(Problem problem) {
         retry = true;
         all.add(problem);
+    }
+
+    /** Counts a failed call that is retried on its own schedule. */
+    void countCallRetry() {
+        callRetries++;
+    }
+
+    int callRetries() {
+        return callRetries;
     }
 
     /** Returns whether to retry with backoff. */

@@ -5,7 +5,6 @@ import io.davit.operator.runtime.explain.Explanation;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 
 /**
  * Records reconciliations as Events for resources that opt in with an annotation, so that kubectl and the console can
@@ -19,8 +18,7 @@ final class ReconcileEvents {
     private ReconcileEvents() {}
 
     static boolean areWanted(HasMetadata resource) {
-        Map<String, String> annotations = resource.getMetadata().getAnnotations();
-        return annotations != null && "true".equals(annotations.get(ANNOTATION));
+        return Annotations.isTrue(resource, ANNOTATION);
     }
 
     static void record(EventRecorder events, String operator, HasMetadata resource, Explanation explanation) {

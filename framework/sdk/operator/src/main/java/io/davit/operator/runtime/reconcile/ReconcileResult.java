@@ -1,5 +1,6 @@
 package io.davit.operator.runtime.reconcile;
 
+import io.davit.operator.Now;
 import io.davit.operator.runtime.explain.Explanation.Action;
 import io.davit.operator.runtime.status.Problem;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -16,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param alarm the time of a scheduled requeue
  * @param retry whether to retry with backoff
  * @param retryAfter the explicit retry delay, if any
+ * @param callRetries the number of calls that failed and are retried on their own schedule
  */
 record ReconcileResult<P extends HasMetadata>(
         @Nullable P written,
@@ -24,4 +26,18 @@ record ReconcileResult<P extends HasMetadata>(
         List<Problem> problems,
         @Nullable Instant alarm,
         boolean retry,
-        @Nullable Duration retryAfter) {}
+        @Nullable Duration retryAfter,
+        int callRetries) {
+    static <P extends HasMetadata> ReconcileResult<P> of(
+            @Nullable P written, Map<String, String> observed, List<Action> actions, Problems problems, Now now) {
+        return new ReconcileResult<>(
+                written,
+                observed,
+                actions,
+                List.copyOf(problems.all()),
+                now.next().orElse(null),
+                problems.retry(),
+                problems.retryAfter().orElse(null),
+                problems.callRetries());
+    }
+}

@@ -5,7 +5,6 @@ import io.davit.operator.cache.Key;
 import io.davit.operator.plan.Role;
 import io.davit.operator.plan.Step;
 import io.davit.operator.runtime.api.Kind;
-import io.davit.operator.runtime.apply.InvalidResultException;
 import io.davit.operator.runtime.apply.StaleObjectException;
 import io.davit.operator.runtime.explain.Explanation.Action;
 import io.davit.operator.runtime.leaderelection.NotLeadingException;
@@ -13,7 +12,7 @@ import io.davit.operator.runtime.status.Problem;
 import io.davit.operator.runtime.status.Problem.Severity;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.HasMetadata;
-import java.time.Duration;
+import io.fabric8.kubernetes.client.CustomResource;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -31,12 +30,12 @@ import org.jspecify.annotations.Nullable;
  */
 final class Reconciliation<P extends HasMetadata> {
 
-    private static final Duration SOON = Duration.ofMillis(50);
     private static final String PAUSED = "davit.io/paused";
 
     private final OperatorContext<P> operator;
     private final Key key;
-    private final P resource;
+    private final ExternalState state;
+    private final Tasks<P> tasks;
     private final boolean reportsConflicts;
     private final Now now;
     private final Problems problems;
@@ -45,13 +44,15 @@ final class Reconciliation<P extends HasMetadata> {
     private final Map<String, String> observed = new LinkedHashMap<>();
     private final List<Action> actions = new ArrayList<>();
     private final List<Condition> conditions = new ArrayList<>();
+    private P resource;
     private @Nullable Object status;
 
     /**
      * @param reportsConflicts whether a conflict is reported as the method's failure instead of restarting the
      *     reconciliation
      */
-    Reconciliation(OperatorContext<P> operator, P resource, boolean reportsConflicts) {
+    Reconciliation(OperatorContext<P> operator, P resource, ExternalState state, boolean reportsConflicts) {
+        this.state = state;
         this.reportsConflicts = reportsConflicts;
         this.operator = operator;
         this.key = Key.of(resource);
@@ -59,43 +60,73 @@ final class Reconciliation<P extends HasMetadata> {
         this.now = Now.at(operator.clock().now());
         this.problems = new Problems(Kind.describe(resource));
         this.desired = new DesiredObjects<>(operator, key, actions);
+        this.tasks = new Tasks<>(operator, state, resource, now, problems);
     }
 
     ReconcileResult<P> run() {
-        Map<String, String> annotations = resource.getMetadata().getAnnotations();
-        if (annotations != null && "true".equals(annotations.get(PAUSED))) {
-            operator.background().end(key);
+        operator.background().of(key).forEach(call -> call.enforceTimeout(now));
+        if (Annotations.isTrue(resource, PAUSED)) {
+            operator.background().interrupt(key);
             problems.add(new Problem(
                     null, Severity.WAITING, "Paused", "reconciliation is paused; remove the annotation " + PAUSED));
         } else {
             reconcile();
         }
-        P written = writeStatus();
-        return new ReconcileResult<>(
-                written,
-                observed,
-                actions,
-                List.copyOf(problems.all()),
-                now.next().orElse(null),
-                problems.retry(),
-                problems.retryAfter().orElse(null));
+        P written = isUndecided()
+                ? null
+                : tasks.writeStatus(state.refresh(resource), status, conditions).orElse(null);
+        return ReconcileResult.of(written, observed, actions, problems, now);
+    }
+
+    /**
+     * Returns whether the resource is ready, and waits only for the calls that follow a restart. Its status is left as it
+     * is until they report something.
+     */
+    private boolean isUndecided() {
+        List<Problem> firstCalls = operator.plan()
+                .steps(Role.EXTERNAL)
+                .filter(step -> state.method(step).isFirstCallRunning())
+                .map(ExternalMethod::inProgress)
+                .toList();
+        return !problems.all().isEmpty()
+                && firstCalls.containsAll(problems.all())
+                && operator.status().isReady(resource);
     }
 
     private void reconcile() {
         UnreadableObjects.problem(null, resource).ifPresent(problems::add);
+        attempt("state", () -> state.load(resource));
         P complete = problems.all().isEmpty() ? Specs.withDefaults(operator, resource, problems) : null;
-        boolean valid = complete != null && isValid(complete);
-        attempt("adoption", () -> desired.claimExisting(resource, problems));
+        boolean valid = complete != null && Specs.check(operator, complete, problems) && accept(complete);
+        attempt("adoption", () -> desired.claimExisting(state.refresh(resource), problems));
         if (complete != null && valid) {
-            ArgumentResolver arguments = new ArgumentResolver(operator, complete, now, results, this::present);
-            for (Step step : operator.plan().steps()) {
-                if (step.role().hasObjects() || step.role() == Role.EXTERNAL || step.role() == Role.REPORTED) {
-                    run(step, arguments);
-                }
-            }
-            attempt("deletion", () -> desired.prune(resource, problems));
-            addUnready(new ReadinessRules(operator, complete));
+            // The methods see the resourceVersion and the finalizers that were just written.
+            complete = complete instanceof CustomResource<?, ?> custom
+                            && operator.plan().steps(Role.DEFAULTS).findAny().isPresent()
+                    ? Specs.with(resource, custom.getSpec(), "defaults")
+                    : resource;
+            runSteps(complete);
         }
+    }
+
+    private void runSteps(P complete) {
+        ArgumentResolver arguments = new ArgumentResolver(operator, complete, now, results, this::present);
+        for (Step step : operator.plan().steps()) {
+            if (step.role() == Role.TASK) {
+                results.put(step.name(), tasks.result(step, resource, () -> arguments.of(step)));
+            } else if (step.role().hasObjects() || step.role() == Role.EXTERNAL || step.role() == Role.REPORTED) {
+                run(step, arguments);
+            }
+        }
+        attempt("state", () -> saveCopies(complete));
+        attempt("deletion", () -> desired.prune(state.refresh(resource), problems));
+        problems.all()
+                .removeAll(operator.plan()
+                        .steps(Role.EXTERNAL)
+                        .filter(step -> !step.external().awaited())
+                        .map(ExternalMethod::inProgress)
+                        .toList());
+        addUnready(new ReadinessRules(operator, complete));
     }
 
     /** Adds the problems of returned objects that are unreadable, or awaited and not ready. */
@@ -133,18 +164,38 @@ final class Reconciliation<P extends HasMetadata> {
         return problems.thrown(method, thrown);
     }
 
-    private boolean isValid(P complete) {
-        operator.plan()
-                .steps(Role.CHECK)
-                .filter(step -> !step.isForAdmissionOnly())
-                .forEach(step -> {
-                    try {
-                        operator.methods().call(step, new Object[] {complete});
-                    } catch (Exception e) {
-                        problems.thrown(step.name(), e);
-                    }
-                });
-        return problems.all().isEmpty();
+    /** Stores what must precede any work on a valid resource, and returns whether that succeeded. */
+    private boolean accept(P complete) {
+        attempt("state", () -> {
+            if (!operator.external().plan().cleanups().isEmpty()) {
+                DeletionPolicy.retains(resource); // reports an invalid value before it blocks the deletion
+            }
+            state.abortCleanup();
+            state.accept(resource);
+            saveCopies(complete);
+        });
+        if (!problems.all().isEmpty()) {
+            return false;
+        }
+        if (operator.plan().needsFinalizer()) {
+            add(operator.finalizer());
+        }
+        if (operator.plan().hasOrderedTeardown()) {
+            add(operator.finalizer().teardown());
+        }
+        return true;
+    }
+
+    private void add(Finalizer finalizer) {
+        if (!finalizer.isOn(resource)) {
+            resource = finalizer.add(state.refresh(resource));
+            operator.resources().wrote(resource);
+            state.load(resource);
+        }
+    }
+
+    private void saveCopies(P complete) {
+        new CleanupCopies<>(operator, state.store()).save(complete, results);
     }
 
     private void run(Step step, ArgumentResolver from) {
@@ -165,21 +216,22 @@ final class Reconciliation<P extends HasMetadata> {
 
         return switch (step.role()) {
             case RELATED -> related(step, arguments);
-            case DESIRED -> new StepResult.Objects(desired.apply(step, resource, arguments, informed));
+            case DESIRED -> new StepResult.Objects(desired.apply(step, state.refresh(resource), arguments, informed));
             case PARTIAL ->
                 new StepResult.Objects(PartialObjects.apply(operator, key, step, arguments, results, actions));
             case EXTERNAL -> new StepResult.Value(external(step, arguments));
             case REPORTED -> {
-                report(returned(step, arguments));
+                report(operator.methods().callForValue(step, arguments));
                 yield new StepResult.Value(null);
             }
-            case DEFAULTS, CHECK, READY, CLEANUP -> throw new IllegalStateException(step + " is invoked separately");
+            case DEFAULTS, CHECK, TASK, READY, CLEANUP ->
+                throw new IllegalStateException(step + " is invoked separately");
         };
     }
 
     private StepResult related(Step step, Object[] arguments) throws Exception {
         String method = operator.methods().describe(step);
-        return switch (operator.related().find(key, step, returned(step, arguments), method)) {
+        return switch (operator.related().find(key, step, operator.methods().callForValue(step, arguments), method)) {
             case RelatedObjects.Found.Objects(var objects) -> new StepResult.Objects(objects);
             case RelatedObjects.Found.Missing(var object, var ignored) -> {
                 Problem missing = new Problem(step.name(), Severity.WAITING, "Missing", object + " does not exist");
@@ -191,60 +243,11 @@ final class Reconciliation<P extends HasMetadata> {
         };
     }
 
-    private @Nullable Object external(Step step, Object[] arguments) throws Exception {
-        List<Object> given = ExternalResults.given(arguments);
-        Optional<ExternalResults.Call> last = operator.external().last(key, step.name());
-        if (step.runsInBackground()) {
-            return background(step, arguments, given, last);
-        }
-        if (last.isPresent() && isCurrent(last.get(), step, given)) {
-            return last.get().value();
-        }
-        Object value = operator.methods().call(step, arguments);
-        if (value == null && step.method().getReturnType() != void.class) {
-            throw returnedNull(step);
-        }
-        called(step, new ExternalResults.Call(given, value, now.instant()));
+    private Object external(Step step, Object[] arguments) throws Exception {
+        saveCopies(operator.kind().type().cast(arguments[0]));
+        Object value = state.method(step).call(arguments, now, problems, actions);
+        state.store().flush(); // nothing may depend on a result that a crash would lose
         return value;
-    }
-
-    private boolean isCurrent(ExternalResults.Call call, Step step, List<Object> given) {
-        return call.given().equals(given) && !now.reached(call.at().plus(step.every()));
-    }
-
-    private void called(Step step, ExternalResults.Call call) {
-        operator.external().add(key, step.name(), call);
-        now.reached(now.instant().plus(step.every()));
-        actions.add(new Action(step.name(), "called", operator.methods().describe(step), List.of()));
-    }
-
-    /** A finished call's result is reported once before changed arguments start the next call. */
-    private @Nullable Object background(
-            Step step, Object[] arguments, List<Object> given, Optional<ExternalResults.Call> last) throws Exception {
-        Optional<ExternalResults.Call> ended = operator.background().result(key, step);
-        if (ended.isEmpty()) {
-            if (last.isPresent() && isCurrent(last.get(), step, given)) {
-                return last.get().value();
-            }
-            operator.background().start(key, step, operator.methods(), arguments, now.instant());
-            ended = operator.background().result(key, step);
-        }
-        if (ended.isPresent()) {
-            called(step, ended.get());
-            if (!ended.get().given().equals(given)) {
-                now.reached(now.instant().plus(SOON));
-            }
-            return ended.get().value();
-        }
-        Optional<Object> soFar =
-                step.external().endless() ? operator.background().soFar(key, step.name()) : Optional.empty();
-        if (soFar.isPresent()) {
-            return soFar.get();
-        }
-        if (last.isPresent() && last.get().given().equals(given)) {
-            return last.get().value();
-        }
-        throw new ArgumentResolver.NotYet(new Problem(step.name(), Severity.WAITING, "Progressing", "in progress"));
     }
 
     private void report(Object returned) {
@@ -256,31 +259,16 @@ final class Reconciliation<P extends HasMetadata> {
         }
     }
 
-    private Object returned(Step step, Object[] arguments) throws Exception {
-        Object returned = operator.methods().call(step, arguments);
-        if (returned == null) {
-            throw returnedNull(step);
-        }
-        return returned;
-    }
-
-    private InvalidResultException returnedNull(Step step) {
-        return DesiredObjects.returnedNull(operator.methods().describe(step));
-    }
-
     /** Returns a method's previous result: its live objects, or its cached return value. */
     private List<?> present(String method) {
         Step step = operator.plan().step(method);
-        return step.role() == Role.DESIRED
-                ? operator.own().of(key, step)
-                : operator
-                        .background()
-                        .soFar(key, method)
-                        .or(() -> operator.external()
-                                .last(key, method)
-                                .flatMap(call -> Optional.ofNullable(call.value())))
-                        .stream()
-                        .toList();
+        return switch (step.role()) {
+            case DESIRED -> operator.own().of(key, step);
+            case EXTERNAL ->
+                state.method(step).latest().<List<?>>map(DesiredObjects::each).orElse(List.of());
+            case TASK -> state.task(step).latest(resource).stream().toList();
+            default -> List.of();
+        };
     }
 
     private void observe(Step step, Object[] arguments) {
@@ -290,12 +278,6 @@ final class Reconciliation<P extends HasMetadata> {
                 observed.putIfAbsent(step.method().getParameters()[i].getName(), text);
             }
         }
-    }
-
-    private @Nullable P writeStatus() {
-        return operator.status()
-                .write(resource, status, conditions, problems.all(), now.instant(), problems::addRetried)
-                .orElse(null);
     }
 
     /** Summarizes the actions in one line. */

@@ -1,5 +1,6 @@
 package io.davit.operator.runtime.reconcile;
 
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.time.Instant;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -14,6 +15,7 @@ final class ResourceState {
     private @Nullable String reason;
     private boolean triggered;
     private int conflicts;
+    private @Nullable ExternalState external;
     private Instant windowEnd = Instant.MIN;
     private int runsInWindow;
 
@@ -35,6 +37,18 @@ final class ResourceState {
             reason = why;
         }
         triggered |= trigger;
+    }
+
+    /** Returns the state of the external work, which takes no memory for an operator that has none. */
+    synchronized ExternalState external(OperatorContext<?> operator, HasMetadata resource) {
+        ExternalState state = external != null ? external : new ExternalState(operator, resource);
+        if (operator.plan().steps().stream().anyMatch(step -> step.role().hasSideEffects())) {
+            external = state;
+        }
+        if (takeTrigger()) {
+            state.trigger();
+        }
+        return state;
     }
 
     synchronized Optional<String> takeReason() {

@@ -6,10 +6,8 @@ import io.davit.operator.cache.ObjectChange;
 import io.davit.operator.plan.OperatorPlan;
 import io.davit.operator.runtime.api.Causes;
 import io.davit.operator.runtime.api.Kind;
-import io.davit.operator.runtime.api.Unreadable;
 import io.davit.operator.runtime.apply.StaleObjectException;
 import io.davit.operator.runtime.event.CredentialRedactor;
-import io.davit.operator.runtime.event.EventRecorder;
 import io.davit.operator.runtime.explain.Explanation;
 import io.davit.operator.runtime.explain.Explanations;
 import io.davit.operator.runtime.informer.InformerCache;
@@ -53,7 +51,7 @@ public final class RunningOperator<P extends HasMetadata> implements AutoCloseab
     private final OperatorContext<P> operator;
     private final LocalShards shards;
     private final Explanations explanations = new Explanations();
-    private final Finalizer finalizer;
+
     private final Finalization<P> finalization;
     private final ControllerLoop loop;
     private volatile boolean started;
@@ -61,9 +59,7 @@ public final class RunningOperator<P extends HasMetadata> implements AutoCloseab
     RunningOperator(OperatorContext<P> operator, SharedRuntime shared) {
         this.operator = operator;
         this.shards = shared.shards();
-        this.finalizer = new Finalizer(
-                operator.api(), operator.plan().name(), operator.plan().formerFinalizers());
-        this.finalization = new Finalization<>(operator, finalizer);
+        this.finalization = new Finalization<>(operator);
         this.loop = shared.loop(operator.plan().name(), new Handler());
         watches().forEach(cache -> cache.onAccessRestored(this::resume));
         operator.resources().onEviction(resource -> handOver(Key.of(resource)));
@@ -167,7 +163,7 @@ public final class RunningOperator<P extends HasMetadata> implements AutoCloseab
      */
     public void adoptStrays() {
         try {
-            new UnwatchedResources<>(operator, finalizer).forEach(key -> {
+            new UnwatchedResources<>(operator, operator.finalizer()).forEach(key -> {
                 if (shards.isOpen(key) && operator.resources().get(key).isEmpty()) {
                     loop.addToBacklog(key);
                 }
@@ -187,6 +183,11 @@ public final class RunningOperator<P extends HasMetadata> implements AutoCloseab
     /** Cancels background tasks after the leadership is lost. */
     public void follow() {
         operator.background().interruptAll();
+    }
+
+    /** Lets external calls finish and store their results, until the given {@link System#nanoTime()} at most. */
+    public void drain(long deadline) {
+        operator.background().drain(deadline);
     }
 
     @Override
@@ -219,7 +220,7 @@ public final class RunningOperator<P extends HasMetadata> implements AutoCloseab
     /** Discards the state of a resource that another replica may reconcile before this one does again. */
     private void handOver(Key key) {
         operator.states().remove(key);
-        operator.external().forget(key);
+
         operator.related().forget(key);
         operator.partial().forget(key);
         forget(key);
@@ -242,9 +243,15 @@ public final class RunningOperator<P extends HasMetadata> implements AutoCloseab
                     Objects.requireNonNullElse(stays.get().getMetadata().getLabels(), Map.of()))) {
                 return; // the watch is behind, and will report it
             }
-            ReconcileResult<P> done = finalization.run(stays.get(), true);
+            if (!isCleared(key, stays.get().getMetadata().getUid())) {
+                loop.retry(key);
+                return;
+            }
+            ReconcileResult<P> done =
+                    finalization.run(stays.get(), operator.states().of(key).external(operator, stays.get()), true);
             if (!done.problems().isEmpty()) {
                 done.problems().forEach(problem -> tell(stays.get(), problem));
+                // No watch reports a change that would solve the problem.
                 loop.retry(key);
                 return;
             }
@@ -271,7 +278,7 @@ public final class RunningOperator<P extends HasMetadata> implements AutoCloseab
         if (!operator.background().end(key)) {
             return false;
         }
-        operator.external().forget(key);
+
         operator.states().reset(key);
         return operator.states().of(key).bind(uid);
     }
@@ -285,30 +292,15 @@ public final class RunningOperator<P extends HasMetadata> implements AutoCloseab
                 return;
             }
             P resource = latest.get();
-            ReconcileResult<P> done;
-            if (resource.isMarkedForDeletion()) {
-                done = finalization.run(resource, false);
-            } else {
-                if (operator.plan().needsFinalizer()
-                        && !finalizer.isOn(resource)
-                        && Unreadable.of(resource).isEmpty()) {
-                    resource = finalizer.add(resource);
-                    operator.resources().wrote(resource);
-                }
-                if (operator.plan().hasOrderedTeardown()
-                        && finalizer.isOn(resource)
-                        && !finalizer.teardown().isOn(resource)) {
-                    resource = finalizer.teardown().add(resource);
-                    operator.resources().wrote(resource);
-                }
-                if (!isCleared(key, resource.getMetadata().getUid())) {
-                    loop.retry(key);
-                    return;
-                }
-                done = new Reconciliation<>(
-                                operator, resource, operator.states().of(key).conflicts() >= MOST_CONFLICTS)
-                        .run();
+            if (!isCleared(key, resource.getMetadata().getUid())) {
+                loop.retry(key);
+                return;
             }
+            ResourceState state = operator.states().of(key);
+            ExternalState external = state.external(operator, resource);
+            ReconcileResult<P> done = resource.isMarkedForDeletion()
+                    ? finalization.run(resource, external, false)
+                    : new Reconciliation<>(operator, resource, external, state.conflicts() >= MOST_CONFLICTS).run();
             if (done.problems().stream().noneMatch(problem -> problem.reason().equals("Conflict"))) {
                 operator.states().of(key).resetConflicts();
             }
@@ -379,24 +371,20 @@ public final class RunningOperator<P extends HasMetadata> implements AutoCloseab
     }
 
     private void tell(P resource, Problem problem) {
-        operator.events()
-                .record(
-                        resource,
-                        operator.plan().name(),
-                        EventRecorder.Type.Warning,
-                        problem.reason(),
-                        problem.toString());
+        operator.warn(resource, problem.reason(), problem.toString());
     }
 
     private @Nullable Instant next(Key key, ReconcileResult<P> done) {
         Instant now = operator.clock().now();
-        Instant again = done.retryAfter() != null
-                ? now.plus(done.retryAfter())
-                : done.retry() ? now.plus(loop.nextBackoff(key)) : null;
-        if (again == null && !operator.background().isBusyFor(key)) {
+        Instant again = done.retry() ? now.plus(loop.nextBackoff(key)) : null;
+        if (again == null) {
             loop.resetBackoff(key);
         }
-        return Stream.of(Optional.ofNullable(again), Optional.ofNullable(done.alarm()))
+        loop.countRetries(done.callRetries());
+        return Stream.of(
+                        Optional.ofNullable(again),
+                        Optional.ofNullable(done.retryAfter()).map(now::plus),
+                        Optional.ofNullable(done.alarm()))
                 .flatMap(Optional::stream)
                 .min(Instant::compareTo)
                 .orElse(null);
@@ -440,9 +428,7 @@ public final class RunningOperator<P extends HasMetadata> implements AutoCloseab
         public void reconcile(Key key) {
             ResourceState state = operator.states().of(key);
             String reason = state.takeReason().orElse(START);
-            if (state.takeTrigger()) {
-                operator.external().expire(key);
-            }
+
             run(key, reason);
         }
     }

@@ -91,6 +91,7 @@ public record SharedRuntime(
                         namespaces,
                         events,
                         clock,
+                        backoff.get(),
                         telemetry.observations()),
                 this);
     }

@@ -31,6 +31,22 @@ public final class Specs {
         }
     }
 
+    /** Runs the {@code @Check} methods, adds their failures to the problems, and returns whether all of them passed. */
+    static boolean check(OperatorContext<?> operator, HasMetadata resource, Problems problems) {
+        int known = problems.all().size();
+        operator.plan()
+                .steps(Role.CHECK)
+                .filter(step -> !step.isForAdmissionOnly())
+                .forEach(step -> {
+                    try {
+                        operator.methods().call(step, new Object[] {resource});
+                    } catch (Exception e) {
+                        problems.thrown(step.name(), e);
+                    }
+                });
+        return problems.all().size() == known;
+    }
+
     /** @param method that returned the spec, for messages */
     @SuppressWarnings("unchecked")
     public static <P extends HasMetadata> P with(P resource, @Nullable Object spec, String method) {

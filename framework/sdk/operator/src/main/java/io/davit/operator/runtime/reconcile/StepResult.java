@@ -1,5 +1,6 @@
 package io.davit.operator.runtime.reconcile;
 
+import io.davit.operator.TaskState;
 import io.davit.operator.runtime.status.Problem;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -12,6 +13,9 @@ sealed interface StepResult {
 
     /** What an {@code @External} method returned. */
     record Value(@Nullable Object value) implements StepResult {}
+
+    /** The result of a task, and its state. */
+    record OfTask(StepResult result, TaskState<Object> state) implements StepResult {}
 
     /** No result. Methods that depend on it wait. */
     record None(Problem problem) implements StepResult {}

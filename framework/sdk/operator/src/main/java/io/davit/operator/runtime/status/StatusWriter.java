@@ -9,6 +9,7 @@ import io.davit.operator.runtime.api.Kind;
 import io.davit.operator.runtime.api.LiveMetadata;
 import io.davit.operator.runtime.api.ObservedMeta;
 import io.davit.operator.runtime.api.Unreadable;
+import io.davit.operator.runtime.apply.StaleObjectException;
 import io.davit.operator.runtime.status.Problem.Severity;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -40,20 +41,50 @@ public final class StatusWriter<P extends HasMetadata> {
     private final String manager;
     private final UndeclaredFields undeclared;
     private final Consumer<? super P> beforeWrite;
+    private final Set<String> durable;
     private volatile boolean storesConditions;
 
     public StatusWriter(ApiClient api, Kind<P> kind, String manager) {
-        this(api, kind, manager, resource -> {});
+        this(api, kind, manager, resource -> {}, Set.of());
     }
 
-    /** @param beforeWrite called with a resource whose status is about to be written */
-    public StatusWriter(ApiClient api, Kind<P> kind, String manager, Consumer<? super P> beforeWrite) {
+    /**
+     * @param beforeWrite called with a resource whose status is about to be written
+     * @param durable the types of conditions that cannot be computed again. They are kept if they are not reported, and
+     *     a write from a stale resource throws {@link StaleObjectException}.
+     */
+    public StatusWriter(
+            ApiClient api, Kind<P> kind, String manager, Consumer<? super P> beforeWrite, Set<String> durable) {
+        this.durable = durable;
         this.beforeWrite = beforeWrite;
         this.api = api;
         this.kind = kind;
         this.manager = manager;
         this.undeclared = new UndeclaredFields(kind.plural());
         this.storesConditions = CustomResource.class.isAssignableFrom(kind.type());
+    }
+
+    /** Returns the resource's stored conditions. */
+    public List<Condition> conditions(HasMetadata resource) {
+        return conditions(present(resource));
+    }
+
+    /** Returns whether the resource is ready at its current generation. */
+    public boolean isReady(HasMetadata resource) {
+        return isReady(resource, 0);
+    }
+
+    /** Like {@link #isReady(HasMetadata)}, but allows for the generation that a deletion adds. */
+    public boolean wasReadyWhenDeleted(HasMetadata resource) {
+        return resource.isMarkedForDeletion() && isReady(resource, 1);
+    }
+
+    private boolean isReady(HasMetadata resource, int generationsAgo) {
+        Long generation = Objects.requireNonNullElse(resource.getMetadata().getGeneration(), 0L) - generationsAgo;
+        return conditions(resource).stream()
+                .anyMatch(each -> ResourceConditions.READY.equals(each.getType())
+                        && "True".equals(each.getStatus())
+                        && generation.equals(each.getObservedGeneration()));
     }
 
     /** Returns whether the resource's status persisted conditions in the last write. */
@@ -100,23 +131,46 @@ public final class StatusWriter<P extends HasMetadata> {
         Object values = status;
         while (true) {
             try {
-                return apply(resource, values, conditions, all, now);
+                return apply(resource, values, withDurable(resource, conditions), all, now);
             } catch (KubernetesClientException | IllegalArgumentException e) {
                 if (e instanceof KubernetesClientException rejection && rejection.getCode() == 404) {
-                    missingSubresource(resource).ifPresent(failures);
+                    Optional<Problem> missing = missingSubresource(resource);
+                    if (missing.isEmpty() && !durable.isEmpty()) {
+                        throw new StaleObjectException(Kind.describe(resource));
+                    }
+                    missing.ifPresent(failures);
                     return Optional.empty();
                 }
+                if (e instanceof KubernetesClientException conflict
+                        && conflict.getCode() == 409
+                        && !durable.isEmpty()) {
+                    throw new StaleObjectException(Kind.describe(resource));
+                }
                 boolean isInvalid = !(e instanceof KubernetesClientException rejected) || ApiClient.isInvalid(rejected);
-                if (!isInvalid || (values == null && conditions.isEmpty())) {
+                if (!isInvalid || (values == null && conditions.stream().allMatch(this::isDurable))) {
                     throw e;
                 }
                 invalid.accept("the reported status was rejected: " + e.getMessage());
                 if (values == null) {
-                    conditions = List.of();
+                    conditions = conditions.stream().filter(this::isDurable).toList();
                 }
                 values = null;
             }
         }
+    }
+
+    private boolean isDurable(Condition condition) {
+        return durable.contains(String.valueOf(condition.getType()));
+    }
+
+    private List<Condition> withDurable(P resource, List<Condition> reported) {
+        if (durable.isEmpty()) {
+            return reported;
+        }
+        Stream<Condition> kept = conditions(resource).stream()
+                .filter(each -> isDurable(each)
+                        && reported.stream().noneMatch(other -> other.getType().equals(each.getType())));
+        return Stream.concat(kept, reported.stream()).toList();
     }
 
     /** Empty if the status was not found because the resource was deleted meanwhile. */
@@ -180,11 +234,14 @@ public final class StatusWriter<P extends HasMetadata> {
         // Built-in kinds reject the write if the resource was replaced. Custom resources accept it, until the new
         // resource is reconciled.
         metadata.put("uid", resource.getMetadata().getUid());
+        if (!durable.isEmpty()) {
+            metadata.put("resourceVersion", resource.getMetadata().getResourceVersion());
+        }
         body.set("status", status);
         return body;
     }
 
-    private ObjectNode present(P resource) {
+    private ObjectNode present(HasMetadata resource) {
         if (Unreadable.of(resource).map(Unreadable::status).orElse(null) instanceof ObjectNode stored) {
             return stored.deepCopy();
         }

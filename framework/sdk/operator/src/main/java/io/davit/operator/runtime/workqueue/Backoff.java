@@ -20,7 +20,11 @@ public final class Backoff<K> {
 
     /** Returns the delay before the next attempt. */
     public Duration next(K resource) {
-        int failed = tries.merge(resource, 1, Integer::sum) - 1;
+        return delay(tries.merge(resource, 1, Integer::sum) - 1);
+    }
+
+    /** Returns the delay after a failure that follows this many others. */
+    public Duration delay(int failed) {
         double pause = initial.toMillis() * Math.pow(multiplier, Math.min(failed, 100));
         return Duration.ofMillis((long) Math.min(pause, (double) most.toMillis()));
     }

@@ -137,6 +137,13 @@ public final class ControllerLoop implements AutoCloseable {
         return queue.isQuiet() && !timer.isDue();
     }
 
+    /** Counts retries that the controller schedules itself. */
+    public void countRetries(int count) {
+        for (int i = 0; i < count; i++) {
+            meters.retried();
+        }
+    }
+
     @Override
     public void close() {
         timer.close();

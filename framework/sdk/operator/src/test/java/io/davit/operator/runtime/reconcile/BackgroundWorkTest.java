@@ -10,6 +10,7 @@ import io.davit.operator.cache.Key;
 import io.davit.operator.plan.OperatorPlan;
 import io.davit.operator.plan.Role;
 import io.davit.operator.plan.Step;
+import io.davit.operator.runtime.TestServer;
 import io.davit.operator.runtime.leaderelection.NotLeadingException;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
@@ -49,24 +50,24 @@ class BackgroundWorkTest {
         MethodInvoker methods = new MethodInvoker(plan.type(), plan.steps(), gardeners);
         ConfigMap garden =
                 new ConfigMapBuilder().withNewMetadata().endMetadata().build();
-        Object[] arguments = {garden, (Progress<Object>) soFar -> {}};
+        Call.Body body = call -> methods.callForValue(water, new Object[] {garden, (Progress<Object>) call::report});
         BackgroundWork work = new BackgroundWork();
-        work.start(GARDEN, water, methods, arguments, Instant.EPOCH);
-        assertThat(work.soFar(GARDEN, water.name())).contains("waters");
+        Call first = work.start(GARDEN, water, Instant.EPOCH, body);
+        TestServer.await("the report", () -> first.value().isPresent());
 
         work.endAll();
 
-        assertThat(work.result(GARDEN, water)).isEmpty();
-        assertThat(work.soFar(GARDEN, water.name())).isEmpty();
-        assertThatThrownBy(() -> work.start(GARDEN, water, methods, arguments, Instant.EPOCH))
+        assertThat(first.hasEnded()).isTrue();
+        assertThat(first.value()).isEmpty();
+        assertThatThrownBy(() -> work.start(GARDEN, water, Instant.EPOCH, body))
                 .isInstanceOf(NotLeadingException.class);
         assertThat(work.isQuiet()).isTrue();
         assertThat(gardeners.begun).hasValue(1);
 
         work.open();
         gardeners.rain.countDown();
-        work.start(GARDEN, water, methods, arguments, Instant.EPOCH);
-        assertThat(work.result(GARDEN, water))
-                .hasValueSatisfying(call -> assertThat(call.value()).isEqualTo("done"));
+        Call second = work.start(GARDEN, water, Instant.EPOCH, body);
+        TestServer.await("the result", second::hasEnded);
+        assertThat(second.value()).contains("done");
     }
 }

@@ -1,0 +1,14 @@
+package io.davit.operator;
+
+import java.util.Optional;
+
+/**
+ * A parameter that identifies the external resource of an {@link External} method before its result is known. A {@link
+ * Cleanup} method that names that method may take it too, to find what a call without a result has created.
+ *
+ * @param idempotencyKey a UUID for this resource and method. It is stored before the first call, and stays the same
+ *     across retries, edits, restarts and restores, until the work is cleaned up.
+ * @param externalName the existing external resource to import, from the annotation {@code davit.io/external-name}.
+ *     This is user input: verify that the resource may manage it.
+ */
+public record ExternalIdentity(String idempotencyKey, Optional<String> externalName) {}

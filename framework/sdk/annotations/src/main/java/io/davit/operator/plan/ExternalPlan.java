@@ -1,0 +1,92 @@
+package io.davit.operator.plan;
+
+import io.fabric8.kubernetes.api.model.ConfigMap;
+import io.fabric8.kubernetes.api.model.Secret;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** What an operator must store about its external work, and the order in which that work is cleaned up. */
+public final class ExternalPlan {
+    private final OperatorPlan plan;
+    private final List<Step> cleanups;
+
+    /** The methods on which the cleanups depend, directly or not. */
+    private final Set<String> cleanupInputs = new HashSet<>();
+
+    public ExternalPlan(OperatorPlan plan) {
+        this.plan = plan;
+        List<String> order = plan.steps().stream().map(Step::name).toList();
+        this.cleanups = plan.steps(Role.CLEANUP)
+                .sorted(Comparator.comparingInt(
+                        step -> -order.indexOf(step.cleanup().value())))
+                .toList();
+        cleanups.forEach(this::addInputs);
+    }
+
+    private void addInputs(Step step) {
+        step.takes()
+                .filter(cleanupInputs::add)
+                .map(plan::step)
+                .filter(source -> source.role() == Role.RELATED || source.role() == Role.EXTERNAL)
+                .forEach(this::addInputs);
+    }
+
+    /** Returns the name of the Secret, in the operator's namespace, with the keys that encrypt the state. */
+    public String keySecret() {
+        return plan.name() + "-state-key";
+    }
+
+    /** Returns whether the operator stores state in its resources. Otherwise it needs no key and sends no request for it. */
+    public boolean storesState() {
+        return storesSpec()
+                || credentials().findAny().isPresent()
+                || recorded().findAny().isPresent();
+    }
+
+    /** Returns whether a cleanup may need the last accepted spec, because a check may reject the current one. */
+    public boolean storesSpec() {
+        return !cleanups.isEmpty() && plan.steps(Role.CHECK).anyMatch(step -> !step.isForAdmissionOnly());
+    }
+
+    /** Returns the methods whose first call is recorded before it is made. */
+    public Stream<Step> recorded() {
+        return plan.steps().stream().filter(this::isRecorded);
+    }
+
+    public boolean isRecorded(Step step) {
+        return step.role() == Role.EXTERNAL && (!step.external().keep() || step.takesIdentity() || storesResult(step));
+    }
+
+    public boolean storesResult(Step step) {
+        return step.role() == Role.EXTERNAL && (step.takesPrevious() || cleanupInputs.contains(step.name()));
+    }
+
+    /** Returns the methods whose Secrets or ConfigMaps the cleanups need. */
+    public Stream<Step> credentials() {
+        return plan.steps().stream()
+                .filter(step -> step.role() == Role.RELATED || step.role() == Role.DESIRED)
+                .filter(step -> cleanupInputs.contains(step.name()))
+                .filter(step ->
+                        step.gives().type() == Secret.class || step.gives().type() == ConfigMap.class);
+    }
+
+    /** Returns the cleanup methods in the order in which they run. */
+    public List<Step> cleanups() {
+        return cleanups;
+    }
+
+    /** Returns the methods whose work a cleanup undoes. */
+    public List<Step> undoneBy(Step cleanup) {
+        if (!cleanup.cleanup().value().isEmpty()) {
+            return List.of(plan.step(cleanup.cleanup().value()));
+        }
+        return plan.steps(Role.EXTERNAL)
+                .filter(step -> !step.external().keep())
+                .filter(step -> cleanups.stream()
+                        .noneMatch(other -> other.cleanup().value().equals(step.name())))
+                .toList();
+    }
+}

@@ -1,0 +1,161 @@
+package io.davit.operator.runtime.reconcile;
+
+import io.davit.operator.Now;
+import io.davit.operator.cache.Key;
+import io.davit.operator.plan.Role;
+import io.davit.operator.plan.Step;
+import io.davit.operator.runtime.api.Causes;
+import io.davit.operator.runtime.leaderelection.NotLeadingException;
+import io.davit.operator.runtime.workqueue.LogContext;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** One call of a method with side effects, on its own virtual thread. */
+final class Call {
+    private static final long REPORT_INTERVAL = Duration.ofSeconds(1).toNanos();
+
+    /** What the thread runs. */
+    interface Body {
+        Object run(Call call) throws Exception;
+    }
+
+    private final Step step;
+    private final Thread thread;
+    private final Consumer<String> enqueue;
+    private final @Nullable Instant deadline;
+    private final AtomicBoolean reportPending = new AtomicBoolean();
+    private volatile long lastReport = System.nanoTime() - REPORT_INTERVAL;
+    private volatile boolean awaited = true;
+    private volatile boolean interrupted;
+    private volatile boolean timedOut;
+    private volatile boolean ended;
+    private volatile @Nullable Object value;
+    private volatile @Nullable Exception thrown;
+
+    /** @param enqueue enqueues the resource with a reason */
+    Call(Key resource, Step step, Instant now, Body body, Consumer<String> enqueue, Consumer<Call> onExit) {
+        this.step = step;
+        this.enqueue = enqueue;
+        this.deadline = step.timeout().map(now::plus).orElse(null);
+        this.thread = Thread.ofVirtual().name(step.name() + " " + resource).unstarted(LogContext.propagate(() -> {
+            try {
+                run(body);
+            } finally {
+                onExit.accept(this);
+            }
+        }));
+    }
+
+    private void run(Body body) {
+        try {
+            value = body.run(this);
+        } catch (NotLeadingException e) {
+            interrupted = true;
+        } catch (Exception e) {
+            thrown = e;
+        } catch (Error e) {
+            Causes.outOfMemory(e).ifPresent(Causes::report);
+            thrown = new MethodError(e);
+        }
+        ended = true;
+        if (!awaited) {
+            enqueue.accept(step.name() + " finished");
+        }
+    }
+
+    void start() {
+        thread.start();
+    }
+
+    /** Waits up to the timeout. A call that ends later enqueues the resource, so check {@link #hasEnded} afterwards. */
+    void detachAfter(Duration timeout) {
+        join(System.nanoTime() + timeout.toNanos());
+        awaited = false;
+    }
+
+    /** Waits until the given {@link System#nanoTime()} at most, and returns whether the call has ended. */
+    boolean join(long until) {
+        try {
+            thread.join(Duration.ofNanos(until - System.nanoTime()));
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+        return ended;
+    }
+
+    /** Sets the intermediate result, and enqueues the resource at most once per second. */
+    void report(Object progress) {
+        value = progress;
+        if (reportPending.compareAndSet(false, true)) {
+            long delay = Math.max(0, lastReport + REPORT_INTERVAL - System.nanoTime());
+            CompletableFuture.delayedExecutor(delay, TimeUnit.NANOSECONDS).execute(() -> {
+                lastReport = System.nanoTime();
+                reportPending.set(false);
+                if (!ended) {
+                    enqueue();
+                }
+            });
+        }
+    }
+
+    void enqueue() {
+        enqueue.accept(step.name() + " reported progress");
+    }
+
+    /** Interrupts the thread only once, so that the method can release what it holds. */
+    synchronized void interrupt() {
+        if (!ended && !interrupted) {
+            interrupted = true;
+            thread.interrupt();
+        }
+    }
+
+    /** Interrupts the call if its timeout has elapsed, and otherwise schedules a reconciliation for that time. */
+    void enforceTimeout(Now now) {
+        if (!ended && deadline != null && now.reached(deadline)) {
+            timedOut = true;
+            interrupt();
+        }
+    }
+
+    Step step() {
+        return step;
+    }
+
+    boolean hasEnded() {
+        return ended;
+    }
+
+    boolean isInterrupted() {
+        return interrupted;
+    }
+
+    boolean hasTimedOut() {
+        return timedOut;
+    }
+
+    boolean isEndless() {
+        return step.role() == Role.EXTERNAL && step.external().endless();
+    }
+
+    /** An endless call is idle once its last report has been passed on. */
+    boolean isIdle() {
+        return isEndless() && !ended && !interrupted && value != null && !reportPending.get();
+    }
+
+    /** Returns the result or, until there is one, the last report. An interrupted call has neither. */
+    Optional<Object> value() {
+        return Optional.ofNullable(value).filter(any -> !interrupted);
+    }
+
+    @Nullable
+    Exception thrown() {
+        return thrown;
+    }
+}

@@ -1,0 +1,99 @@
+package io.davit.operator.runtime.reconcile;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.davit.operator.Selection;
+import io.davit.operator.cache.Key;
+import io.davit.operator.plan.ExternalPlan;
+import io.davit.operator.plan.Step;
+import io.davit.operator.runtime.state.StateAnnotation;
+import io.davit.operator.runtime.state.StateStore;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Stores what the cleanup methods need and users may remove first: Secrets, ConfigMaps, and the last spec that passed
+ * the checks. Unlike finalizers on those objects, copies need no permission and block no deletion.
+ */
+record CleanupCopies<P extends HasMetadata>(OperatorContext<P> operator, StateStore store) {
+    /** Not a valid method name, so it cannot collide with one. */
+    private static final String SPEC = ".spec";
+
+    /** Updates the copies from the results of the methods that have run. */
+    void save(P resource, Map<String, StepResult> results) {
+        ExternalPlan plan = operator.external().plan();
+        Map<String, JsonNode> copies = new LinkedHashMap<>();
+        if (plan.storesSpec()) {
+            copies.put(SPEC, content(resource));
+        }
+        plan.credentials().forEach(step -> {
+            if (results.get(step.name()) instanceof StepResult.Objects(var objects) && !hasShrunk(step, objects)) {
+                ArrayNode list = JsonNodeFactory.instance.arrayNode();
+                objects.forEach(object -> list.add(content((HasMetadata) object)));
+                copies.put(step.name(), list);
+            }
+        });
+        if (!copies.isEmpty()) {
+            store.update(state -> copies.forEach((name, copy) -> {
+                if (!state.retain(name, copy)) {
+                    operator.warn(
+                            resource, "CopyTooLarge", "'%s' is too large to be stored for the cleanup".formatted(name));
+                }
+            }));
+        }
+    }
+
+    /** A selection does not report that an object is missing. It only yields fewer of them. */
+    private boolean hasShrunk(Step step, List<?> objects) {
+        return step.method().getReturnType() == Selection.class
+                && objects.size() < store.get().retained(step.name()).size()
+                && keys(complete(step, List.of())).containsAll(keys(objects));
+    }
+
+    /** Returns the method's live objects, followed by the copies of those that were deleted. */
+    List<?> complete(Step step, List<?> live) {
+        Set<Key> present = keys(live);
+        Stream<HasMetadata> deleted = store.get()
+                .retained(step.name())
+                .valueStream()
+                .map(copy ->
+                        (HasMetadata) operator.api().value(copy, step.gives().type()))
+                .filter(copy -> !present.contains(Key.of(copy)));
+        return Stream.concat(live.stream(), deleted).toList();
+    }
+
+    /** Returns the resource with the spec, labels and annotations that last passed the checks. */
+    Optional<P> accepted(P resource) {
+        if (!(store.get().retained(SPEC) instanceof ObjectNode copy)) {
+            return Optional.empty();
+        }
+        ObjectNode current = operator.api().tree(resource).retain("metadata", "status");
+        current.withObjectProperty("metadata")
+                .remove(List.of("labels", "annotations"))
+                .setAll(copy.withObjectProperty("metadata"));
+        return Optional.of(
+                operator.api().value(copy.setAll(current), operator.kind().type()));
+    }
+
+    private ObjectNode content(HasMetadata object) {
+        ObjectNode content = operator.api().tree(object).without("status");
+        Map<String, String> annotations = StateAnnotation.others(object.getMetadata());
+        annotations.remove("kubectl.kubernetes.io/last-applied-configuration");
+        content.withObjectProperty("metadata")
+                .retain("namespace", "name", "labels")
+                .set("annotations", operator.api().valueTree(annotations));
+        return content;
+    }
+
+    private static Set<Key> keys(List<?> objects) {
+        return objects.stream().map(each -> Key.of((HasMetadata) each)).collect(Collectors.toSet());
+    }
+}

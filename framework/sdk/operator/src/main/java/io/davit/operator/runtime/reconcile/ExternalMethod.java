@@ -1,0 +1,238 @@
+package io.davit.operator.runtime.reconcile;
+
+import io.davit.operator.Now;
+import io.davit.operator.Progress;
+import io.davit.operator.Stalled;
+import io.davit.operator.Waiting;
+import io.davit.operator.cache.Key;
+import io.davit.operator.plan.Input;
+import io.davit.operator.plan.Role;
+import io.davit.operator.plan.Step;
+import io.davit.operator.runtime.explain.Explanation.Action;
+import io.davit.operator.runtime.leaderelection.NotLeadingException;
+import io.davit.operator.runtime.status.Problem;
+import io.davit.operator.runtime.status.Problem.Severity;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.client.CustomResource;
+import io.micrometer.observation.Observation;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides when an {@code @External} or {@code @Cleanup} method is called for one resource, and remembers the outcome of
+ * its last call. Its calls never overlap.
+ */
+final class ExternalMethod {
+    /** How long a reconciliation waits for a call before it frees its worker. */
+    private static final Duration WAIT = Duration.ofSeconds(3);
+
+    /** The same for a call that is expected to be slow. */
+    private static final Duration BRIEF_WAIT = Duration.ofMillis(100);
+
+    private static final String TIMEOUT = "Timeout";
+
+    /**
+     * What a call depends on.
+     *
+     * @param term see {@link BackgroundWork#term}
+     */
+    private record Inputs(long digest, @Nullable Long generation, int term) {}
+
+    /** @param now the call's own instance, because that class is not thread-safe */
+    private record Attempt(Call call, Inputs inputs, Now now) {}
+
+    private final OperatorContext<?> operator;
+    private final Key key;
+    private final Step step;
+    private final ExternalResult result;
+    private @Nullable Attempt running;
+
+    /** The inputs of the last call that ended; null if its outcome is unknown. */
+    private @Nullable Inputs called;
+
+    private @Nullable CallFailure failure;
+    private Instant resyncAt = Instant.MIN;
+    private boolean triggered;
+
+    ExternalMethod(OperatorContext<?> operator, Key key, Step step, ExternalResult result) {
+        this.operator = operator;
+        this.key = key;
+        this.step = step;
+        this.result = result;
+    }
+
+    /**
+     * Returns the result for these arguments, and calls the method if that is due.
+     *
+     * @throws ArgumentResolver.NotYet if the call failed or is in progress
+     */
+    Object call(Object[] arguments, Now now, Problems problems, List<Action> actions) throws ArgumentResolver.NotYet {
+        Long generation = arguments[0] instanceof CustomResource<?, ?> custom
+                ? custom.getMetadata().getGeneration()
+                : null;
+        Inputs inputs = new Inputs(
+                ArgumentDigest.of(operator.api(), step, arguments),
+                generation,
+                operator.background().term());
+        boolean ended = collect(now, problems, actions);
+        if (ended && failure == null && step.runsInBackground()) {
+            // The result is passed on once even if it is outdated, so that frequent changes cannot starve its readers.
+            if (!inputs.equals(called)) {
+                now.reached(now.instant().plus(BRIEF_WAIT));
+                if (step.external().awaited()) {
+                    problems.add(inProgress(step));
+                }
+            }
+        } else if (running == null && isDue(inputs, now)) {
+            start(arguments, inputs);
+            collect(now, problems, actions);
+        }
+        if (running != null) {
+            return whileRunning(running, inputs, now);
+        }
+        if (called == null) {
+            throw new NotLeadingException();
+        }
+        if (failure != null) {
+            failure.isDue(now);
+            throw new ArgumentResolver.NotYet(failure.problem());
+        }
+        if (step.role() == Role.EXTERNAL && now.reached(resyncAt)) {
+            now.reached(now.instant().plus(step.every()));
+        }
+        return result.returned();
+    }
+
+    static Problem inProgress(Step step) {
+        return new Problem(step.name(), Severity.WAITING, "Progressing", "in progress");
+    }
+
+    /** Makes the method due, unless it is running in the background. */
+    void trigger() {
+        triggered = running == null || !step.runsInBackground();
+    }
+
+    /** Returns the last report of a running call, or else the last result. */
+    Optional<Object> latest() {
+        return Optional.ofNullable(running)
+                .flatMap(attempt -> attempt.call().value())
+                .or(result::last);
+    }
+
+    ExternalResult result() {
+        return result;
+    }
+
+    /** Returns whether this replica's first call is running, and has reported nothing yet. */
+    boolean isFirstCallRunning() {
+        return running != null
+                && called == null
+                && !running.call().isEndless()
+                && running.call().value().isEmpty();
+    }
+
+    private boolean isDue(Inputs inputs, Now now) {
+        if (triggered || !inputs.equals(called)) {
+            return true;
+        }
+        return failure != null && failure.retryAt() != null
+                ? failure.isDue(now)
+                : !now.instant().isBefore(resyncAt);
+    }
+
+    private void start(Object[] arguments, Inputs inputs) throws ArgumentResolver.NotYet {
+        if (operator.background().isRunning(key, step)) {
+            throw new ArgumentResolver.NotYet(inProgress(step));
+        }
+        result.recordIntent((HasMetadata) arguments[0]);
+        Now time = Now.at(operator.clock().now());
+        Object[] complete = ArgumentResolver.with(step, result.addTo(arguments), Input.Time.class, time);
+        Observation parent = operator.observations().getCurrentObservation();
+        Call call = operator.background().start(key, step, time.instant(), self -> {
+            Progress<Object> progress = self::report;
+            Object value = Observation.tryScopedChecked(
+                    parent,
+                    () -> operator.methods()
+                            .callForValue(step, ArgumentResolver.with(step, complete, Input.Progress.class, progress)));
+            // An interrupted background method returns early, whereas any other late result identifies what was
+            // created.
+            if (!self.isInterrupted() || !step.runsInBackground()) {
+                Thread.interrupted();
+                result.record(value);
+            }
+            return value;
+        });
+        running = new Attempt(call, inputs, time);
+        triggered = false;
+        boolean slow = step.runsInBackground()
+                || (failure != null && failure.problem().reason().equals(TIMEOUT));
+        call.detachAfter(slow ? BRIEF_WAIT : WAIT);
+    }
+
+    /** Takes over the outcome of a call that has ended, and returns whether there was one. */
+    private boolean collect(Now now, Problems problems, List<Action> actions) {
+        Attempt attempt = running;
+        if (attempt == null || !attempt.call().hasEnded()) {
+            return false;
+        }
+        running = null;
+        Call call = attempt.call();
+        if (call.isInterrupted() && !call.hasTimedOut()) {
+            called = null;
+            return false;
+        }
+        called = attempt.inputs();
+        attempt.now().next().ifPresent(now::reached);
+        Exception thrown = call.hasTimedOut() ? timeout() : call.thrown();
+        failure = thrown == null ? null : CallFailure.of(operator, key, step, thrown, failure);
+        result.setRejected(thrown instanceof Stalled || thrown instanceof IllegalArgumentException);
+        if (step.role() == Role.EXTERNAL) {
+            resyncAt = (call.isEndless() ? attempt.now() : now).instant().plus(step.every());
+        } else {
+            resyncAt = failure == null ? Instant.MAX : now.instant().plus(BRIEF_WAIT);
+        }
+        if (failure == null) {
+            actions.add(new Action(step.name(), "called", operator.methods().describe(step), List.of()));
+        } else if (failure.retryAt() != null) {
+            problems.countCallRetry();
+        }
+        return true;
+    }
+
+    private Object whileRunning(Attempt attempt, Inputs inputs, Now now) throws ArgumentResolver.NotYet {
+        Call call = attempt.call();
+        call.enforceTimeout(now);
+        if (call.hasTimedOut()) {
+            throw timeout();
+        }
+        if (call.isEndless()) {
+            if (!Objects.equals(inputs.generation(), attempt.inputs().generation())) {
+                call.interrupt();
+            }
+            Optional<Object> reported = call.value();
+            if (reported.isPresent()) {
+                return reported.get();
+            }
+        }
+        if (inputs.equals(called) && inputs.equals(attempt.inputs())) {
+            if (failure == null) {
+                return result.returned();
+            }
+            if (!step.runsInBackground() || !step.external().awaited()) {
+                throw new ArgumentResolver.NotYet(failure.problem());
+            }
+        }
+        throw new ArgumentResolver.NotYet(inProgress(step));
+    }
+
+    private Waiting timeout() {
+        return new Waiting(
+                TIMEOUT,
+                "the call did not finish within %d seconds"
+                        .formatted(step.timeout().orElseThrow().toSeconds()));
+    }
+}

@@ -1,0 +1,127 @@
+package io.davit.operator.runtime.reconcile;
+
+import io.davit.operator.Waiting;
+import io.davit.operator.cache.Key;
+import io.davit.operator.plan.ExternalPlan;
+import io.davit.operator.plan.Step;
+import io.davit.operator.runtime.state.StateAnnotation;
+import io.davit.operator.runtime.state.StateRecord;
+import io.davit.operator.runtime.state.StateStore;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.ObjectMeta;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+
+/** The external work and the tasks of one resource. Only its reconciliations use this class, one at a time. */
+final class ExternalState {
+    private final OperatorContext<?> operator;
+    private final ExternalPlan plan;
+    private final Key key;
+    private final StateStore store;
+    private final Map<String, ExternalMethod> methods = new HashMap<>();
+    private final Map<String, TaskMethod> tasks = new HashMap<>();
+    private boolean cleaning;
+
+    ExternalState(OperatorContext<?> operator, HasMetadata resource) {
+        this.operator = operator;
+        this.plan = operator.external().plan();
+        this.key = Key.of(resource);
+        this.store = new StateStore(operator.api(), operator.external().annotation(), resource);
+    }
+
+    ExternalMethod method(Step step) {
+        return methods.computeIfAbsent(
+                step.name(), any -> new ExternalMethod(operator, key, step, new ExternalResult(operator, step, store)));
+    }
+
+    TaskMethod task(Step step) {
+        return tasks.computeIfAbsent(step.name(), any -> new TaskMethod(operator, key, step));
+    }
+
+    StateStore store() {
+        return store;
+    }
+
+    /** Makes the {@code @External} methods due. */
+    void trigger() {
+        methods.values().forEach(ExternalMethod::trigger);
+    }
+
+    /** Reads the stored state, and writes what an earlier attempt could not. */
+    void load(HasMetadata resource) {
+        if (plan.storesState()) {
+            store.observe(resource.getMetadata());
+            store.flush();
+        }
+    }
+
+    /**
+     * Records that the resource has passed its checks. This precedes the finalizer, so a finalizer without a record was
+     * added by an earlier release or implementation, which may have begun any of the work.
+     */
+    void accept(HasMetadata resource) {
+        if (!plan.storesState()) {
+            return;
+        }
+        store.update(state -> {
+            if (isInherited(resource)) {
+                beginAll(state, resource);
+            }
+            state.forgetCleaned();
+        });
+    }
+
+    boolean isInherited(HasMetadata resource) {
+        return !store.get().exists()
+                && operator.finalizer().isOn(resource)
+                && operator.external().annotation().value(resource.getMetadata()) == null;
+    }
+
+    private void beginAll(StateRecord state, HasMetadata resource) {
+        plan.recorded()
+                .forEach(step ->
+                        state.begin(step.storedName(), resource.getMetadata().getUid()));
+    }
+
+    /** Ends the retry delays of earlier calls, which must not delay a deletion. */
+    void beginCleanup() {
+        if (!cleaning) {
+            cleaning = true;
+            trigger();
+        }
+    }
+
+    /**
+     * Starts over if the resource matches the selector again during its cleanup.
+     *
+     * @throws Waiting while a cleanup method is still running
+     */
+    void abortCleanup() {
+        if (cleaning) {
+            if (operator.background().of(key).findAny().isPresent()) {
+                throw new Waiting("Stopping", "its cleanup has not finished yet");
+            }
+            methods.clear();
+            cleaning = false;
+        }
+    }
+
+    /** Returns the resource as the last write of the state left it, unless another client has changed it too. */
+    <P extends HasMetadata> P refresh(P resource) {
+        ObjectMeta before = resource.getMetadata();
+        return store.writtenAfter(resource)
+                .filter(written -> Objects.equals(
+                                before.getGeneration(), written.getMetadata().getGeneration())
+                        && Objects.equals(
+                                before.getDeletionTimestamp(),
+                                written.getMetadata().getDeletionTimestamp())
+                        && Objects.equals(
+                                before.getLabels(), written.getMetadata().getLabels())
+                        && StateAnnotation.others(before).equals(StateAnnotation.others(written.getMetadata()))
+                        && operator.status()
+                                .conditions(resource)
+                                .equals(operator.status().conditions(written)))
+                .orElse(resource);
+    }
+}

@@ -1,0 +1,200 @@
+package io.davit.operator.runtime.reconcile;
+
+import io.davit.operator.Now;
+import io.davit.operator.Stalled;
+import io.davit.operator.TaskContext;
+import io.davit.operator.cache.Key;
+import io.davit.operator.plan.Input;
+import io.davit.operator.plan.Step;
+import io.davit.operator.runtime.leaderelection.NotLeadingException;
+import io.fabric8.kubernetes.api.model.Condition;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ExecutionException;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** One running attempt of a task. Its thread hands checkpoints to the reconciliation, which writes the status. */
+final class TaskAttempt implements TaskContext<Object> {
+    private static final Logger LOG = LoggerFactory.getLogger(TaskAttempt.class);
+
+    private final TaskCondition condition;
+    private final CompletableFuture<Call> call = new CompletableFuture<>();
+    private final List<CompletableFuture<Boolean>> waiters = new CopyOnWriteArrayList<>();
+    private volatile @Nullable Instant waitingSince;
+    private volatile @Nullable Instant deadline;
+    private volatile boolean queued;
+    private volatile @Nullable Stalled cancellation;
+
+    TaskAttempt(TaskCondition condition, @Nullable Instant waitingSince) {
+        this.condition = condition;
+        this.waitingSince = waitingSince;
+    }
+
+    /** @param stored the resource with the condition that announces this attempt */
+    void start(OperatorContext<?> operator, Step step, Object[] arguments, HasMetadata stored) {
+        Instant now = operator.clock().now();
+        Object[] complete = ArgumentResolver.with(
+                step,
+                ArgumentResolver.with(step, arguments, Input.Progress.class, this),
+                Input.Time.class,
+                Now.at(now));
+        Call started = operator.background().start(Key.of(stored), step, now, self -> {
+            try {
+                return operator.methods().callForValue(step, complete);
+            } finally {
+                if (self.isInterrupted() && cancellation == null && step.task().attempts() > 1) {
+                    Thread.interrupted();
+                    suspend(operator, step, stored);
+                }
+            }
+        });
+        call.complete(started);
+        started.detachAfter(Duration.ZERO);
+        if (started.hasEnded()) {
+            started.enqueue();
+        }
+    }
+
+    /** Records that the attempt stopped in an orderly way. During a shutdown, no reconciliation could do that. */
+    private static void suspend(OperatorContext<?> operator, Step step, HasMetadata started) {
+        HasMetadata resource = operator.resources()
+                .get(Key.of(started))
+                .<HasMetadata>map(each -> each)
+                .orElse(started);
+        String type = TaskCondition.type(step);
+        String path = "/status/conditions/"
+                + operator.status().conditions(resource).stream()
+                        .map(Condition::getType)
+                        .toList()
+                        .indexOf(type);
+        List<Map<String, String>> patch = List.of(
+                Map.of(
+                        "op",
+                        "test",
+                        "path",
+                        "/metadata/uid",
+                        "value",
+                        started.getMetadata().getUid()),
+                Map.of("op", "test", "path", path + "/type", "value", type),
+                Map.of("op", "test", "path", path + "/reason", "value", TaskCondition.RUNNING),
+                Map.of("op", "replace", "path", path + "/reason", "value", TaskCondition.PENDING));
+        Key key = Key.of(started);
+        try {
+            operator.api()
+                    .tell(
+                            "PATCH",
+                            operator.kind().path(key.namespace(), key.name()) + "/status?fieldManager="
+                                    + operator.plan().name(),
+                            "application/json-patch+json",
+                            patch);
+        } catch (KubernetesClientException | NotLeadingException e) {
+            LOG.debug("Could not record the interruption of {}: {}", step.name(), e.getMessage());
+        }
+    }
+
+    Call call() {
+        return call.join();
+    }
+
+    boolean isQueued() {
+        return queued;
+    }
+
+    Optional<Instant> requestedDeadline() {
+        return Optional.ofNullable(deadline);
+    }
+
+    void cancel(Stalled cause) {
+        cancellation = cause;
+        call().interrupt();
+    }
+
+    Optional<Stalled> cancellation() {
+        return Optional.ofNullable(cancellation);
+    }
+
+    /** Returns who waits for the next status write. Each is completed with whether the status was accepted. */
+    List<CompletableFuture<Boolean>> waiters() {
+        return List.copyOf(waiters);
+    }
+
+    @Override
+    public void report(Object status) {
+        call().report(status);
+    }
+
+    @Override
+    public void checkpoint(Object status) throws InterruptedException {
+        report(status);
+        if (!awaitWrite()) {
+            throw new IllegalStateException("the API server rejected the checkpoint; it must be a valid status");
+        }
+        waitingSince = null;
+    }
+
+    private boolean awaitWrite() throws InterruptedException {
+        CompletableFuture<Boolean> written = new CompletableFuture<>();
+        waiters.add(written);
+        try {
+            if (call().isInterrupted()) {
+                throw new InterruptedException();
+            }
+            call().enqueue();
+            return written.get();
+        } catch (ExecutionException e) {
+            throw new IllegalStateException(e);
+        } finally {
+            waiters.remove(written);
+        }
+    }
+
+    @Override
+    public int attempt() {
+        return condition.failedAttempts() + 1;
+    }
+
+    @Override
+    public Instant startTime() {
+        return condition.time();
+    }
+
+    @Override
+    public Optional<Instant> waitingSince() {
+        return Optional.ofNullable(waitingSince);
+    }
+
+    @Override
+    public void deadline(Instant time) {
+        deadline = time;
+        call().enqueue();
+    }
+
+    @Override
+    public <T> T queued(Callable<T> wait) throws Exception {
+        queued = true;
+        call().enqueue();
+        T result;
+        try {
+            result = wait.call();
+        } finally {
+            queued = false;
+        }
+        try {
+            awaitWrite();
+        } catch (InterruptedException e) {
+            // The caller must get the chance to release what it has acquired.
+            Thread.currentThread().interrupt();
+        }
+        return result;
+    }
+}

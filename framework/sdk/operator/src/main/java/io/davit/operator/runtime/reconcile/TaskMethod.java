@@ -1,0 +1,302 @@
+package io.davit.operator.runtime.reconcile;
+
+import io.davit.operator.Done;
+import io.davit.operator.Now;
+import io.davit.operator.Stalled;
+import io.davit.operator.TaskState;
+import io.davit.operator.Waiting;
+import io.davit.operator.cache.Key;
+import io.davit.operator.plan.Step;
+import io.davit.operator.runtime.api.Kind;
+import io.davit.operator.runtime.apply.InvalidResultException;
+import io.davit.operator.runtime.status.Problem;
+import io.davit.operator.runtime.status.Problem.Severity;
+import io.fabric8.kubernetes.api.model.Condition;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.client.CustomResource;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The state machine of a {@code @Task} method for one resource. A reconciliation calls {@link #advance}, writes the
+ * resulting condition and status, and then calls {@link #written}, so an attempt starts only after it has been recorded.
+ */
+final class TaskMethod {
+    private static final Logger LOG = LoggerFactory.getLogger(TaskMethod.class);
+    private static final String CANCEL = "davit.io/cancel";
+    private static final String RESTARTED = "OperatorRestarted";
+    private static final String STOPPED = "the operator stopped ";
+    private static final String ADVICE =
+            "if its container was OOMKilled, raise resources.limits.memory; otherwise see kubectl logs --previous";
+
+    private final OperatorContext<?> operator;
+    private final Key key;
+    private final Step step;
+    private @Nullable TaskAttempt attempt;
+    private @Nullable CallFailure failure;
+    private @Nullable Instant waitingSince;
+    private @Nullable Instant deadline;
+    private long lastArguments;
+
+    /** The outcome of an attempt, and the status that it reported, until they are stored. */
+    private @Nullable TaskCondition outcome;
+
+    private @Nullable Object status;
+
+    /** Whether a write may have announced an attempt that did not start, which must not count as a crash. */
+    private boolean announced;
+
+    // What the current reconciliation has decided.
+    private @Nullable TaskCondition condition;
+    private Object @Nullable [] starting;
+    private List<CompletableFuture<Boolean>> waiters = List.of();
+
+    TaskMethod(OperatorContext<?> operator, Key key, Step step) {
+        this.operator = operator;
+        this.key = key;
+        this.step = step;
+    }
+
+    /** Takes in what has happened since the last reconciliation. This does not need the method's arguments. */
+    void advance(HasMetadata resource, Now now) throws Exception {
+        starting = null;
+        waiters = List.of();
+        condition = stored(resource).orElse(null);
+        TaskCondition current = condition == null ? TaskCondition.initial(now.instant()) : condition;
+        if (current.isFinished() && (attempt != null || outcome != null)) {
+            // Another replica, or a write whose response was lost, has stored the final status.
+            attempt = null;
+            status = null;
+        }
+        if (attempt != null) {
+            observe(attempt, resource, current, now);
+        }
+        if (current.isFinished() || attempt != null) {
+            return;
+        }
+        TaskCondition next = outcome != null ? outcome : withoutAttempt(resource, current, now);
+        if (condition != null || outcome != null || next.isFinished()) {
+            condition = next;
+        }
+    }
+
+    private void observe(TaskAttempt running, HasMetadata resource, TaskCondition current, Now now) throws Exception {
+        Call call = running.call();
+        // In this order, because the thread sets the value before it waits or ends.
+        waiters = running.waiters();
+        boolean ended = call.hasEnded();
+        status = step.isVoid() ? null : call.value().orElse(null);
+        deadline = running.requestedDeadline().orElse(deadline);
+        if (call.isInterrupted()) {
+            waiters = List.of();
+        }
+        if (!ended) {
+            cancellation(resource, current, now).ifPresent(running::cancel);
+            if (!call.isInterrupted()) {
+                condition = current.running(!running.isQueued());
+            }
+            return;
+        }
+        if (call.isInterrupted()) {
+            outcome = running.cancellation()
+                    .map(cause -> failed(current, cause, now))
+                    .orElse(null);
+        } else if (call.thrown() instanceof Exception thrown) {
+            waitingSince = thrown instanceof Waiting ? running.waitingSince().orElse(now.instant()) : null;
+            outcome = afterException(thrown, current, now);
+        } else {
+            outcome = readOutcome(resource, current, now).orElseGet(() -> current.succeeded(now.instant()));
+        }
+        attempt = null;
+    }
+
+    private TaskCondition afterException(Exception thrown, TaskCondition current, Now now) {
+        if (thrown instanceof Stalled stalled) {
+            return failed(current, stalled, now);
+        }
+        failure = CallFailure.of(operator, key, step, thrown, failure);
+        if (thrown instanceof Waiting) {
+            return current.running(false);
+        }
+        TaskCondition next = current.attemptFailed(failure.problem().message());
+        return isExhausted(next) ? next.failed("BackoffLimitExceeded", next.message(), now.instant()) : next;
+    }
+
+    private TaskCondition withoutAttempt(HasMetadata resource, TaskCondition current, Now now) throws Exception {
+        if (operator.background().isRunning(key, step)) {
+            return current; // a call from before a shard moved is still stopping
+        }
+        Optional<TaskCondition> finished = readOutcome(resource, current, now)
+                .or(() -> cancellation(resource, current, now).map(cause -> failed(current, cause, now)));
+        if (finished.isPresent() || !current.isRunning() || announced) {
+            return finished.orElse(current.running(false));
+        }
+        TaskCondition next = current.attemptFailed(STOPPED
+                + "during the previous attempt, this is attempt %d of %d; %s"
+                        .formatted(current.failedAttempts() + 2, step.task().attempts(), ADVICE));
+        return isExhausted(next)
+                ? next.failed(
+                        RESTARTED,
+                        STOPPED + "during the last of %d attempts; %s".formatted(next.failedAttempts(), ADVICE),
+                        now.instant())
+                : next;
+    }
+
+    private boolean isExhausted(TaskCondition current) {
+        return current.failedAttempts() >= step.task().attempts();
+    }
+
+    private static TaskCondition failed(TaskCondition current, Stalled cause, Now now) {
+        return current.failed(cause.reason(), String.valueOf(cause.getMessage()), now.instant());
+    }
+
+    private Optional<Stalled> cancellation(HasMetadata resource, TaskCondition current, Now now) {
+        String field = step.task().cancelledBy();
+        if (Annotations.isTrue(resource, CANCEL)
+                || (!field.isEmpty()
+                        && operator.api()
+                                .tree(resource)
+                                .at("/" + field.replace('.', '/'))
+                                .asBoolean())) {
+            return Optional.of(new Stalled("Cancelled", "the task was cancelled"));
+        }
+        return Optional.ofNullable(deadline)
+                .or(() -> step.deadline().map(current.time()::plus))
+                .filter(now::reached)
+                .map(time -> new Stalled(
+                        "DeadlineExceeded",
+                        "the task did not finish by " + time
+                                + (failure == null
+                                        ? ""
+                                        : "; last error: " + failure.problem().message())));
+    }
+
+    /** Returns the outcome that the task's {@code @Ready} method reads from the latest status. */
+    private Optional<TaskCondition> readOutcome(HasMetadata resource, TaskCondition current, Now now) throws Exception {
+        try {
+            return isReady(resource, latest(resource).orElse(null))
+                    ? Optional.of(current.succeeded(now.instant()))
+                    : Optional.empty();
+        } catch (Stalled e) {
+            return Optional.of(failed(current, e, now));
+        }
+    }
+
+    private boolean isReady(HasMetadata resource, @Nullable Object value) throws Exception {
+        Step ready = operator.plan().readinessOf(step).orElse(null);
+        return ready != null
+                && value != null
+                && Boolean.TRUE.equals(operator.methods().call(ready, new Object[] {resource, value}));
+    }
+
+    /** Lets the {@code @Ready} method of a task that has succeeded reject a later status. */
+    void verify(HasMetadata resource, @Nullable Object reported) throws Exception {
+        if (condition != null && condition.hasSucceeded()) {
+            isReady(resource, reported != null ? reported : latest(resource).orElse(null));
+        }
+    }
+
+    /**
+     * Returns the result of a task that has succeeded, and otherwise announces an attempt if one is due.
+     *
+     * @throws ArgumentResolver.NotYet if the task has failed or has not finished
+     */
+    @Nullable
+    Object result(HasMetadata resource, Callable<Object[]> arguments, Now now, Problems problems) throws Exception {
+        TaskCondition current = condition == null ? TaskCondition.initial(now.instant()) : condition;
+        if (current.hasSucceeded()) {
+            return step.isVoid() ? Done.INSTANCE : latest(resource).orElse(null);
+        }
+        if (current.isFinished()) {
+            throw new ArgumentResolver.NotYet(
+                    new Problem(null, Severity.STALLED, current.reason(), "failed: " + current.message()));
+        }
+        if (attempt == null && !operator.background().isRunning(key, step)) {
+            Object[] resolved = arguments.call();
+            long digest = ArgumentDigest.of(operator.api(), step, resolved);
+            boolean due = failure == null || failure.isDue(now) || digest != lastArguments;
+            if (failure != null && (!due || outcome != null)) {
+                // The next attempt must find the last report of this one in its resource.
+                if (due) {
+                    now.reached(now.instant().plusMillis(1));
+                }
+                cancellation(resource, current, now); // schedules the deadline
+                throw new ArgumentResolver.NotYet(failure.problem());
+            }
+            lastArguments = digest;
+            starting = resolved;
+            announced |= stored(resource).filter(TaskCondition::isRunning).isEmpty();
+            condition = current.running(true);
+        }
+        problems.add(ExternalMethod.inProgress(step));
+        if (current.message().startsWith(STOPPED)) {
+            problems.add(new Problem(null, Severity.WAITING, RESTARTED, current.message()));
+        }
+        throw new ArgumentResolver.NotYet(ExternalMethod.inProgress(step));
+    }
+
+    /** Returns the status that the task has reported and that may not be stored yet. */
+    Optional<Object> reportedStatus() {
+        return Optional.ofNullable(status);
+    }
+
+    Optional<Condition> condition() {
+        return Optional.ofNullable(condition).map(each -> each.toCondition(step));
+    }
+
+    /** Returns what an {@code Optional} parameter receives. */
+    Optional<Object> latest(HasMetadata resource) {
+        return step.isVoid()
+                ? stored(resource).filter(TaskCondition::hasSucceeded).map(any -> Done.INSTANCE)
+                : reportedStatus().or(() -> Optional.ofNullable(((CustomResource<?, ?>) resource).getStatus()));
+    }
+
+    TaskState<Object> state(HasMetadata resource) {
+        Optional<TaskCondition> known = Optional.ofNullable(condition);
+        return new TaskState<>(
+                step.isVoid() ? Optional.empty() : latest(resource),
+                known.map(TaskCondition::failedAttempts).orElse(0),
+                known.flatMap(TaskCondition::failure));
+    }
+
+    /**
+     * Acts on a successful status write.
+     *
+     * @param accepted false if the API server rejected the reported status, so that only the conditions were written
+     */
+    void written(HasMetadata before, HasMetadata after, boolean accepted) {
+        if (condition == null) {
+            return;
+        }
+        TaskCondition stored = stored(after)
+                .orElseThrow(() -> new InvalidResultException(
+                        "a task stores its outcome in status.conditions; add them to the CRD"));
+        if (stored(before).filter(each -> !each.isFinished()).isPresent()) {
+            stored.failure()
+                    .ifPresent(cause ->
+                            LOG.warn("{} failed ({}): {}", Kind.describe(after), cause.reason(), cause.message()));
+        }
+        outcome = null;
+        announced = false;
+        if (accepted) {
+            status = null;
+        }
+        waiters.forEach(waiter -> waiter.complete(accepted));
+        if (starting != null && stored.isRunning()) {
+            TaskAttempt next = new TaskAttempt(stored, waitingSince);
+            next.start(operator, step, starting, after);
+            attempt = next;
+        }
+        starting = null;
+    }
+
+    private Optional<TaskCondition> stored(HasMetadata resource) {
+        return TaskCondition.find(step, operator.status().conditions(resource));
+    }
+}

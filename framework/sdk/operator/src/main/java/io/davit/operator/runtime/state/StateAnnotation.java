@@ -1,0 +1,132 @@
+package io.davit.operator.runtime.state;
+
+import io.davit.operator.Stalled;
+import io.davit.operator.cache.Key;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.ObjectMeta;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.security.GeneralSecurityException;
+import java.security.SecureRandom;
+import java.util.Base64;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import javax.crypto.Cipher;
+import javax.crypto.spec.GCMParameterSpec;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The annotation {@code <operator>/external-state}, with the value {@code v1:<owner>:<key>:<ciphertext>}.
+ *
+ * <p>AES-GCM authenticates the operator and the resource's kind, namespace and name. The UID is omitted, because a
+ * restore changes it. The owner is a hash of the same data, which distinguishes a copied value from a corrupt one.
+ */
+public final class StateAnnotation {
+    private static final String SUFFIX = "/external-state";
+    private static final Pattern FORM = Pattern.compile("v1:([-0-9a-f]{36}):([-._a-zA-Z0-9]{1,253}):(.+)");
+    private static final SecureRandom RANDOM = new SecureRandom();
+    private static final int NONCE_BYTES = 12;
+    private static final int TAG_BITS = 128;
+
+    private final String operator;
+    private final String kind;
+    private final StateKeys keys;
+
+    public StateAnnotation(String operator, Class<? extends HasMetadata> kind, StateKeys keys) {
+        this.operator = operator;
+        this.kind = HasMetadata.getFullResourceName(kind);
+        this.keys = keys;
+    }
+
+    /** Returns the annotations without the state of any operator. */
+    public static Map<String, String> others(ObjectMeta metadata) {
+        Map<String, String> annotations =
+                new LinkedHashMap<>(Objects.requireNonNullElse(metadata.getAnnotations(), Map.of()));
+        annotations.keySet().removeIf(name -> name.endsWith(SUFFIX));
+        return annotations;
+    }
+
+    String operator() {
+        return operator;
+    }
+
+    String name() {
+        return operator + SUFFIX;
+    }
+
+    /** Returns the annotation's value, or null if the resource has none. */
+    public @Nullable String value(ObjectMeta metadata) {
+        return metadata.getAnnotations() == null
+                ? null
+                : metadata.getAnnotations().get(name());
+    }
+
+    String encrypt(Key resource, StateRecord state) {
+        String key = keys.current();
+        byte[] nonce = new byte[NONCE_BYTES];
+        RANDOM.nextBytes(nonce);
+        try {
+            byte[] ciphertext =
+                    cipher(Cipher.ENCRYPT_MODE, key, nonce, resource).doFinal(state.toBytes());
+            byte[] data = ByteBuffer.allocate(NONCE_BYTES + ciphertext.length)
+                    .put(nonce)
+                    .put(ciphertext)
+                    .array();
+            return String.join(
+                    ":", "v1", owner(resource), key, Base64.getEncoder().encodeToString(data));
+        } catch (GeneralSecurityException e) {
+            throw new IllegalStateException("every JDK has AES-GCM", e);
+        }
+    }
+
+    /**
+     * Returns the state, or nothing if the value was copied from another resource.
+     *
+     * @throws Stalled if the value was modified
+     */
+    Optional<StateRecord> decrypt(Key resource, String value) {
+        Matcher parts = FORM.matcher(value);
+        if (!parts.matches()) {
+            throw corrupt();
+        }
+        if (!parts.group(1).equals(owner(resource))) {
+            return Optional.empty();
+        }
+        try {
+            byte[] data = Base64.getDecoder().decode(parts.group(3));
+            return Optional.of(StateRecord.parse(cipher(Cipher.DECRYPT_MODE, parts.group(2), data, resource)
+                    .doFinal(data, NONCE_BYTES, data.length - NONCE_BYTES)));
+        } catch (GeneralSecurityException | IllegalArgumentException | IOException e) {
+            throw corrupt();
+        }
+    }
+
+    private Stalled corrupt() {
+        return new Stalled(
+                "StateCorrupt",
+                "the annotation %s was modified; restore its value, or remove it to discard the stored results"
+                        .formatted(name()));
+    }
+
+    private Cipher cipher(int mode, String key, byte[] nonce, Key resource) throws GeneralSecurityException {
+        Cipher cipher = Cipher.getInstance("AES/GCM/NoPadding");
+        cipher.init(mode, keys.get(key), new GCMParameterSpec(TAG_BITS, nonce, 0, NONCE_BYTES));
+        cipher.updateAAD(identity(resource));
+        return cipher;
+    }
+
+    private String owner(Key resource) {
+        return UUID.nameUUIDFromBytes(identity(resource)).toString();
+    }
+
+    private byte[] identity(Key resource) {
+        return String.join("/", operator, kind, Objects.requireNonNullElse(resource.namespace(), ""), resource.name())
+                .getBytes(StandardCharsets.UTF_8);
+    }
+}

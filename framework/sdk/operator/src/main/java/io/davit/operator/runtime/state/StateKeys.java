@@ -1,0 +1,130 @@
+package io.davit.operator.runtime.state;
+
+import io.davit.operator.Waiting;
+import io.davit.operator.runtime.api.ApiClient;
+import io.davit.operator.runtime.api.Kind;
+import io.fabric8.kubernetes.api.model.Secret;
+import io.fabric8.kubernetes.api.model.SecretBuilder;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.Base64;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
+import javax.crypto.SecretKey;
+import javax.crypto.spec.SecretKeySpec;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The keys that encrypt an operator's state: the entries of a Secret in the operator's namespace. The entry whose name
+ * sorts last encrypts, and all of them decrypt.
+ */
+public final class StateKeys {
+    private static final Logger LOG = LoggerFactory.getLogger(StateKeys.class);
+    private static final Kind<Secret> SECRETS = Kind.of(Secret.class);
+    private static final Duration REFRESH = Duration.ofMinutes(1);
+    private static final SecureRandom RANDOM = new SecureRandom();
+    private static final int KEY_BYTES = 32;
+
+    private final ApiClient api;
+    private final String name;
+    private final InstantSource clock;
+    private final Lock lock = new ReentrantLock();
+    private volatile NavigableMap<String, String> keys = new TreeMap<>();
+    private Instant refreshAt = Instant.MIN;
+
+    public StateKeys(ApiClient api, String name, InstantSource clock) {
+        this.api = api;
+        this.name = name;
+        this.clock = clock;
+    }
+
+    /** Returns the name of the key that encrypts. Creates the Secret if it is missing, with the known keys if there are any. */
+    String current() {
+        lock.lock();
+        try {
+            if (!clock.instant().isBefore(refreshAt)) {
+                refresh();
+                refreshAt = clock.instant().plus(REFRESH);
+            }
+            return keys.lastKey();
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /** @throws Waiting if the Secret has no such key */
+    SecretKey get(String id) {
+        if (!keys.containsKey(id)) {
+            read();
+        }
+        byte[] key = Base64.getDecoder().decode(keys.getOrDefault(id, ""));
+        if (key.length != KEY_BYTES) {
+            throw new Waiting(
+                    "StateKeyMissing",
+                    "the external state needs the %d-byte entry %s of %s; restore it from a backup"
+                            .formatted(KEY_BYTES, id, describe()));
+        }
+        return new SecretKeySpec(key, "AES");
+    }
+
+    private void refresh() {
+        try {
+            if (!read()) {
+                create();
+            }
+        } catch (KubernetesClientException e) {
+            if (keys.isEmpty()) {
+                throw e;
+            }
+            LOG.warn("Could not refresh {}: {}", describe(), e.getMessage());
+        }
+    }
+
+    private boolean read() {
+        Optional<Map<String, String>> data =
+                api.get(SECRETS, api.namespace(), name).map(Secret::getData).filter(each -> !each.isEmpty());
+        data.ifPresent(found -> keys = new TreeMap<>(found));
+        return data.isPresent();
+    }
+
+    private void create() {
+        Map<String, String> data = keys.isEmpty() ? generate() : keys;
+        Secret secret = new SecretBuilder()
+                .withNewMetadata()
+                .withName(name)
+                .endMetadata()
+                .withData(data)
+                .build();
+        try {
+            api.tell("POST", SECRETS.path(api.namespace()), "application/json", secret);
+            keys = new TreeMap<>(data);
+            LOG.info("Created {}, which encrypts the external state; include it in your backups", describe());
+        } catch (KubernetesClientException e) {
+            // Another replica may have been first.
+            if (e.getCode() != 409 || !read()) {
+                throw e;
+            }
+        }
+    }
+
+    /** The name is unique, so that the keys of two installations can be merged. */
+    private Map<String, String> generate() {
+        byte[] key = new byte[KEY_BYTES];
+        RANDOM.nextBytes(key);
+        return Map.of(
+                "%d-%08x".formatted(clock.instant().getEpochSecond(), RANDOM.nextInt()),
+                Base64.getEncoder().encodeToString(key));
+    }
+
+    private String describe() {
+        return SECRETS.describe(api.namespace(), name);
+    }
+}

@@ -1,0 +1,166 @@
+package io.davit.operator.runtime.state;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.davit.operator.runtime.api.Digest;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What an operator has done outside the cluster for one resource. It is a view of a JSON tree, so that the entries of
+ * other releases are preserved.
+ */
+public final class StateRecord {
+
+    private static final int MAX_COPIES_BYTES = 64 << 10;
+
+    /** In Base64, copies and calls together take two thirds of the 256 KiB that Kubernetes allows for annotations. */
+    private static final int MAX_CALLS_BYTES = 64 << 10;
+
+    private static final String CALLS = "calls";
+    private static final String CLEANED = "cleaned";
+    private static final String COPIES = "copies";
+    private static final String EPOCH = "epoch";
+    private static final String KEY = "idempotencyKey";
+    private static final String RESULT = "result";
+    private static final String REVISION = "revision";
+
+    private final ObjectNode json;
+
+    private StateRecord(ObjectNode json) {
+        this.json = json;
+    }
+
+    static StateRecord empty() {
+        return new StateRecord(JsonNodeFactory.instance.objectNode());
+    }
+
+    static StateRecord parse(byte[] bytes) throws IOException {
+        return new StateRecord(ResultCodec.MAPPER.readValue(bytes, ObjectNode.class));
+    }
+
+    private static int size(String value) {
+        return value.getBytes(StandardCharsets.UTF_8).length;
+    }
+
+    byte[] toBytes() {
+        return json.toString().getBytes(StandardCharsets.UTF_8);
+    }
+
+    boolean hasTooLargeResults() {
+        return size(json.path(CALLS).toString()) > MAX_CALLS_BYTES;
+    }
+
+    StateRecord copy() {
+        return new StateRecord(json.deepCopy());
+    }
+
+    boolean isSameAs(StateRecord other) {
+        // Unlike equals, this ignores whether a number was parsed as an int or a long.
+        return Digest.of(json) == Digest.of(other.json);
+    }
+
+    long revision() {
+        return json.path(REVISION).asLong();
+    }
+
+    /** Returns whether the record has been stored, which happens when the operator first accepts the resource. */
+    public boolean exists() {
+        return revision() > 0;
+    }
+
+    /** Increments the revision, which makes the record differ from the stored one. */
+    public void touch() {
+        json.put(REVISION, revision() + 1);
+    }
+
+    /** Returns the methods that may have been called. */
+    public Stream<String> begun() {
+        return json.path(CALLS).propertyStream().map(Map.Entry::getKey);
+    }
+
+    public boolean hasBegun(String method) {
+        return json.path(CALLS).has(method);
+    }
+
+    /** Records the intent to call a method. The key is derived from the UID, so that it survives even the loss of the record. */
+    public void begin(String method, String uid) {
+        if (!hasBegun(method)) {
+            String seed = uid + "/" + method + "/" + json.path(EPOCH).asInt();
+            call(method)
+                    .put(
+                            KEY,
+                            UUID.nameUUIDFromBytes(seed.getBytes(StandardCharsets.UTF_8))
+                                    .toString());
+        }
+    }
+
+    public String idempotencyKey(String method) {
+        return json.path(CALLS).path(method).path(KEY).asText();
+    }
+
+    /** Returns the JSON of the method's last result. */
+    public Optional<String> result(String method) {
+        return Optional.ofNullable(json.path(CALLS).path(method).path(RESULT).textValue());
+    }
+
+    /** @param result null if the last result cannot be stored, so that an older one does not stand in for it */
+    public void setResult(String method, @Nullable String result) {
+        call(method).put(RESULT, result);
+    }
+
+    /** Returns a copy of something that a cleanup needs, and that may be changed or deleted first. */
+    public JsonNode retained(String name) {
+        return json.path(COPIES).path(name);
+    }
+
+    /** Stores a copy, and returns false if it has just become too large. */
+    public boolean retain(String name, JsonNode value) {
+        boolean known = retained(name).isNull();
+        ObjectNode copies = json.withObjectProperty(COPIES).set(name, value);
+        if (size(copies.toString()) <= MAX_COPIES_BYTES) {
+            return true;
+        }
+        copies.putNull(name);
+        return known;
+    }
+
+    public boolean isCleaned(String cleanup) {
+        return json.path(CLEANED).has(cleanup);
+    }
+
+    /** Returns whether a finished cleanup has undone the method's work. */
+    public boolean isUndone(String method) {
+        return json.path(CLEANED)
+                .valueStream()
+                .flatMap(JsonNode::valueStream)
+                .anyMatch(each -> each.asText().equals(method));
+    }
+
+    /** Records a finished cleanup. The results remain, because later cleanups may take them. */
+    public void setCleaned(String cleanup, List<String> methods) {
+        methods.forEach(json.withObjectProperty(CLEANED).putArray(cleanup)::add);
+    }
+
+    /** Forgets the work that was cleaned up, so that it starts over with new idempotency keys. */
+    public void forgetCleaned() {
+        JsonNode cleaned = json.remove(CLEANED);
+        if (cleaned != null) {
+            cleaned.valueStream()
+                    .flatMap(JsonNode::valueStream)
+                    .forEach(method -> json.withObjectProperty(CALLS).remove(method.asText()));
+            json.put(EPOCH, json.path(EPOCH).asInt() + 1);
+        }
+    }
+
+    private ObjectNode call(String method) {
+        return json.withObjectProperty(CALLS).withObjectProperty(method);
+    }
+}

@@ -1,0 +1,222 @@
+package io.davit.operator.runtime;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.davit.operator.External;
+import io.davit.operator.Operator;
+import io.davit.operator.Progress;
+import io.davit.operator.Reported;
+import io.davit.operator.Waiting;
+import io.davit.operator.runtime.schedule.OperatorClock;
+import io.fabric8.kubernetes.api.model.Secret;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Semaphore;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.springframework.context.ConfigurableApplicationContext;
+import reactor.core.publisher.Mono;
+
+/** When external methods are called, and what their outcome means for {@code Ready}. */
+class ExternalCallsTest {
+    private static final List<String> CALLS = new CopyOnWriteArrayList<>();
+    private static final CountDownLatch RESPONSE = new CountDownLatch(1);
+    private static final Semaphore PERMITS = new Semaphore(0);
+
+    @Operator(name = "async", selector = "for=async")
+    static class Async {
+        @External(keep = true)
+        CompletableFuture<String> topic(Item item, Optional<String> topic) {
+            return item.value().equals("bad")
+                    ? CompletableFuture.failedFuture(new IOException("HTTP 500"))
+                    : CompletableFuture.completedFuture("orders");
+        }
+
+        @External(keep = true)
+        Mono<Void> subscription(Item item, String topic) {
+            return Mono.fromRunnable(() -> CALLS.add("subscribe " + topic));
+        }
+    }
+
+    /** Like an entity, it is compared by less than its content. */
+    record Size(String value) {
+        @Override
+        public boolean equals(@Nullable Object other) {
+            return other instanceof Size;
+        }
+
+        @Override
+        public int hashCode() {
+            return 0;
+        }
+    }
+
+    @Operator(name = "sizes", selector = "for=sizes")
+    static class Sizes {
+        private volatile String wanted = "small";
+
+        @External(keep = true, every = "1m")
+        Size size(Item item) {
+            return new Size(wanted);
+        }
+
+        @External(keep = true, every = "9d")
+        void resize(Item item, Size size) throws IOException {
+            CALLS.add("resize " + size.value());
+            if (size.value().equals("huge")) {
+                throw new IOException("the response was lost");
+            }
+        }
+    }
+
+    @Operator(name = "retries", selector = "for=retries")
+    static class Retries {
+        @External(keep = true)
+        void certificate(Item item) {
+            CALLS.add("certificate");
+            throw new Waiting("RateLimited", "HTTP 429").retryAfter(Duration.ofHours(1));
+        }
+
+        @External(keep = true)
+        void dns(Item item) throws IOException {
+            CALLS.add("dns");
+            throw new IOException("HTTP 503");
+        }
+    }
+
+    @Operator(name = "hanging", selector = "for=hanging")
+    static class Hanging {
+        @External(keep = true)
+        void topic(Item item) throws InterruptedException {
+            if (item.value().equals("hangs")) {
+                RESPONSE.await();
+            }
+        }
+    }
+
+    @Operator(name = "slow", selector = "for=slow")
+    static class Slow {
+        @External(keep = true, every = "9d")
+        String copy(Item item, Progress<String> progress) throws InterruptedException {
+            PERMITS.acquire();
+            return item.value();
+        }
+
+        @Reported
+        Item.Status status(Item item, String copy) {
+            return new Item.Status(copy, null);
+        }
+    }
+
+    private static TestServer server;
+    private static Items items;
+    private static ConfigurableApplicationContext application;
+
+    @BeforeAll
+    static void start() {
+        server = new TestServer();
+        server.install(Item.class);
+        items = new Items(server);
+        application = server.run(
+                List.of(Async.class, Sizes.class, Retries.class, Hanging.class, Slow.class),
+                "davit.operator.max-concurrent-reconciles=1",
+                "davit.operator.retry.initial-interval=5m");
+    }
+
+    @AfterAll
+    static void stop() {
+        application.close();
+        server.close();
+    }
+
+    private static void advance(Duration time) {
+        application.getBean(OperatorClock.class).advance(time);
+    }
+
+    private static Operators operators() {
+        return application.getBean(Operators.class);
+    }
+
+    @Test
+    void awaitsFuturesAndMonos() {
+        assertThat(items.await(items.apply("async", "async", "bad"), "Failed")).contains("HTTP 500");
+        items.reconcile("async", "async", "good");
+        assertThat(CALLS).contains("subscribe orders");
+    }
+
+    @Test
+    void comparesArgumentsByContentAndCallsAgainAfterARevert() {
+        Item item = items.reconcile("sizes", "sizes", "1");
+        application.getBean(Sizes.class).wanted = "huge";
+        advance(Duration.ofMinutes(1));
+        items.await(item, "Failed");
+        application.getBean(Sizes.class).wanted = "small";
+        advance(Duration.ofMinutes(1));
+        items.await(item, "Reconciled");
+        advance(Duration.ofMinutes(1));
+        TestServer.await("quiet", operators()::isQuiet);
+
+        assertThat(CALLS)
+                .filteredOn(call -> call.startsWith("resize"))
+                .containsExactly("resize small", "resize huge", "resize small");
+        assertThat(items.get(Item.class, "sizes").getMetadata().getAnnotations())
+                .isEmpty();
+        assertThat(items.find(Secret.class, "sizes-state-key")).isEmpty();
+    }
+
+    @Test
+    void retriesEachMethodAtItsOwnTime() {
+        items.await(items.apply("retries", "retries", "1"), "RateLimited");
+        advance(Duration.ofMinutes(20));
+        TestServer.await("the retry", () -> Collections.frequency(CALLS, "dns") == 2);
+        assertThat(CALLS).containsOnlyOnce("certificate");
+
+        advance(Duration.ofMinutes(40));
+        TestServer.await("the end of the delay", () -> Collections.frequency(CALLS, "certificate") == 2);
+    }
+
+    @Test
+    void aHangingCallFreesItsWorkerAndTimesOut() {
+        Item item = items.apply("hanging", "hanging", "hangs");
+        items.await(item, "Progressing");
+        items.reconcile("hanging", "healthy", "1");
+
+        advance(Duration.ofMinutes(10));
+        assertThat(items.await(item, "Timeout")).isEqualTo("topic: the call did not finish within 600 seconds");
+        TestServer.await("the interrupt", operators()::isQuiet);
+        RESPONSE.countDown();
+        advance(Duration.ofMinutes(5));
+        items.await(item, "Reconciled");
+    }
+
+    @Test
+    void anOutdatedResultIsNotReadyAndARestartKeepsReady() {
+        items.await(items.apply("slow", "slow", "1"), "Progressing");
+        Item item = items.apply("slow", "slow", "2");
+        items.await(item, "Progressing");
+        PERMITS.release();
+        Item outdated =
+                server.await(Item.class, "slow", it -> "1".equals(it.getStatus().note()));
+        assertThat(Items.condition(outdated, "Ready").orElseThrow().getStatus()).isEqualTo("False");
+        PERMITS.release();
+        items.await(item, "Reconciled");
+        String version = items.get(Item.class, "slow").getMetadata().getResourceVersion();
+
+        operators().stop();
+        operators().start();
+        TestServer.await("the call", PERMITS::hasQueuedThreads);
+        items.reconcile("hanging", "next-in-the-queue", "1");
+        PERMITS.release();
+        TestServer.await("quiet", operators()::isQuiet);
+        assertThat(items.get(Item.class, "slow").getMetadata().getResourceVersion())
+                .isEqualTo(version);
+    }
+}

@@ -1,0 +1,469 @@
+package io.davit.operator.runtime;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.davit.operator.Check;
+import io.davit.operator.Cleanup;
+import io.davit.operator.Done;
+import io.davit.operator.External;
+import io.davit.operator.ExternalIdentity;
+import io.davit.operator.Operator;
+import io.davit.operator.Ref;
+import io.davit.operator.Related;
+import io.davit.operator.Resources;
+import io.davit.operator.Stalled;
+import io.fabric8.kubernetes.api.model.Secret;
+import io.fabric8.kubernetes.api.model.SecretBuilder;
+import io.javaoperatorsdk.operator.api.config.informer.Informer;
+import io.javaoperatorsdk.operator.api.reconciler.Cleaner;
+import io.javaoperatorsdk.operator.api.reconciler.Context;
+import io.javaoperatorsdk.operator.api.reconciler.ControllerConfiguration;
+import io.javaoperatorsdk.operator.api.reconciler.DeleteControl;
+import io.javaoperatorsdk.operator.api.reconciler.Reconciler;
+import io.javaoperatorsdk.operator.api.reconciler.UpdateControl;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.context.ConfigurableApplicationContext;
+
+/** What an operator records about its external work, and what it cleans up. */
+class ExternalWorkTest {
+    private static final String STATE = "accounts/external-state";
+    private static final List<String> CALLS = new CopyOnWriteArrayList<>();
+    private static final Map<String, String> ACCOUNTS = new ConcurrentHashMap<>();
+    private static final Set<String> FAULTS = ConcurrentHashMap.newKeySet();
+
+    record Account(String id, byte[] password) {}
+
+    /** The service assigns IDs, and has no idempotency keys. */
+    @Operator(name = "accounts", selector = "for=accounts")
+    static class Accounts {
+        @External
+        Account account(Item item, Optional<Account> account) throws IOException {
+            failIf("down", item);
+            Account result = account.orElseGet(() -> new Account(
+                    UUID.randomUUID().toString(), new byte[item.value().equals("large") ? 70_000 : 8]));
+            ACCOUNTS.put(result.id(), Resources.name(item));
+            return result;
+        }
+
+        @Cleanup
+        void close(Item item, Optional<Account> account) throws IOException {
+            failIf("down", item);
+            account.ifPresent(it -> ACCOUNTS.remove(it.id()));
+        }
+    }
+
+    @Operator(name = "keyed", selector = "for=keyed")
+    static class Keyed {
+        @External
+        List<String> ids(Item item, List<String> ids, ExternalIdentity identity) throws IOException {
+            ACCOUNTS.put(identity.idempotencyKey(), Resources.name(item));
+            failIf("lost", item);
+            return ids.isEmpty() ? List.of(identity.idempotencyKey()) : ids;
+        }
+
+        @Cleanup("ids")
+        void close(Item item, List<String> ids) {
+            ids.forEach(ACCOUNTS::remove);
+        }
+    }
+
+    @Operator(name = "databases", selector = "for=databases")
+    static class Databases {
+        @Check
+        void reserved(Item item) {
+            if (item.value().equals("billing")) {
+                throw new Stalled("Reserved", "this database belongs to another team");
+            }
+        }
+
+        @External
+        void database(Item item) throws IOException {
+            failIf("down", item);
+            log(item, "create " + item.value());
+        }
+
+        @External
+        String access(Item item, Done database) {
+            log(item, "grant");
+            return "reader";
+        }
+
+        @Cleanup("database")
+        void drop(Item item) throws IOException {
+            failIf("locked", item);
+            log(item, "drop " + item.value());
+        }
+
+        @Cleanup("access")
+        void revoke(Item item, Optional<String> access) {
+            log(item, "revoke " + access.orElseThrow());
+        }
+    }
+
+    @Operator(name = "topics", selector = "for=topics", releaseUnselected = true)
+    static class Topics {
+        @Related
+        Ref<Secret> login(Item item) {
+            return Ref.to(item.value());
+        }
+
+        @External
+        void topic(Item item, Secret login) {}
+
+        @Cleanup
+        void drop(Item item, Optional<Secret> login) {
+            log(
+                    item,
+                    "drop with " + login.map(it -> Resources.text(it, "token")).orElse("nothing"));
+        }
+    }
+
+    @ControllerConfiguration(informer = @Informer(labelSelector = "for=former"))
+    static class Former implements Reconciler<Item>, Cleaner<Item> {
+        @Override
+        public UpdateControl<Item> reconcile(Item item, Context<Item> context) {
+            return UpdateControl.noUpdate();
+        }
+
+        @Override
+        public DeleteControl cleanup(Item item, Context<Item> context) {
+            return DeleteControl.defaultDelete();
+        }
+    }
+
+    /** Has the same finalizer as {@link Former}. */
+    @Operator(selector = "for=successor")
+    static class Successor {
+        @Cleanup
+        void drop(Item item) {
+            log(item, "drop");
+        }
+    }
+
+    @Operator(name = "migrated", selector = "for=migrated", formerFinalizers = "items.example.com/finalizer")
+    static class Migrated extends Successor {
+        @External
+        void database(Item item) {}
+    }
+
+    private static TestServer server;
+    private static Items items;
+    private static ConfigurableApplicationContext application;
+
+    @BeforeAll
+    static void start() {
+        server = new TestServer();
+        server.install(Item.class);
+        items = new Items(server);
+        application = server.run(
+                List.of(Accounts.class, Keyed.class, Databases.class, Topics.class, Successor.class, Migrated.class),
+                "davit.operator.retry.initial-interval=100ms",
+                "davit.operator.retry.max-interval=200ms");
+    }
+
+    @AfterAll
+    static void stop() {
+        application.close();
+        server.close();
+    }
+
+    @Test
+    void keepsAResultThroughARestartAndAnOutage() {
+        items.reconcile("accounts", "durable", "1");
+        whileStopped(() -> {});
+        Item item = items.reconcile("accounts", "durable", "2");
+        assertThat(accountsOf(item)).hasSize(1);
+
+        whileStopped(() -> {
+            server.client().resource(item).delete();
+            FAULTS.add("durable down");
+        });
+        items.await(items.get(Item.class, "durable"), "Failed");
+        FAULTS.clear();
+
+        delete(item);
+        assertThat(accountsOf(item)).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"accounts", "keyed"})
+    void keepsResultsAndKeysThroughABackupAndRestore(String operator) {
+        Item item = items.reconcile(operator, "restored-" + operator, "1");
+        List<String> before = accountsOf(item);
+        whileStopped(() -> {
+            items.patch(item, "{'metadata':{'finalizers':null}}");
+            delete(item);
+            create(operator, Resources.name(item), "1", item.getMetadata().getAnnotations());
+        });
+
+        items.await(item, "Reconciled");
+        assertThat(accountsOf(item)).isEqualTo(before);
+        delete(item);
+        assertThat(accountsOf(item)).isEmpty();
+    }
+
+    @Test
+    void encryptsTheStateAndIgnoresACopyOfIt() {
+        Item victim = items.reconcile("accounts", "victim", "1");
+        String state =
+                Objects.requireNonNull(victim.getMetadata().getAnnotations().get(STATE));
+        byte[] payload = Base64.getDecoder().decode(state.substring(state.lastIndexOf(':') + 1));
+        assertThat(state + new String(payload, StandardCharsets.ISO_8859_1))
+                .doesNotContain(accountsOf(victim).getFirst());
+
+        Item copy = create("accounts", "copy", "1", Map.of(STATE, state));
+        items.await(copy, "Reconciled");
+        String own = Objects.requireNonNull(
+                items.get(Item.class, "copy").getMetadata().getAnnotations().get(STATE));
+        annotate(copy, STATE, own.substring(0, own.lastIndexOf(':')) + state.substring(state.lastIndexOf(':')));
+        items.await(copy, "StateCorrupt");
+        annotate(copy, STATE, state);
+        delete(copy);
+
+        assertThat(accountsOf(victim)).hasSize(1);
+        assertThat(accountsOf(copy)).isEmpty();
+    }
+
+    @Test
+    void repairsARemovedAnnotation() {
+        Item item = items.reconcile("accounts", "replaced", "1");
+        items.patch(item, "{'metadata':{'annotations':null}}");
+        server.await(
+                Item.class, "replaced", it -> it.getMetadata().getAnnotations().containsKey(STATE));
+        whileStopped(() -> {});
+
+        assertThat(accountsOf(items.reconcile("accounts", "replaced", "2"))).hasSize(1);
+    }
+
+    @Test
+    void waitsForAMissingKey() {
+        Item item = items.reconcile("accounts", "keyless", "1");
+        Secret key = items.get(Secret.class, "accounts-state-key");
+        whileStopped(() -> server.client().resource(key).delete());
+
+        assertThat(items.await(item, "StateKeyMissing")).contains("Secret default/accounts-state-key");
+        server.client()
+                .resource(key.edit()
+                        .withMetadata(Items.meta("accounts-state-key").build())
+                        .build())
+                .create();
+        items.await(item, "Reconciled");
+        assertThat(accountsOf(item)).hasSize(1);
+    }
+
+    @Test
+    void reportsAResultThatIsTooLarge() {
+        Item item = items.apply("accounts", "large", "large");
+        assertThat(items.await(item, "ResultNotStored")).contains("64 KiB");
+        delete(item);
+        assertThat(accountsOf(item)).isEmpty();
+    }
+
+    @Test
+    void deletesWhatACallWithALostResponseCreated() {
+        FAULTS.add("unanswered lost");
+        Item item = items.apply("keyed", "unanswered", "1");
+        items.await(item, "Failed");
+        whileStopped(() -> server.client().resource(item).delete());
+
+        assertThat(items.await(items.get(Item.class, "unanswered"), "Failed"))
+                .contains("close: waits for the result of ids");
+        assertThat(accountsOf(item)).hasSize(1);
+        FAULTS.clear();
+        delete(item);
+        assertThat(accountsOf(item)).isEmpty();
+    }
+
+    @Test
+    void startsOverWithANewKeyAfterLeavingTheSelector() {
+        Item item = items.reconcile("keyed", "returning", "1");
+        List<String> first = accountsOf(item);
+        unselect(item);
+        assertThat(accountsOf(item)).isEmpty();
+
+        items.reconcile("keyed", "returning", "2");
+        assertThat(accountsOf(item)).hasSize(1).doesNotContainAnyElementsOf(first);
+        delete(item);
+        assertThat(accountsOf(item)).isEmpty();
+    }
+
+    @Test
+    void callsNothingForARejectedResourceEvenIfItHasTheFinalizer() {
+        for (Item item : List.of(
+                items.apply("databases", "rejected", "billing"),
+                create("databases", "finalized", "billing", Map.of()))) {
+            items.await(item, "Reserved");
+            delete(item);
+            assertThat(callsOf(item)).isEmpty();
+        }
+    }
+
+    @Test
+    void cleansUpInReverseOrderWithTheLastAcceptedSpec() {
+        Item item = items.reconcile("databases", "edited", "shop");
+        items.await(items.apply("databases", "edited", "billing"), "Reserved");
+        FAULTS.add("edited locked");
+        server.client().resource(item).delete();
+        items.await(items.get(Item.class, "edited"), "Failed");
+        whileStopped(FAULTS::clear);
+
+        delete(item);
+        assertThat(callsOf(item)).containsExactly("create shop", "grant", "revoke reader", "drop shop");
+    }
+
+    @Test
+    void cleansUpOnlyWhatWasBegun() {
+        FAULTS.add("half down");
+        Item half = items.apply("databases", "half", "shop");
+        Item none = items.apply("topics", "none", "missing");
+        items.await(half, "Failed");
+        items.await(none, "Missing");
+        delete(half);
+        delete(none);
+
+        assertThat(callsOf(half)).containsExactly("drop shop");
+        assertThat(callsOf(none)).isEmpty();
+    }
+
+    @Test
+    void cleansUpAResourceOfAnEarlierRelease() {
+        whileStopped(() -> server.client()
+                .resource(create("databases", "old", "shop", Map.of()))
+                .delete());
+
+        TestServer.await("the deletion", () -> items.find(Item.class, "old").isEmpty());
+        assertThat(CALLS).containsSubsequence("old revoke reader", "old drop shop");
+    }
+
+    @Test
+    void cleansUpWithCredentialsThatWereDeletedFirst() {
+        Secret login = login("deleted");
+        Item item = items.reconcile("topics", "orphaned", "deleted");
+        whileStopped(() -> server.client().resource(login).delete());
+        items.await(item, "Missing");
+
+        delete(item);
+        assertThat(callsOf(item)).containsExactly("drop with s3cret");
+    }
+
+    @Test
+    void retainsAnExternalResourceAndDoesNotGuessAMisspelledPolicy() {
+        Item item = items.reconcile("accounts", "retained", "1");
+        annotate(item, "davit.io/deletion-policy", "Retian");
+        server.client().resource(item).delete();
+        items.await(items.get(Item.class, "retained"), "InvalidDeletionPolicy");
+        annotate(item, "davit.io/deletion-policy", "Retain");
+
+        delete(item);
+        assertThat(accountsOf(item)).hasSize(1);
+    }
+
+    @Test
+    void releasesAResourceThatLeavesTheSelectorIfConfigured() {
+        login("kept");
+        for (String operator : List.of("topics", "migrated")) {
+            Item item = items.reconcile(operator, "released-" + operator, "kept");
+            unselect(item);
+            assertThat(callsOf(item)).isEmpty();
+        }
+    }
+
+    @Test
+    void leavesResourcesThatAreNotMigratedYet() {
+        Item item = items.apply("former", "unmigrated", "1");
+        ConfigurableApplicationContext former = server.run(List.of(Former.class));
+        try (former) {
+            server.await(Item.class, "unmigrated", it -> !it.getFinalizers().isEmpty());
+        }
+        Item stray = items.reconcile("successor", "stray", "1");
+        whileStopped(() -> items.apply("nobody", "stray", "1"));
+        server.await(Item.class, "stray", it -> it.getFinalizers().isEmpty());
+        TestServer.await("quiet", application.getBean(Operators.class)::isQuiet);
+
+        assertThat(callsOf(stray)).containsExactly("drop");
+        assertThat(callsOf(item)).isEmpty();
+        assertThat(items.get(Item.class, "unmigrated").getFinalizers()).containsExactly("items.example.com/finalizer");
+    }
+
+    private static void whileStopped(Runnable action) {
+        application.getBean(Operators.class).stop();
+        action.run();
+        application.getBean(Operators.class).start();
+    }
+
+    /** Creates an item that has the finalizer from the start. */
+    private static Item create(String operator, String name, String value, Map<String, String> annotations) {
+        Item item = new Item();
+        item.setMetadata(Items.meta(name)
+                .addToLabels("for", operator)
+                .withAnnotations(annotations)
+                .withFinalizers(operator + "/finalizer")
+                .build());
+        item.setSpec(new Item.Spec(value));
+        return server.client().resource(item).create();
+    }
+
+    private static Secret login(String name) {
+        return server.client()
+                .resource(new SecretBuilder()
+                        .withMetadata(Items.meta(name).build())
+                        .addToStringData("token", "s3cret")
+                        .build())
+                .create();
+    }
+
+    private static void annotate(Item item, String name, String value) {
+        items.patch(item, "{'metadata':{'annotations':{'%s':'%s'}}}".formatted(name, value));
+    }
+
+    private static void unselect(Item item) {
+        items.apply("nobody", Resources.name(item), item.value());
+        server.await(Item.class, Resources.name(item), it -> it.getFinalizers().isEmpty());
+    }
+
+    private static void delete(Item item) {
+        server.client().resource(item).delete();
+        TestServer.await(
+                "the deletion",
+                () -> items.find(Item.class, Resources.name(item)).isEmpty());
+    }
+
+    private static void failIf(String fault, Item item) throws IOException {
+        if (FAULTS.contains(Resources.name(item) + " " + fault)) {
+            throw new IOException(fault);
+        }
+    }
+
+    private static void log(Item item, String call) {
+        CALLS.add(Resources.name(item) + " " + call);
+    }
+
+    private static List<String> callsOf(Item item) {
+        String prefix = Resources.name(item) + " ";
+        return CALLS.stream()
+                .filter(call -> call.startsWith(prefix))
+                .map(call -> call.substring(prefix.length()))
+                .toList();
+    }
+
+    private static List<String> accountsOf(Item item) {
+        return ACCOUNTS.keySet().stream()
+                .filter(id -> Resources.name(item).equals(ACCOUNTS.get(id)))
+                .toList();
+    }
+}

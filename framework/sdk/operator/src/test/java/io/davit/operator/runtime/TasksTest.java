@@ -1,0 +1,247 @@
+package io.davit.operator.runtime;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.davit.operator.Done;
+import io.davit.operator.Operator;
+import io.davit.operator.Ready;
+import io.davit.operator.Reported;
+import io.davit.operator.Resources;
+import io.davit.operator.Stalled;
+import io.davit.operator.Task;
+import io.davit.operator.TaskContext;
+import io.davit.operator.TaskState;
+import io.davit.operator.Waiting;
+import io.davit.operator.runtime.schedule.OperatorClock;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.springframework.context.ConfigurableApplicationContext;
+
+class TasksTest {
+    private static final List<String> CALLS = new CopyOnWriteArrayList<>();
+    private static final Semaphore TURN = new Semaphore(0);
+
+    /** The value selects the behavior. */
+    @Operator(name = "exports", selector = "for=exports")
+    static class Exports {
+        @Task(deadline = "1h")
+        Item.Status export(Item item, TaskContext<Item.Status> task) throws Exception {
+            String from = item.getStatus() == null ? null : item.getStatus().note();
+            CALLS.add("%s attempt %d from %s".formatted(Resources.name(item), task.attempt(), from));
+            switch (item.value()) {
+                case "fails" -> {
+                    task.report(new Item.Status("try " + task.attempt(), null));
+                    throw new IOException("disk full");
+                }
+                case "stalls" -> throw new Stalled("NoSuchTable", "orders");
+                case "waits" -> throw new Waiting("Busy", "locked");
+                case "queues" -> task.queued(() -> TURN.tryAcquire(1, TimeUnit.MINUTES));
+                case "blocks", "hurries" -> {
+                    if (item.value().equals("hurries")) {
+                        task.deadline(task.startTime().plusSeconds(300));
+                    }
+                    task.checkpoint(new Item.Status("half", null));
+                    CALLS.add(Resources.name(item) + " checkpoint");
+                    new CountDownLatch(1).await();
+                }
+                default -> {}
+            }
+            return new Item.Status("done", null);
+        }
+
+        @Ready
+        boolean finished(Item item, Item.Status export) {
+            return "imported".equals(export.note());
+        }
+
+        @Reported
+        Optional<Item.Status> status(Item item, TaskState<Item.Status> export) {
+            return export.failure().map(it -> new Item.Status(it.reason() + " after " + export.failedAttempts(), null));
+        }
+    }
+
+    @Operator(name = "mails", selector = "for=mails")
+    static class Mails {
+        @Task(attempts = 1)
+        void send(Item item) throws InterruptedException {
+            CALLS.add(Resources.name(item) + " send");
+            new CountDownLatch(item.value().equals("blocks") ? 1 : 0).await();
+        }
+
+        @Task
+        void archive(Item item, Done send) {
+            CALLS.add(Resources.name(item) + " archive");
+        }
+    }
+
+    private static TestServer server;
+    private static Items items;
+    private static ConfigurableApplicationContext application;
+
+    @BeforeAll
+    static void start() {
+        server = new TestServer();
+        server.install(Item.class);
+        items = new Items(server);
+        application = server.run(List.of(Exports.class, Mails.class), "davit.operator.retry.initial-interval=20ms");
+    }
+
+    @AfterAll
+    static void stop() {
+        application.close();
+        server.close();
+    }
+
+    private static void advance(Duration time) {
+        application.getBean(OperatorClock.class).advance(time);
+    }
+
+    private static Operators operators() {
+        return application.getBean(Operators.class);
+    }
+
+    @Test
+    void anOutcomeIsFinalThroughRestartsEditsAndPauses() {
+        Item done = items.reconcile("mails", "once", "1");
+        items.await(items.apply("exports", "stalled", "stalls"), "NoSuchTable");
+        items.patch(done, "{'metadata':{'annotations':{'davit.io/paused':'true'}}}");
+        items.await(done, "Paused");
+        operators().stop();
+        items.patch(done, "{'metadata':{'annotations':null}}");
+        operators().start();
+
+        items.reconcile("mails", "once", "2");
+        items.await(items.apply("exports", "stalled", "2"), "NoSuchTable");
+        assertThat(calls("once")).containsExactly("send", "archive");
+        assertThat(calls("stalled")).hasSize(1);
+    }
+
+    @Test
+    void resumesFromACheckpointAfterAShutdownWithoutUsingAnAttempt() {
+        startBlocked("resumed", "blocks");
+        assertThat(note("resumed")).isEqualTo("half");
+        operators().stop();
+        Item item = items.apply("exports", "resumed", "1");
+        operators().start();
+
+        items.await(item, "Reconciled");
+        assertThat(note("resumed")).isEqualTo("done");
+        assertThat(calls("resumed")).containsExactly("attempt 1 from null", "checkpoint", "attempt 1 from half");
+    }
+
+    @Test
+    void failsAfterThreeCrashes() {
+        Item item = startBlocked("crashing", "blocks");
+        for (int attempt = 2; attempt <= 3; attempt++) {
+            crash(item);
+            int expected = attempt;
+            TestServer.await("the next attempt", () -> calls("crashing").size() == 2 * expected);
+            assertThat(items.await(item, "Progressing")).contains("this is attempt " + attempt + " of 3");
+        }
+        crash(item);
+
+        assertThat(items.await(item, "OperatorRestarted")).contains("OOMKilled");
+        assertThat(note("crashing")).isEqualTo("OperatorRestarted after 3");
+    }
+
+    @Test
+    void aCrashWhileQueuedUsesNoAttempt() {
+        Item item = items.apply("exports", "queued", "queues");
+        server.await(
+                Item.class,
+                "queued",
+                it -> Items.condition(it, "ExportSucceeded")
+                        .filter(each -> each.getReason().equals("Pending"))
+                        .isPresent());
+        crash(item);
+        TURN.release();
+
+        items.await(item, "Reconciled");
+        assertThat(calls("queued")).containsExactly("attempt 1 from null", "attempt 1 from null");
+    }
+
+    @Test
+    void neverRepeatsATaskWithOneAttempt() {
+        Item item = items.apply("mails", "single", "blocks");
+        TestServer.await("the call", () -> !calls("single").isEmpty());
+        operators().stop();
+        operators().start();
+
+        items.await(item, "OperatorRestarted");
+        assertThat(calls("single")).containsExactly("send");
+    }
+
+    @Test
+    void retriesAnExceptionFromTheLastReport() {
+        assertThat(items.await(items.apply("exports", "failing", "fails"), "BackoffLimitExceeded"))
+                .contains("disk full");
+        assertThat(calls("failing"))
+                .containsExactly("attempt 1 from null", "attempt 2 from try 1", "attempt 3 from try 2");
+    }
+
+    @Test
+    void failsAtTheDeadlineWhetherRunningOrWaiting() {
+        Item running = startBlocked("late", "hurries");
+        Item waiting = items.apply("exports", "waiting", "waits");
+        TestServer.await("more calls than attempts", () -> calls("waiting").size() > 3);
+
+        advance(Duration.ofMinutes(5));
+        items.await(running, "DeadlineExceeded");
+        advance(Duration.ofHours(1));
+        assertThat(items.await(waiting, "DeadlineExceeded")).contains("last error: locked");
+    }
+
+    @Test
+    void isCancelledByAnAnnotationOrADeletion() {
+        Item item = startBlocked("cancelled", "blocks");
+        items.patch(item, "{'metadata':{'annotations':{'davit.io/cancel':'true'}}}");
+        items.await(item, "Cancelled");
+        server.client().resource(startBlocked("deleted", "blocks")).delete();
+
+        TestServer.await("both threads to stop", operators()::isQuiet);
+        assertThat(items.reconcile("exports", "deleted", "1").getStatus().note())
+                .isEqualTo("done");
+    }
+
+    @Test
+    void doesNotRunIfTheStatusHasAnOutcome() {
+        items.patchStatus(items.apply("nobody", "old", "1"), "{'note':'imported'}");
+
+        assertThat(items.reconcile("exports", "old", "1").getStatus().note()).isEqualTo("imported");
+        assertThat(calls("old")).isEmpty();
+    }
+
+    private static Item startBlocked(String name, String value) {
+        Item item = items.apply("exports", name, value);
+        TestServer.await("the checkpoint", () -> calls(name).contains("checkpoint"));
+        return item;
+    }
+
+    /** Restarts the operators, and undoes what they write during a graceful shutdown. */
+    private static void crash(Item item) {
+        Item.Status before = items.get(Item.class, Resources.name(item)).getStatus();
+        operators().stop();
+        items.patchStatus(item, server.client().getKubernetesSerialization().asJson(before));
+        operators().start();
+    }
+
+    private static String note(String name) {
+        return items.get(Item.class, name).getStatus().note();
+    }
+
+    private static List<String> calls(String name) {
+        return CALLS.stream()
+                .filter(call -> call.startsWith(name + " "))
+                .map(call -> call.substring(name.length() + 1))
+                .toList();
+    }
+}
