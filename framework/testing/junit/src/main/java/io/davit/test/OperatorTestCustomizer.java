@@ -55,8 +55,6 @@ record OperatorTestCustomizer(Class<?> home, List<Class<?>> operators) implement
         beans.registerBeanDefinition("davitTestClock", clock);
         if (process != null) {
             properties.put(TestWebhooks.ENABLED, false); // the context of the test class serves them
-            // Spring Boot's own lifecycle bean would make the next process reinitialize logging during a run.
-            context.getBeanFactory().registerSingleton("springBootLoggingLifecycle", new Object());
             process.classFiles().register(beans);
             context.addBeanFactoryPostProcessor(process);
             context.addBeanFactoryPostProcessor(
