@@ -1,9 +1,10 @@
 package io.davit.kinds.generator;
 
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.Map;
 
 /**
@@ -23,12 +24,19 @@ public final class GenerateTables {
         Path directory = Files.createDirectories(Path.of(args[0]));
         Map<String, GoTypes.Type> types = GoTypes.parse(Overlay.lines("go-types.txt"));
         SchemaAttributes facts = SchemaAttributes.read(types.values());
-        try (OutputStream out = Files.newOutputStream(directory.resolve("types.bin"))) {
-            new TypesTable(facts).write(types, out);
-        }
-        try (OutputStream out = Files.newOutputStream(directory.resolve("descriptions.bin"))) {
-            new DescriptionsTable(facts, ProtoComments.read(), EnumDescriptions.read(), DescriptionOverrides.read())
-                    .write(types, out);
+        ByteArrayOutputStream table = new ByteArrayOutputStream();
+        new TypesTable(facts).write(types, table);
+        writeIfChanged(directory.resolve("types.bin"), table.toByteArray());
+        table.reset();
+        new DescriptionsTable(facts, ProtoComments.read(), EnumDescriptions.read(), DescriptionOverrides.read())
+                .write(types, table);
+        writeIfChanged(directory.resolve("descriptions.bin"), table.toByteArray());
+    }
+
+    /** A newer timestamp would make Maven recompile every module that depends on the tables. */
+    private static void writeIfChanged(Path file, byte[] content) throws IOException {
+        if (!Files.exists(file) || !Arrays.equals(Files.readAllBytes(file), content)) {
+            Files.write(file, content);
         }
     }
 }
