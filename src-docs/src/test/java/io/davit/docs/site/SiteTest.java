@@ -51,14 +51,13 @@ class SiteTest {
     }
 
     @Test
-    void theOnePageVersionHasThePagesInReadingOrder() {
-        assertThat(site.resolve("all.html"))
-                .content()
-                .containsSubsequence(
-                        "<article id=\"index\">",
-                        "<article id=\"run\">",
-                        "<article id=\"first-operator\">",
-                        "<article id=\"reference-metrics\">");
+    void theOnePageVersionHasThePagesInReadingOrder() throws IOException {
+        Stream<String> pages = Pattern.compile("<article id=\"(.+?)\">")
+                .matcher(Files.readString(site.resolve("all.html")))
+                .results()
+                .map(article -> article.group(1));
+
+        assertThat(pages).containsSubsequence("index", "run", "first-operator", "reference-metrics");
     }
 
     @Test
