@@ -18,7 +18,7 @@ split() {
 
 # Runs the application once with these flags and arguments, to train its AOT cache.
 train() {
-  local whole=$1 log=$layers/training.log
+  local whole=$1 log=$1.log
   shift
   stamp "$whole"
   "$java" -XX:TieredStopAtLevel=1 -XX:+UnlockDiagnosticVMOptions -XX:-AOTRecordTraining -XX:AOTCacheOutput="$whole/davit.aot" "$@" >"$log" 2>&1 ||
@@ -26,7 +26,7 @@ train() {
 }
 
 make_davit() {
-  local whole=$layers/whole built=$checkout/operators/davit
+  local whole=$layers/davit.whole built=$checkout/operators/davit
   mkdir -p "$whole"
   cp -r "$built/target/davit/davit.jar" "$built/target/davit/lib" "$built/src/main/jvm.options" "$whole/"
   "$java" -cp "$whole/davit.jar" io.davit.app.jvm.CacheableJars "$whole/lib"
@@ -51,12 +51,11 @@ start_cluster() {
 }
 
 make_operator() {
-  local name=$1 built=$checkout/$2/target whole=$layers/whole
+  local name=$1 built=$checkout/$2/target whole=$layers/$1.whole
   "$java" -XX:TieredStopAtLevel=1 -Djarmode=tools -jar "$built/$name-$VERSION-application.jar" extract --destination "$whole" --application-filename davit.jar
   "$java" -cp "$checkout/operators/davit/target/davit/davit.jar" io.davit.app.jvm.CacheableJars "$whole/lib"
   cp "$sources/operator.options" "$whole/jvm.options"
   if [ "$AOT" != false ]; then
-    start_cluster
     KUBECONFIG=$layers/kubeconfig train "$whole" "@$whole/jvm.options" -Dspring.context.exit=onRefresh -jar "$whole/davit.jar"
   fi
   split "$whole" "$name"

@@ -41,7 +41,7 @@ make_base() {
   printf 'hosts: files dns\n' >"$base/etc/nsswitch.conf"
   # For the davit command, which is a script, and the data mover; the operators' images have no shell.
   unpack "$layers/shell" dash
-  mkdir -p "$layers/shell/bin"
+  mkdir -p "$layers/shell/bin" "$layers/shell/var/lib/davit"
   [ -L "$layers/shell/bin/sh" ] || ln -s /usr/bin/dash "$layers/shell/bin/sh"
 }
 

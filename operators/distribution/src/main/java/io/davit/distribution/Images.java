@@ -4,6 +4,7 @@ import com.google.cloud.tools.jib.api.Containerizer;
 import com.google.cloud.tools.jib.api.ImageReference;
 import com.google.cloud.tools.jib.api.InvalidImageReferenceException;
 import com.google.cloud.tools.jib.api.Jib;
+import com.google.cloud.tools.jib.api.JibContainer;
 import com.google.cloud.tools.jib.api.JibContainerBuilder;
 import com.google.cloud.tools.jib.api.RegistryImage;
 import com.google.cloud.tools.jib.api.TarImage;
@@ -18,6 +19,10 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.stream.Stream;
 
 /** Assembles the layers that {@code src/main/sh/build} produced into images, and saves or pushes them. */
 public final class Images {
@@ -44,16 +49,25 @@ public final class Images {
      */
     public static void main(String... arguments) throws Exception {
         Images images = new Images(Path.of(arguments[0]), arguments[1], Instant.parse(arguments[2]));
+        // The base comes first, so that the others find its compressed layers in the cache.
         images.write("davit-base", images.base());
-        for (String name : arguments[3].split(",")) {
-            images.write(
-                    name,
-                    switch (name) {
-                        case "davit" -> images.controlPlane();
-                        case DATA_MOVER -> images.dataMover();
-                        default -> images.operator(name);
-                    });
+        try (ExecutorService executor =
+                Executors.newFixedThreadPool(Runtime.getRuntime().availableProcessors())) {
+            List<Future<JibContainer>> builds = Stream.of(arguments[3].split(","))
+                    .map(name -> executor.submit(() -> images.write(name, images.named(name))))
+                    .toList();
+            for (Future<JibContainer> build : builds) {
+                build.get();
+            }
         }
+    }
+
+    private JibContainerBuilder named(String name) throws IOException {
+        return switch (name) {
+            case "davit" -> controlPlane();
+            case DATA_MOVER -> dataMover();
+            default -> operator(name);
+        };
     }
 
     private JibContainerBuilder libraries() throws IOException {
@@ -85,7 +99,6 @@ public final class Images {
     }
 
     private JibContainerBuilder controlPlane() throws IOException {
-        Files.createDirectories(layers.resolve("shell" + DATA));
         return with("davit", base().addFileEntriesLayer(Layer.of(layers.resolve("shell"), time)))
                 .setEntrypoint("davit")
                 .setProgramArguments("up", "--bind-address", "0.0.0.0")
@@ -116,11 +129,12 @@ public final class Images {
                 .addLabel("org.opencontainers.image.licenses", "Apache-2.0");
     }
 
-    private void write(String name, JibContainerBuilder image) throws Exception {
+    private JibContainer write(String name, JibContainerBuilder image) throws Exception {
         Path cache = layers.resolve("compressed");
         var written = image.containerize(
                 destination(name).setApplicationLayersCache(cache).setBaseImageLayersCache(cache));
         System.out.println(written.getTargetImage() + " " + written.getImageId());
+        return written;
     }
 
     private Containerizer destination(String name) throws InvalidImageReferenceException {
