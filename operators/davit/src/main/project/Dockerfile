@@ -18,6 +18,7 @@ COPY --from=builder /builder/extracted/lib lib
 COPY --from=builder /builder/extracted/operator.jar ./
 COPY src/main/image/jvm.options ./
 # The training run for the AOT cache. It creates all beans, but starts no operator and needs no cluster.
-RUN ["java", "@jvm.options", "-XX:+UseSerialGC", "-XX:-AOTRecordTraining", "-Xlog:aot=error", "-XX:AOTCacheOutput=operator.aot", "-Dspring.context.exit=onRefresh", "-jar", "operator.jar"]
+# Without cached adapters, the cache has no machine code for the CPU of the build machine.
+RUN ["java", "@jvm.options", "-XX:+UseSerialGC", "-XX:-AOTRecordTraining", "-XX:-AOTAdapterCaching", "-Xlog:aot=error", "-XX:AOTCacheOutput=operator.aot", "-Dspring.context.exit=onRefresh", "-jar", "operator.jar"]
 USER 1000
 ENTRYPOINT ["java", "@jvm.options", "-XX:AOTCache=operator.aot", "-jar", "operator.jar"]

@@ -17,11 +17,12 @@ split() {
 }
 
 # Runs the application once with these flags and arguments, to train its AOT cache.
+# Cached adapters are machine code for this CPU, which would crash the JVM on one with fewer features.
 train() {
   local whole=$1 log=$1.log
   shift
   stamp "$whole"
-  "$java" -XX:TieredStopAtLevel=1 -XX:+UnlockDiagnosticVMOptions -XX:-AOTRecordTraining -XX:AOTCacheOutput="$whole/davit.aot" "$@" >"$log" 2>&1 ||
+  "$java" -XX:TieredStopAtLevel=1 -XX:+UnlockDiagnosticVMOptions -XX:-AOTRecordTraining -XX:-AOTAdapterCaching -XX:AOTCacheOutput="$whole/davit.aot" "$@" >"$log" 2>&1 ||
     { grep -v '\[warning *\]\[aot' "$log" | tail -n 30 >&2; return 1; }
 }
 

@@ -64,6 +64,19 @@ class DistributionIT {
                 .contains("User=davit");
     }
 
+    /** The JVM would run such code on any CPU, and crash on one with fewer features. */
+    @Test
+    void theAotCacheHasNoMachineCode() throws Exception {
+        Command.run(temp, "dpkg-deb --extract '" + DIST + "'/davit_*.deb root");
+
+        String log = Command.run(
+                temp,
+                "env -C root/usr/lib/davit runtime/bin/java @jvm.options -XX:AOTCache=davit.aot " + WITH_CACHE
+                        + " -Xlog:aot+codecache+init=debug -cp davit.jar -version");
+
+        assertThat(log).contains("AOT Code Cache is empty");
+    }
+
     @Test
     void theImagesRunOnContainerd() throws Exception {
         assertThat(System.getProperty("user.name")).as("containerd needs root").isEqualTo("root");
