@@ -326,6 +326,17 @@
         <excludedGroups>none</excludedGroups>
       </properties>
     </profile>
+    <!-- Adds the packages, and the tests of operators/e2e that are tagged main-job. -->
+    <profile>
+      <id>main-jobs</id>
+      <modules>
+        <module>operators/distribution</module>
+        <module>operators/e2e</module>
+      </modules>
+      <properties>
+        <distribution.phase>package</distribution.phase>
+      </properties>
+    </profile>
     <!-- With deploy: signed artifacts with sources and Javadoc, as a repository in target/repository. -->
     <profile>
       <id>release</id>

@@ -10,7 +10,7 @@
 
   <artifactId>davit-e2e</artifactId>
   <name>Davit end-to-end tests</name>
-  <description>Tests the built packages in new projects and on real Kubernetes. Requires -Pe2e.</description>
+  <description>Tests the built packages in new projects and on real Kubernetes. Requires -Pe2e or -Pmain-jobs.</description>
 
   <properties>
     <java.version>25</java.version>
@@ -114,6 +114,7 @@
           <argLine>${tests.jit} -XX:+UseSerialGC</argLine>
           <!-- Each class has its own cluster. This order starts the longest ones first, and is the same on every machine. -->
           <forkCount>2</forkCount>
+          <failIfNoTests>true</failIfNoTests>
           <runOrder>reversealphabetical</runOrder>
           <!-- Tests build on each other, and a rerun in a new cluster would hide a container restart. -->
           <rerunFailingTestsCount>0</rerunFailingTestsCount>
@@ -129,4 +130,15 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <id>main-jobs</id>
+      <properties>
+        <it.test>UmbrellaChartIT</it.test>
+        <groups>main-job</groups>
+        <excludedGroups>none</excludedGroups>
+      </properties>
+    </profile>
+  </profiles>
 </project>

@@ -94,6 +94,7 @@ abstract class BundledOperatorsContract {
 
     @Test
     @Order(10)
+    @Tag("main-job")
     void takesAVerifiedSnapshotOfEtcd() throws Exception {
         Guide guide = Guide.page("etcd-snapshots.md");
         node.run("""
@@ -114,6 +115,7 @@ abstract class BundledOperatorsContract {
 
     @Test
     @Order(20)
+    @Tag("main-job")
     void restoresADeletedNamespaceWithTheDataOfItsVolume() throws Exception {
         Guide guide = Guide.page("backup.md");
         Shop shop = new Shop(node);
@@ -191,6 +193,7 @@ abstract class BundledOperatorsContract {
 
     @Test
     @Order(60)
+    @Tag("main-job")
     void restoresEtcdWithTheChangesAfterItsSnapshot() throws Exception {
         node.run("kubectl create configmap marker");
         String restored = quote(node.directory().resolve("restored"));
@@ -211,6 +214,7 @@ abstract class BundledOperatorsContract {
 
     @Test
     @Order(70)
+    @Tag("main-job")
     void warnsByDefaultAndDeniesWhenConfigured() throws Exception {
         String createPod =
                 "kubectl run web --image nginx --overrides '{\"spec\": {\"hostNetwork\": true}}' --dry-run=server";
@@ -219,6 +223,30 @@ abstract class BundledOperatorsContract {
         configurePolicies(Guide.page("webhook-service.md").yaml("host-access: Deny"));
 
         eventually(() -> assertThat(node.run("! " + createPod)).contains("denied the request", "host-access"));
+    }
+
+    /** The two schedules cover the whole day. */
+    @Test
+    @Order(75)
+    @Tag("main-job")
+    void scalesAWorkloadFromZero() throws Exception {
+        node.run("kubectl create deployment worker --image nginx:1.29 --replicas 0");
+
+        node.apply("""
+                apiVersion: davit.io/v1
+                kind: Autoscaler
+                metadata: {name: worker}
+                spec:
+                  scaleTargetRef: {name: worker}
+                  minReplicas: 0
+                  maxReplicas: 5
+                  schedules:
+                  - {start: "0 0 * * *", end: "0 13 * * *", timeZone: UTC, replicas: 2}
+                  - {start: "0 12 * * *", end: "0 1 * * *", timeZone: UTC, replicas: 2}
+                """);
+
+        node.awaitCondition("autoscaler/worker", "Ready");
+        node.run("kubectl wait deployment/worker --for jsonpath={.status.readyReplicas}=2 --timeout 2m");
     }
 
     @Test

@@ -1,6 +1,7 @@
 package io.davit.e2e.kubernetes;
 
 import static io.davit.e2e.Terminal.quote;
+import static io.davit.e2e.kubernetes.Node.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.davit.e2e.Checkout;
@@ -14,6 +15,7 @@ import java.util.Random;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -126,7 +128,38 @@ class UmbrellaChartIT extends BundledOperatorsContract {
     }
 
     @Test
+    @Order(95)
+    @Tag("main-job")
+    void runsAControlPlaneThatKeepsItsObjectsAcrossARestart() throws Exception {
+        node.importImage("davit");
+        node.provisionVolume("blue");
+        node.run(Guide.page("install.md")
+                        .command("helm install blue")
+                        .replace("charts/control-plane", Checkout.artifact("davit-control-plane", "tgz"))
+                + " --set persistence.size=1Gi --wait");
+        String kubeconfig = node.file("");
+        node.run("kubectl --namespace clusters wait secret/blue-kubeconfig --for create");
+        node.run("kubectl --namespace clusters wait secret/blue-kubeconfig --for jsonpath={.data.kubeconfig}");
+        node.run("kubectl --namespace clusters get secret blue-kubeconfig -o jsonpath={.data.kubeconfig} | base64 -d >"
+                + kubeconfig);
+        String kubectl = "kubectl --kubeconfig %s --server https://%s --tls-server-name blue.clusters.svc "
+                .formatted(
+                        kubeconfig,
+                        node.get("service/blue --namespace clusters")
+                                .at("/spec/clusterIP")
+                                .asString());
+        eventually(() -> node.run(kubectl + "get namespace default"));
+        node.run(kubectl + "create deployment web --image nginx");
+
+        node.run("kubectl --namespace clusters delete pod blue-0");
+
+        eventually(() -> node.run(kubectl + "scale deployment/web --replicas 3"));
+        node.run(kubectl + "rollout status deployment/web --timeout 2m");
+    }
+
+    @Test
     @Order(100)
+    @Tag("main-job")
     void runsTheOperatorOfANewProject(@TempDir Path temp) throws Exception {
         Terminal author = Checkout.authorsTerminal(temp);
         author.run("./davit new ../web-pages");
