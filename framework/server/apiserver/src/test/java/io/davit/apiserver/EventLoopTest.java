@@ -2,6 +2,7 @@ package io.davit.apiserver;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.davit.await.Await;
 import io.davit.storage.Store;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadInfo;
@@ -54,10 +55,12 @@ class EventLoopTest {
             asked.add(clients.submit(() -> list(server, "/openapi/v2", "application/json")));
 
             List<String> blocked = new ArrayList<>();
-            while (!asked.stream().allMatch(Future::isDone)) {
-                blocked.addAll(look());
-                Thread.sleep(2);
-            }
+            Await.atMost(Duration.ofMinutes(5))
+                    .pollInterval(Duration.ofMillis(2))
+                    .until(() -> {
+                        blocked.addAll(look());
+                        return asked.stream().allMatch(Future::isDone);
+                    });
 
             for (Future<HttpResponse<Void>> each : asked) {
                 assertThat(each.get().statusCode()).isEqualTo(200);

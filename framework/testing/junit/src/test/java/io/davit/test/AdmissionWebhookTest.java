@@ -20,6 +20,7 @@ import java.util.Base64;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -33,6 +34,7 @@ class AdmissionWebhookTest {
 
     private final KubernetesClient client;
     private final List<ObjectNode> asked = Collections.synchronizedList(new ArrayList<>());
+    private final CompletableFuture<Boolean> finished = new CompletableFuture<>();
     private final WebhookServer webhook = new WebhookServer(List.of("127.0.0.1"), this::answer);
     private final List<HasMetadata> configurations = new ArrayList<>();
 
@@ -47,6 +49,7 @@ class AdmissionWebhookTest {
 
     @AfterEach
     void stop() {
+        finished.complete(true);
         configurations.forEach(each -> client.resource(each).delete());
         webhook.close();
         client.close();
@@ -103,7 +106,7 @@ class AdmissionWebhookTest {
         validating("\"timeoutSeconds\":1,");
 
         assertThatExceptionOfType(KubernetesClientException.class)
-                .isThrownBy(() -> create("slow", Map.of("sleep", "5000")))
+                .isThrownBy(() -> create("slow", Map.of("hang", "true")))
                 .withMessageContaining("failed calling webhook \"judge.example.com\": failed to call webhook: Post \"")
                 .withMessageContaining("context deadline exceeded");
     }
@@ -177,8 +180,8 @@ class AdmissionWebhookTest {
     private ObjectNode answer(ObjectNode request) {
         asked.add(request);
         var data = request.path("object").path("data");
-        if (data.has("sleep")) {
-            sleep(data.path("sleep").asInt());
+        if (data.has("hang")) {
+            finished.join();
         }
         ObjectNode response = Json.object().put("allowed", !data.has("deny"));
         if (data.has("deny")) {
@@ -193,13 +196,5 @@ class AdmissionWebhookTest {
                     .put("patch", Base64.getEncoder().encodeToString(patch.getBytes(StandardCharsets.UTF_8)));
         }
         return response;
-    }
-
-    private static void sleep(int milliseconds) {
-        try {
-            Thread.sleep(milliseconds);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
     }
 }

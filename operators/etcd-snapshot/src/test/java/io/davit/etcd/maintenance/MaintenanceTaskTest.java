@@ -3,10 +3,12 @@ package io.davit.etcd.maintenance;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.davit.await.Await;
 import io.davit.etcd.member.MemberClient;
 import io.davit.storage.etcd.EtcdServer;
 import io.davit.storage.etcd.NeedsEtcd;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -72,13 +74,10 @@ class MaintenanceTaskTest {
             fill(etcd, keys);
             etcd.run("del", "--prefix", "key");
             // etcd counts what a compaction has freed a moment later, and with the next write.
-            boolean still = true;
-            for (int pass = 0; pass < 100 && still; pass++) {
-                still = upkeep(member, true, done).isFull();
-                Thread.sleep(100);
+            Await.atMost(Duration.ofMinutes(1)).until(() -> {
                 isWritten(etcd, "one more");
-            }
-            assertThat(still).isFalse();
+                return !upkeep(member, true, done).isFull();
+            });
             assertThat(done).contains("defragmenting " + etcd.url());
         }
     }

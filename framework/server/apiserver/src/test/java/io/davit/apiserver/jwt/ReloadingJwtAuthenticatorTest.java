@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
@@ -125,7 +126,11 @@ class ReloadingJwtAuthenticatorTest {
     @Test
     void followsTheFileAndKeepsWhatWasThereWhenItIsWrong() throws Exception {
         String[] file = {TestIssuer.configuration()};
-        try (ReloadingJwtAuthenticator users = following(() -> file[0])) {
+        AtomicInteger reads = new AtomicInteger();
+        try (ReloadingJwtAuthenticator users = following(() -> {
+            reads.incrementAndGet();
+            return file[0];
+        })) {
             assertThat(owner(users, issuer.token("{}"))).isNull();
             assertThat(users.allowsAnonymous("/api")).isTrue();
 
@@ -138,7 +143,8 @@ class ReloadingJwtAuthenticatorTest {
             assertThat(users.allowsAnonymous("/api")).isFalse();
 
             file[0] = "kind: Nonsense";
-            Thread.sleep(SOON.multipliedBy(4));
+            reads.set(0);
+            await(() -> reads.get() >= 2);
             assertThat(owner(users, issuer.token("{}"))).isEqualTo("olga");
         }
     }

@@ -48,9 +48,10 @@ final class Clients {
         this.servers = servers;
     }
 
-    /** Returns when so many writes were acknowledged. */
+    /** Waits until this many more writes are acknowledged. */
     void await(int writes) {
-        Await.atMost(Duration.ofMinutes(10)).alias(writes + " writes").until(this::written, count -> count >= writes);
+        long target = written() + writes;
+        Await.atMost(Duration.ofMinutes(10)).alias(writes + " writes").until(this::written, count -> count >= target);
     }
 
     void stop() {

@@ -2,6 +2,7 @@ package io.davit.apiserver.replicas;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.davit.await.Await;
 import io.davit.storage.StoreException;
 import io.davit.storage.etcd.EtcdOptions;
 import io.davit.storage.etcd.EtcdStore;
@@ -38,6 +39,9 @@ class HistoriesTest {
     /** Before anything fails. */
     private static final int WRITES = 100;
 
+    /** The writes between two faults. */
+    private static final int PROGRESS = 20;
+
     /** For longer than a server's Lease lasts. */
     private static final Duration FROZEN = Duration.ofSeconds(17);
 
@@ -48,10 +52,10 @@ class HistoriesTest {
     void haveAnOrderWhateverFails() throws Exception {
         List<LocalEtcd> members = LocalEtcd.startCluster(3, scratch);
         try {
-            judge(members, (servers, store) -> {
+            judge(members, (servers, store, clients) -> {
                 long end = System.nanoTime() + TIME.toNanos();
                 do {
-                    fail(servers, members, store);
+                    fail(servers, members, store, clients);
                 } while (System.nanoTime() < end);
             });
         } finally {
@@ -62,15 +66,15 @@ class HistoriesTest {
     @Test
     void haveAnOrderWhileEtcdIsFull() throws Exception {
         try (LocalEtcd etcd = LocalEtcd.start(scratch.resolve("etcd"), "--quota-backend-bytes=6000000")) {
-            judge(List.of(etcd), (servers, store) -> {
+            judge(List.of(etcd), (servers, store, clients) -> {
                 fill(store);
-                Thread.sleep(3000);
+                Await.atMost(Duration.ofMinutes(2)).until(clients::refused, rejected -> rejected >= PROGRESS);
             });
         }
     }
 
     private interface Day {
-        void pass(ForkedServers servers, EtcdStore store) throws InterruptedException;
+        void pass(ForkedServers servers, EtcdStore store, Clients clients) throws InterruptedException;
     }
 
     private void judge(List<LocalEtcd> members, Day day) throws Exception {
@@ -96,7 +100,7 @@ class HistoriesTest {
             }));
 
             clients.await(WRITES);
-            day.pass(servers, store);
+            day.pass(servers, store, clients);
 
             clients.stop();
             pagingClient.stop();
@@ -112,12 +116,12 @@ class HistoriesTest {
     }
 
     /** One server is frozen until its Lease is over; the others have a bad time meanwhile. */
-    private static void fail(ForkedServers servers, List<LocalEtcd> members, EtcdStore store)
+    private static void fail(ForkedServers servers, List<LocalEtcd> members, EtcdStore store, Clients clients)
             throws InterruptedException {
         long thaw = System.nanoTime() + FROZEN.toNanos();
         servers.freeze(2);
 
-        Thread.sleep(500);
+        clients.await(PROGRESS);
         servers.kill(0);
         compact(store);
         servers.start(0);
@@ -125,19 +129,19 @@ class HistoriesTest {
         LocalEtcd leader =
                 members.stream().filter(LocalEtcd::isLeader).findFirst().orElseThrow();
         leader.kill();
-        Thread.sleep(2500);
+        clients.await(PROGRESS);
         leader.start();
         leader.awaitReady();
 
         members.getFirst().freeze();
-        Thread.sleep(2500);
+        clients.await(PROGRESS);
         members.getFirst().thaw();
-        Thread.sleep(1000);
+        clients.await(PROGRESS);
         compact(store);
 
         Thread.sleep(Math.max(0, Duration.ofNanos(thaw - System.nanoTime()).toMillis()));
         servers.thaw(2);
-        Thread.sleep(2000);
+        clients.await(PROGRESS);
         // it ends where etcd has compacted what it missed
         servers.startIfEnded(2);
     }

@@ -162,16 +162,16 @@ class FailingEtcdTest {
                 running.add(clients.submit(() -> client.runUntil(done)));
             }
             for (LocalEtcd member : cluster) {
-                Thread.sleep(1000);
+                awaitMoreWrites(acknowledged);
                 member.kill();
-                Thread.sleep(2500);
+                awaitMoreWrites(acknowledged);
                 member.start();
                 member.awaitReady();
             }
             for (LocalEtcd member : cluster) {
-                Thread.sleep(1000);
+                awaitMoreWrites(acknowledged);
                 member.freeze();
-                Thread.sleep(2500);
+                awaitMoreWrites(acknowledged);
                 member.thaw();
             }
             done.set(true);
@@ -190,6 +190,11 @@ class FailingEtcdTest {
         } finally {
             cluster.forEach(LocalEtcd::close);
         }
+    }
+
+    private static void awaitMoreWrites(Set<Long> acknowledged) {
+        int target = acknowledged.size() + 50;
+        Await.atMost(Duration.ofMinutes(1)).until(acknowledged::size, count -> count >= target);
     }
 
     /** Members that have just been frozen may need longer than a client would wait. */

@@ -2,6 +2,7 @@ package io.davit.test.operator;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.davit.await.Await;
 import io.davit.test.DavitExtension;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
@@ -9,11 +10,11 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.dsl.Resource;
 import io.javaoperatorsdk.operator.Operator;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -105,15 +106,9 @@ class DependentResourcesTest {
     }
 
     /** How often there was a reconciliation until there was none any more. */
-    private int awaitRest() throws InterruptedException {
-        Instant end = Instant.now().plus(PATIENCE);
-        int last = -1;
-        while (reconciler.count() != last) {
-            assertThat(Instant.now()).as("still not at rest").isBefore(end);
-            last = reconciler.count();
-            Thread.sleep(REST);
-        }
-        return last;
+    private int awaitRest() {
+        AtomicInteger last = new AtomicInteger(-1);
+        return Await.atMost(PATIENCE).during(REST).until(reconciler::count, count -> last.getAndSet(count) == count);
     }
 
     /** The resource versions of the dependents by what they are. */

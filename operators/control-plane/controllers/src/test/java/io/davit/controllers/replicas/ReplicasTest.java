@@ -130,8 +130,7 @@ class ReplicasTest {
 
     private void awaitOtherThan(String replica) throws Exception {
         await("another leader than " + replica, () -> !writeHistory.holder().equals(replica));
-        // Both have something to do now.
-        Thread.sleep(1_000);
+        await("a write by the new leader", () -> writeHistory.lastWriter().equals(writeHistory.holder()));
     }
 
     private void await(String what, Callable<Boolean> condition) throws Exception {

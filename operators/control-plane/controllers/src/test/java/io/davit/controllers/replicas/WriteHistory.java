@@ -35,6 +35,12 @@ final class WriteHistory implements AutoCloseable {
         return last == null ? "" : last.getValue();
     }
 
+    /** The replica that wrote last; empty before the first write. */
+    String lastWriter() {
+        var last = writers.lastEntry();
+        return last == null ? "" : last.getValue();
+    }
+
     /** The replicas that wrote while another one held the Lease. */
     Set<String> intruders() {
         return writers.entrySet().stream()

@@ -2,6 +2,7 @@ package io.davit.operator.runtime.connection;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.davit.await.Await;
 import io.davit.operator.runtime.ScriptedServer;
 import io.davit.operator.runtime.TestServer;
 import io.davit.operator.runtime.api.ApiClient;
@@ -27,10 +28,10 @@ class HeartbeatTest {
                         .build();
                 Reflector<ConfigMap> objects = watch(client)) {
             objects.start().join();
-            Thread.sleep(SILENCE.toMillis() * 5);
-            assertThat(objects.problem())
-                    .as("while the server only has nothing to say")
-                    .isNull();
+            Await.atMost(Duration.ofMinutes(1))
+                    .during(SILENCE.multipliedBy(5))
+                    .failFast("an idle connection was reported as broken", () -> objects.problem() != null)
+                    .until(() -> objects.problem() == null);
             assertThat(server.connections()).isEqualTo(1);
 
             server.standStill(SILENCE.toMillis() * 5);
