@@ -1,22 +1,23 @@
 package io.davit.etcd;
 
 import io.davit.copies.FailureCause;
-import io.davit.copies.RestartCounter;
 import io.davit.copies.RetryPolicy;
 import io.davit.crds.backup.Failure;
 import io.davit.crds.etcd.EtcdRestore;
 import io.davit.operator.External;
 import io.davit.operator.Operator;
-import io.davit.operator.Progress;
+import io.davit.operator.Ready;
 import io.davit.operator.Reported;
 import io.davit.operator.Stalled;
+import io.davit.operator.Task;
+import io.davit.operator.TaskContext;
+import io.davit.operator.TaskState;
 import io.davit.operator.Waiting;
 import java.io.IOException;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -29,7 +30,6 @@ public final class EtcdRestoreController {
     private final RestoreHistory history;
     private final InstantSource clock;
     private final Instant began;
-    private final RestartCounter restarts = new RestartCounter();
 
     EtcdRestoreController(
             QuorumRecovery quorumRecovery, MemberReplacement replacement, RestoreHistory history, InstantSource clock) {
@@ -40,44 +40,25 @@ public final class EtcdRestoreController {
         this.began = clock.instant();
     }
 
-    @External(keep = true, every = "1d")
-    EtcdRestore.Status restore(EtcdRestore restore, Progress<EtcdRestore.Status> progress) {
-        EtcdRestore.Status before = restore.getStatus();
-        if (before != null && (before.completionTime() != null || before.failure() != null)) {
-            // An earlier release or an unavailable location may have left no record. A spec that was corrected after a
-            // failure has not run yet.
-            if (before.failure() == null || Objects.equals(restore.getMetadata().getGeneration(), 1L)) {
-                history.record(restore, before);
-            }
-            return before;
-        }
-        EtcdRestore.Status result = restore.getSpec().etcd() == null ? rebuilt(restore, progress) : replaced(restore);
+    @Task
+    EtcdRestore.Status restore(EtcdRestore restore, TaskContext<EtcdRestore.Status> task) {
+        EtcdRestore.Status result = restore.getSpec().etcd() == null ? rebuilt(restore, task) : replaced(restore);
         history.record(restore, result);
         return result;
     }
 
-    private EtcdRestore.Status rebuilt(EtcdRestore restore, Progress<EtcdRestore.Status> progress) {
-        EtcdRestore.Status before = restore.getStatus();
-        String step = before == null ? null : before.progress();
-        int count = restarts.count(restore, before == null ? null : before.restarts(), step);
-        EtcdRestore.Status result = RetryPolicy.of(
+    private EtcdRestore.Status rebuilt(EtcdRestore restore, TaskContext<EtcdRestore.Status> task) {
+        return RetryPolicy.of(
                 restore,
                 began,
                 clock.instant(),
                 () -> {
-                    if (count >= RestartCounter.LIMIT) {
-                        throw RestartCounter.exceeded(count, step);
-                    }
                     Optional<EtcdRestore.Status> earlier = history.find(restore, now());
-                    if (earlier.isPresent()) {
-                        return earlier.get();
-                    }
-                    return completed(
-                            quorumRecovery.rebuild(restore, status -> progress.report(status.withRestarts(count))));
+                    return earlier.isPresent()
+                            ? earlier.get()
+                            : completed(quorumRecovery.rebuild(restore, task::checkpoint));
                 },
-                failureCause -> failure(before, failureCause));
-        restarts.forget(restore);
-        return result.withRestarts(count);
+                failureCause -> failure(restore.getStatus(), failureCause));
     }
 
     /** Replaces a member. Waits indefinitely for the new member to be started. */
@@ -120,28 +101,31 @@ public final class EtcdRestoreController {
                         progress, before.snapshot(), before.revision(), before.members(), null, failure);
     }
 
-    /**
-     * Prevents a failed restore from becoming {@code Ready}. The condition's message starts with this method's name.
-     */
-    @External(keep = true, every = "1d")
-    void failed(EtcdRestore resource, EtcdRestore.Status restore) {
+    @Ready
+    boolean finished(EtcdRestore resource, EtcdRestore.Status restore) {
         if (restore.failure() != null) {
             throw new Stalled(restore.failure().reason(), restore.failure().message());
         }
+        return restore.completionTime() != null;
     }
 
-    /** Reports in the conditions that the operator restarted during the restore. */
-    @External(keep = true, every = "1d")
-    void restarted(EtcdRestore resource, Optional<EtcdRestore.Status> restore) {
-        Optional<Integer> count = restore.filter(status -> status.completionTime() == null && status.failure() == null)
-                .map(EtcdRestore.Status::restarts);
-        if (count.isPresent()) {
-            throw RestartCounter.notice(count.get());
-        }
+    /** Records a result that the task could not. A spec that was corrected after a failure has not run yet. */
+    @External(keep = true, every = "1d", awaited = false)
+    void history(EtcdRestore resource, TaskState<EtcdRestore.Status> restore) {
+        status(resource, restore)
+                .filter(status -> status.failure() == null
+                        ? status.completionTime() != null
+                        : resource.getMetadata().getGeneration() == 1)
+                .ifPresent(status -> history.record(resource, status));
     }
 
     @Reported
-    Optional<EtcdRestore.Status> status(EtcdRestore resource, Optional<EtcdRestore.Status> restore) {
-        return restore;
+    Optional<EtcdRestore.Status> status(EtcdRestore resource, TaskState<EtcdRestore.Status> restore) {
+        return restore.failure()
+                .filter(_ -> restore.status().map(EtcdRestore.Status::failure).isEmpty())
+                .map(cause -> failure(
+                        restore.status().orElse(null), new FailureCause(cause.reason(), cause.message(), false)))
+                .or(restore::status)
+                .map(status -> restore.failedAttempts() == 0 ? status : status.withRestarts(restore.failedAttempts()));
     }
 }

@@ -1,14 +1,17 @@
 package io.davit.etcd;
 
-import io.davit.copies.RestartCounter;
 import io.davit.copies.location.ClusterIdentity;
 import io.davit.crds.etcd.EtcdSnapshot;
 import io.davit.operator.External;
 import io.davit.operator.Operator;
 import io.davit.operator.Progress;
 import io.davit.operator.RbacRule;
+import io.davit.operator.Ready;
 import io.davit.operator.Reported;
 import io.davit.operator.Stalled;
+import io.davit.operator.Task;
+import io.davit.operator.TaskContext;
+import io.davit.operator.TaskState;
 import io.fabric8.kubernetes.api.model.Condition;
 import java.util.Optional;
 
@@ -36,45 +39,44 @@ public final class EtcdSnapshotController {
         this.meters = meters;
     }
 
-    @External(keep = true, every = "1d")
-    EtcdSnapshot.Status take(EtcdSnapshot snapshot, Progress<EtcdSnapshot.Status> progress) {
-        EtcdSnapshot.Status status = snapshotTask.take(snapshot, progress::report);
-        if (!SnapshotStatus.hasEnded(snapshot)) {
-            meters.ended(snapshot, status);
-        }
+    @Task
+    EtcdSnapshot.Status take(EtcdSnapshot snapshot, TaskContext<EtcdSnapshot.Status> task) {
+        EtcdSnapshot.Status status = snapshotTask.take(snapshot, task);
+        meters.ended(snapshot, status);
         return status;
     }
 
-    /**
-     * Prevents a failed snapshot from becoming {@code Ready}. The condition's message starts with this method's name.
-     */
-    @External(keep = true, every = "1d")
-    void failed(EtcdSnapshot snapshot, EtcdSnapshot.Status take) {
-        if (take.failure() != null) {
-            throw new Stalled(take.failure().reason(), take.failure().message());
+    @Ready
+    boolean completed(EtcdSnapshot snapshot, EtcdSnapshot.Status take) {
+        Condition verified = SnapshotStatus.verified(take);
+        if (verified.getStatus().equals("False")) {
+            throw new Stalled(verified.getReason(), verified.getMessage());
         }
-        if (take.verification() != null && !take.verification().passed()) {
-            throw new Stalled("Different", take.verification().message());
-        }
+        return take.completionTime() != null;
     }
 
-    /** Reports in the conditions that the operator restarted during the snapshot. */
-    @External(keep = true, every = "1d")
-    void restarted(EtcdSnapshot snapshot, Optional<EtcdSnapshot.Status> take) {
-        Optional<Integer> count = take.filter(status -> status.completionTime() == null && status.failure() == null)
-                .map(EtcdSnapshot.Status::restarts);
-        if (count.isPresent()) {
-            throw RestartCounter.notice(count.get());
-        }
+    @External(keep = true, every = "1d", awaited = false)
+    EtcdSnapshot.Status recheck(
+            EtcdSnapshot snapshot, EtcdSnapshot.Status take, Progress<EtcdSnapshot.Status> background)
+            throws InterruptedException {
+        snapshot.setStatus(take);
+        return snapshotTask.recheck(snapshot);
     }
 
     @Reported
-    Optional<EtcdSnapshot.Status> status(EtcdSnapshot snapshot, Optional<EtcdSnapshot.Status> take) {
-        return take;
+    Optional<EtcdSnapshot.Status> status(
+            EtcdSnapshot snapshot, TaskState<EtcdSnapshot.Status> take, Optional<EtcdSnapshot.Status> recheck) {
+        Optional<EtcdSnapshot.Status> aborted = SnapshotStatus.aborted(take);
+        aborted.ifPresent(status -> meters.ended(snapshot, status));
+        return aborted.or(() -> recheck)
+                .or(take::status)
+                .map(status -> take.failedAttempts() == 0 ? status : status.withRestarts(take.failedAttempts()));
     }
 
     @Reported
-    Condition verified(EtcdSnapshot snapshot, Optional<EtcdSnapshot.Status> take) {
-        return SnapshotStatus.verified(take.orElse(snapshot.getStatus()));
+    Condition verified(
+            EtcdSnapshot snapshot, TaskState<EtcdSnapshot.Status> take, Optional<EtcdSnapshot.Status> recheck) {
+        return SnapshotStatus.verified(
+                SnapshotStatus.aborted(take).or(() -> recheck).or(take::status).orElse(null));
     }
 }

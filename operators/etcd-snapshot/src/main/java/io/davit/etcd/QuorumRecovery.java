@@ -22,7 +22,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
-import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -57,8 +56,12 @@ final class QuorumRecovery {
         this.clock = clock;
     }
 
-    EtcdRestore.Status rebuild(EtcdRestore restore, Consumer<EtcdRestore.Status> progress)
-            throws IOException, InterruptedException {
+    /** Stores a status for later attempts. */
+    interface Checkpoint {
+        void save(EtcdRestore.Status status) throws InterruptedException;
+    }
+
+    EtcdRestore.Status rebuild(EtcdRestore restore, Checkpoint checkpoint) throws IOException, InterruptedException {
         EtcdRestore.Spec spec = restore.getSpec();
         EtcdRestore.Status before = restore.getStatus();
         InitialCluster cluster = cluster(restore);
@@ -68,7 +71,8 @@ final class QuorumRecovery {
             List<String> done = new ArrayList<>(members(before));
             for (EtcdRestore.Member member : spec.members()) {
                 if (!done.contains(member.name())) {
-                    progress.accept(status("restoring member " + member.name(), point, done));
+                    // A later attempt must restore the remaining members to the same revision.
+                    checkpoint.save(status("restoring member " + member.name(), point, done));
                     restore(restore, member, point, cluster, copies);
                     done.add(member.name());
                 }

@@ -5,6 +5,7 @@ import io.davit.crds.backup.Failure;
 import io.davit.crds.etcd.EtcdSnapshot;
 import io.davit.crds.etcd.EtcdSnapshot.Status;
 import io.davit.etcd.copy.SnapshotMetadata;
+import io.davit.operator.TaskState;
 import io.davit.repository.run.Run;
 import io.davit.repository.run.Verification;
 import io.fabric8.kubernetes.api.model.Condition;
@@ -61,6 +62,13 @@ final class SnapshotStatus {
 
     static Status failed(Failure failure) {
         return new Status("failed: " + failure.message(), null, null, null, null, null, null, null, failure);
+    }
+
+    /** Returns the status of a task that failed without returning one, for example because it was cancelled. */
+    static Optional<Status> aborted(TaskState<Status> task) {
+        return task.failure()
+                .filter(_ -> verified(task.status().orElse(null)).getStatus().equals("Unknown"))
+                .map(cause -> failed(new Failure(cause.time(), cause.reason(), cause.message())));
     }
 
     static boolean hasEnded(EtcdSnapshot snapshot) {

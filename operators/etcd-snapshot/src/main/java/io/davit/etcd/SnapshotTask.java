@@ -1,7 +1,6 @@
 package io.davit.etcd;
 
 import io.davit.copies.FailureCause;
-import io.davit.copies.RestartCounter;
 import io.davit.copies.RetryPolicy;
 import io.davit.copies.location.LocationResolver;
 import io.davit.crds.backup.Failure;
@@ -16,6 +15,7 @@ import io.davit.etcd.copy.SnapshotSeries;
 import io.davit.etcd.member.EtcdException;
 import io.davit.etcd.member.MemberClient;
 import io.davit.operator.Stalled;
+import io.davit.operator.TaskContext;
 import io.davit.operator.Waiting;
 import io.davit.repository.Repository;
 import io.davit.repository.error.RepositoryException;
@@ -59,7 +59,6 @@ final class SnapshotTask {
     private final Path scratch;
     private final InstantSource clock;
     private final Instant began;
-    private final RestartCounter restarts = new RestartCounter();
 
     /** Serializes test restores, each of which needs disk space for two databases. */
     private final Semaphore turn;
@@ -100,65 +99,51 @@ final class SnapshotTask {
      *
      * @throws Waiting if a retry may succeed
      */
-    EtcdSnapshot.Status take(EtcdSnapshot snapshot, Consumer<EtcdSnapshot.Status> progress) {
-        EtcdSnapshot.Status before = snapshot.getStatus();
-        if (before != null && before.failure() != null) {
-            return before;
-        }
-        int recorded = before == null ? 0 : Objects.requireNonNullElse(before.restarts(), 0);
-        if (SnapshotStatus.hasEnded(snapshot)) {
-            return refreshStatus(snapshot, progress).withRestarts(recorded);
-        }
-        String step = before == null || QUEUED.equals(before.progress()) ? null : before.progress();
-        int count = restarts.count(snapshot, recorded, step);
-        EtcdSnapshot.Status result = RetryPolicy.of(
+    EtcdSnapshot.Status take(EtcdSnapshot snapshot, TaskContext<EtcdSnapshot.Status> task) {
+        return RetryPolicy.of(
                 snapshot,
                 began,
                 clock.instant(),
-                () -> {
-                    if (count >= RestartCounter.LIMIT) {
-                        throw RestartCounter.exceeded(count, step);
-                    }
-                    return inTurn(snapshot, status -> progress.accept(status.withRestarts(count)));
-                },
+                () -> inTurn(snapshot, task),
                 failureCause -> SnapshotStatus.failed(
                         new Failure(clock.instant(), failureCause.reason(), failureCause.message())));
-        restarts.forget(snapshot);
-        return result.withRestarts(count);
     }
 
     /**
      * Returns the current status of a completed snapshot. A failure to check it does not change the status, and the
      * check is repeated later.
      */
-    private EtcdSnapshot.Status refreshStatus(EtcdSnapshot snapshot, Consumer<EtcdSnapshot.Status> progress) {
+    EtcdSnapshot.Status recheck(EtcdSnapshot snapshot) throws InterruptedException {
+        turn.acquire();
         try {
-            return inTurn(snapshot, progress);
-        } catch (Exception e) {
+            return takeNow(snapshot, _ -> {})
+                    .withRestarts(
+                            Objects.requireNonNullElse(snapshot.getStatus().restarts(), 0));
+        } catch (IOException | RuntimeException e) {
             LOG.warn(
                     "Could not verify EtcdSnapshot {}/{} again: {}",
                     snapshot.getMetadata().getNamespace(),
                     snapshot.getMetadata().getName(),
                     FailureCause.describe(e));
-            if (e instanceof InterruptedException) {
-                Thread.currentThread().interrupt();
-            }
+
             return e instanceof CopyDeletedException
                     ? SnapshotStatus.lost(snapshot.getStatus(), clock.instant(), String.valueOf(e.getMessage()))
                     : snapshot.getStatus();
+        } finally {
+            turn.release();
         }
     }
 
-    private EtcdSnapshot.Status inTurn(EtcdSnapshot snapshot, Consumer<EtcdSnapshot.Status> progress)
-            throws IOException, InterruptedException {
+    private EtcdSnapshot.Status inTurn(EtcdSnapshot snapshot, TaskContext<EtcdSnapshot.Status> task) throws Exception {
         if (!turn.tryAcquire()) {
-            if (!SnapshotStatus.hasEnded(snapshot)) {
-                progress.accept(SnapshotStatus.of(QUEUED));
-            }
-            turn.acquire();
+            task.report(SnapshotStatus.of(QUEUED));
+            task.queued(() -> {
+                turn.acquire();
+                return turn;
+            });
         }
         try {
-            return takeNow(snapshot, progress);
+            return takeNow(snapshot, task::report);
         } finally {
             turn.release();
         }

@@ -6,11 +6,13 @@ import static org.awaitility.Awaitility.await;
 import io.davit.await.Await;
 import io.davit.crds.backup.BackupRun;
 import io.davit.crds.etcd.EtcdMaintenance;
+import io.davit.crds.etcd.EtcdRestore;
 import io.davit.crds.etcd.EtcdSnapshot;
 import io.davit.crds.etcd.EtcdSnapshotSchedule;
 import io.davit.etcd.change.ChangeLog;
 import io.davit.etcd.copy.EtcdSnapshotRepository;
 import io.davit.etcd.copy.SnapshotMetadata;
+import io.davit.operator.runtime.Operators;
 import io.davit.pki.CertificateDirectory;
 import io.davit.pki.HostNames;
 import io.davit.pki.Keyring;
@@ -24,8 +26,12 @@ import io.davit.storage.etcd.EtcdServer;
 import io.davit.storage.etcd.NeedsEtcd;
 import io.davit.test.OperatorTest;
 import io.davit.test.TestCluster;
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.LocalObjectReference;
 import io.fabric8.kubernetes.api.model.SecretBuilder;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -43,6 +49,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.test.context.DynamicPropertyRegistry;
 import org.springframework.test.context.DynamicPropertySource;
 
@@ -112,6 +119,55 @@ class EtcdSnapshotOperatorTest {
                 .startsWith("failed: 'etcd.example.com' is not a client URL such as");
         EtcdSnapshot bare = cluster.apply(snapshot("bare", "https://127.0.0.1:1"));
         assertThat(cluster.awaitReason(bare, "NoCertificates").getMessage()).contains("ca.crt");
+    }
+
+    @Test
+    void aRestartKeepsFinishedWorkAndTheThirdCrashFailsIt(
+            TestCluster cluster, KubernetesClient client, @Autowired Operators operators) {
+        EtcdSnapshot finished = cluster.awaitReady(cluster.apply(snapshot("finished", etcd.url())));
+        cluster.awaitQuiet();
+        String version =
+                cluster.get(EtcdSnapshot.class, "finished").getMetadata().getResourceVersion();
+        operators.stop();
+        EtcdSnapshot crashed = cluster.apply(snapshot("crashed", etcd.url()));
+        EtcdRestore crashedRestore = cluster.apply(restore("crashed"));
+        EtcdRestore earlier = cluster.apply(restore("of-an-earlier-release"));
+        String running = """
+                {"conditions": [{"type": "%s", "status": "Unknown", "reason": "Running",
+                  "message": "[failed attempts: 2] ", "lastTransitionTime": "2026-01-01T00:00:00Z"}]}
+                """;
+        setStatus(client, crashed, running.formatted("TakeSucceeded"));
+        setStatus(client, crashedRestore, running.formatted("RestoreSucceeded"));
+        setStatus(client, earlier, "{\"completionTime\": \"2026-01-01T00:00:00Z\"}");
+        operators.start();
+
+        cluster.awaitReason(crashed, "OperatorRestarted");
+        cluster.awaitReason(crashedRestore, "OperatorRestarted");
+        assertThat(List.of(
+                        cluster.get(EtcdSnapshot.class, "crashed").getStatus(),
+                        cluster.get(EtcdRestore.class, "crashed").getStatus()))
+                .allSatisfy(status -> assertThat(status)
+                        .extracting("failure.reason", "restarts")
+                        .containsExactly("OperatorRestarted", 3));
+        cluster.awaitReady(earlier);
+        cluster.awaitQuiet();
+        assertThat(cluster.awaitReady(finished).getMetadata().getResourceVersion())
+                .isEqualTo(version);
+    }
+
+    private static String restore(String name) {
+        return """
+                apiVersion: davit.io/v1
+                kind: EtcdRestore
+                metadata: {name: %s}
+                spec: {snapshot: missing, members: [{name: a, claimName: a, peerURLs: ['http://127.0.0.1:1']}]}
+                """.formatted(name);
+    }
+
+    private static void setStatus(KubernetesClient client, HasMetadata resource, String status) {
+        client.resource(resource)
+                .subresource("status")
+                .patch(PatchContext.of(PatchType.JSON_MERGE), "{\"status\": " + status + "}");
     }
 
     @Test
