@@ -20,3 +20,13 @@
 - apiGroups: [example.com]
   resources: [schemas/status]
   verbs: [patch]
+# in its own namespace
+# Schemas, state key
+- apiGroups: ['']
+  resources: [secrets]
+  verbs: [create]
+# Schemas, state key
+- apiGroups: ['']
+  resources: [secrets]
+  resourceNames: [schemas.example.com-state-key]
+  verbs: [get]

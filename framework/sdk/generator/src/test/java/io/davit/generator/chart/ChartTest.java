@@ -27,6 +27,9 @@ class ChartTest {
         Golden.assertMatches(
                 "rbac/" + sample.name().toLowerCase(Locale.ROOT) + ".yaml",
                 "# in the cluster\n" + files.get("files/rbac/cluster.yaml") + "# in the watched namespaces\n"
-                        + files.get("files/rbac/watched.yaml"));
+                        + files.get("files/rbac/watched.yaml")
+                        + (files.containsKey("files/rbac/own.yaml")
+                                ? "# in its own namespace\n" + files.get("files/rbac/own.yaml")
+                                : ""));
     }
 }

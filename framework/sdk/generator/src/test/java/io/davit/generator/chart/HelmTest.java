@@ -83,6 +83,20 @@ class HelmTest {
                         "[secrets]");
     }
 
+    @Test
+    void grantsTheStateKeyInTheReleaseNamespace() throws Exception {
+        assertThat(helm.run(
+                        "template",
+                        "shop",
+                        chart(Samples.SCHEMA),
+                        "--namespace",
+                        "operators",
+                        "--show-only",
+                        "templates/rbac-own.yaml"))
+                .containsSubsequence(
+                        "kind: Role\n", "namespace: operators", "-state-key]", "verbs: [get]", "kind: RoleBinding");
+    }
+
     private String roles(String chart, String value) throws Exception {
         return helm.run("template", "shop", chart, "--show-only", "templates/rbac.yaml", "--set", value);
     }
