@@ -41,6 +41,10 @@ public final class ClusterObject {
                 default -> add("." + field.getKey(), field.getValue(), fields);
             }
         });
+        // The ciphertext is random, and a crash is meant to use up an attempt of a task.
+        fields.keySet().removeIf(path -> path.startsWith(".metadata.annotations.") && path.endsWith("/external-state"));
+        fields.replaceAll((path, value) ->
+                path.endsWith("Succeeded].message") ? value.replaceFirst("^\\[failed attempts: \\d+] ", "") : value);
         return new Item(object.path("kind").asText(), name, fields, isSecret);
     }
 
