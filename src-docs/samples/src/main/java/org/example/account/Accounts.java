@@ -1,0 +1,47 @@
+package org.example.account;
+
+import static io.davit.operator.Resources.text;
+
+import io.davit.operator.Cleanup;
+import io.davit.operator.External;
+import io.davit.operator.ExternalIdentity;
+import io.davit.operator.Operator;
+import io.davit.operator.Ref;
+import io.davit.operator.Related;
+import io.davit.operator.Reported;
+import io.fabric8.kubernetes.api.model.Secret;
+import java.util.Optional;
+
+/** Manages accounts in an HTTP service that assigns their IDs. */
+@Operator
+class Accounts {
+
+    private final AccountClient service;
+
+    Accounts(AccountClient service) {
+        this.service = service;
+    }
+
+    @Related Ref<Secret> login(Account account) {
+        return Ref.to(account.getSpec().secretName());
+    }
+
+    @External(timeout = "30s") String id(Account account, Secret login, Optional<String> id, ExternalIdentity identity) throws Exception {
+        if (id.isPresent()) return id.get();
+        // The service finds only the accounts that the tenant's own token may manage.
+        if (identity.externalName().isPresent()) return service.find(text(login, "token"), identity.externalName().get());
+        return service.create(text(login, "token"), account.getMetadata().getName(), identity.idempotencyKey());
+    }
+
+    @External(timeout = "30s", keep = true) void plan(Account account, Secret login, String id) throws Exception {
+        service.setPlan(text(login, "token"), id, account.getSpec().plan());
+    }
+
+    @Cleanup("id") void close(Account account, Optional<Secret> login, Optional<String> id) throws Exception {
+        if (id.isPresent()) service.delete(text(login.orElseThrow(), "token"), id.get());
+    }
+
+    @Reported Account.Status status(Account account, String id) {
+        return new Account.Status(id);
+    }
+}

@@ -1,0 +1,6 @@
+package org.example.export;
+
+import org.springframework.boot.autoconfigure.SpringBootApplication;
+
+@SpringBootApplication
+class ExportsApplication {}
