@@ -34,7 +34,7 @@ spec:
       name: Active
       priority: 0
       type: string
-    - description: The replica count of the workload at the last evaluation.
+    - description: The replica count of the workload after the last evaluation.
       jsonPath: .status.currentReplicas
       name: Replicas
       priority: 0
@@ -50,7 +50,7 @@ spec:
     name: v1
     schema:
       openAPIV3Schema:
-        description: Scales a workload on metrics, Prometheus queries, HTTP endpoints and schedules, also to and from zero.
+        description: Scales a workload on metrics, Prometheus queries, Kafka lag, HTTP endpoints and schedules, also to and from zero.
         properties:
           spec:
             description: The desired state.
@@ -420,10 +420,21 @@ spec:
                 maximum: 2147483647
                 minimum: 0
                 type: integer
+              pollingInterval:
+                description: The time between evaluations, from 1s to 1h. Defaults to 15s.
+                format: duration
+                pattern: '^(0|[-+]?(([0-9]{1,12}(\.[0-9]{0,9})?|\.[0-9]{1,9})(ns|us|µs|μs|ms|s|m|h)){1,8}|([0-9]{1,12} ?(ns|us|µs|ms|s|m|h|hr|d|w|wk|(nano|micro|milli)(second)?s?|(sec|second|min|minute|hour|day|week)s?) ?){1,8}|[-+]?[Pp]([-+]?[0-9]{1,12}[Dd])?([Tt]([-+]?[0-9]{1,12}[Hh])?([-+]?[0-9]{1,12}[Mm])?([-+]?[0-9]{1,12}([.,][0-9]{1,9})?[Ss])?)?)$'
+                type: string
               recommendOnly:
                 default: false
                 description: If true, the desired replica count is only reported. Another autoscaler may then manage the workload.
                 type: boolean
+              replicasOnDeletion:
+                description: The replica count to restore when the Autoscaler is deleted, if the workload has fewer.
+                format: int32
+                maximum: 2147483647
+                minimum: 1
+                type: integer
               safeMode:
                 default: false
                 description: If true, pods that are starting and rollouts do not cause scaling.
@@ -488,7 +499,7 @@ spec:
                 maxItems: 32
                 type: array
               triggers:
-                description: Metrics that the operator reads from Prometheus, an HTTP endpoint or a custom source.
+                description: Metrics that the operator reads from Prometheus, Kafka, an HTTP endpoint or a custom source.
                 items:
                   properties:
                     activationThreshold:
@@ -530,6 +541,48 @@ spec:
                       required:
                       - jsonPointer
                       type: object
+                    kafka:
+                      description: Reads the lag of a Kafka consumer group.
+                      properties:
+                        allowIdleConsumers:
+                          default: false
+                          description: If true, the trigger may recommend more replicas than there are partitions.
+                          type: boolean
+                        bootstrapServers:
+                          description: 'The brokers to contact first, as host:port. The operator''s allowlist must permit every broker.'
+                          items:
+                            type: string
+                          maxItems: 16
+                          minItems: 1
+                          type: array
+                        consumerGroup:
+                          description: The ID of the consumer group.
+                          maxLength: 255
+                          pattern: '\S'
+                          type: string
+                        offsetResetPolicy:
+                          default: earliest
+                          description: 'The consumers'' auto.offset.reset. Without a committed offset, the lag of a partition is its length with earliest, and 1 with latest.'
+                          pattern: '^(?:earliest|latest)$'
+                          type: string
+                        sasl:
+                          description: 'The SASL mechanism for the Secret''s username and password: PLAIN, SCRAM-SHA-256 or SCRAM-SHA-512.'
+                          pattern: '^(?:PLAIN|SCRAM-SHA-256|SCRAM-SHA-512)$'
+                          type: string
+                        tls:
+                          default: true
+                          description: Whether the brokers use TLS.
+                          type: boolean
+                        topics:
+                          description: The topics. Defaults to those for which the group has committed offsets.
+                          items:
+                            type: string
+                          maxItems: 64
+                          type: array
+                      required:
+                      - bootstrapServers
+                      - consumerGroup
+                      type: object
                     name:
                       description: The name of the trigger, unique within the Autoscaler.
                       maxLength: 63
@@ -545,6 +598,12 @@ spec:
                           type: string
                       required:
                       - query
+                      type: object
+                    secretKeys:
+                      additionalProperties:
+                        type: string
+                      description: 'The keys of the Secret by their use, such as {token: api-key}. If set, its other keys are ignored.'
+                      maxProperties: 16
                       type: object
                     secretRef:
                       description: 'A Secret in this namespace with the label hpa.davit.io/credentials=true. Its keys are token, username and password, ca.crt, tls.crt and tls.key, and header.NAME.'
@@ -582,10 +641,14 @@ spec:
                   - target
                   type: object
                   x-kubernetes-validations:
-                  - message: specify exactly one of prometheus, http and custom
-                    rule: '[has(self.prometheus), has(self.http), has(self.custom)].filter(x, x).size() == 1'
+                  - message: specify exactly one of prometheus, http, kafka and custom
+                    rule: '[has(self.prometheus), has(self.http), has(self.kafka), has(self.custom)].filter(x, x).size() == 1'
                   - message: url is required with http, headers or secretRef
-                    rule: 'has(self.url) || has(self.custom) || has(self.prometheus) && !has(self.headers) && !has(self.secretRef)'
+                    rule: 'has(self.url) || has(self.kafka) || has(self.custom) || has(self.prometheus) && !has(self.headers) && !has(self.secretRef)'
+                  - message: kafka requires target.averageValue, and takes neither url nor headers
+                    rule: '!has(self.kafka) || !has(self.url) && !has(self.headers) && has(self.target.averageValue)'
+                  - message: secretKeys requires secretRef
+                    rule: '!has(self.secretKeys) || has(self.secretRef)'
                 maxItems: 8
                 type: array
             required:
@@ -647,7 +710,7 @@ spec:
                 - type
                 x-kubernetes-list-type: map
               currentMetrics:
-                description: The last values of spec.metrics.
+                description: The values of spec.metrics, refreshed every five minutes and with any other change.
                 items:
                   properties:
                     containerResource:
@@ -860,7 +923,7 @@ spec:
                   type: object
                 type: array
               currentReplicas:
-                description: The replica count of the workload at the last evaluation.
+                description: The replica count of the workload after the last evaluation.
                 format: int32
                 maximum: 2147483647
                 minimum: -2147483648
@@ -891,9 +954,15 @@ spec:
                 format: int64
                 type: integer
               triggers:
-                description: The last values of spec.triggers.
+                description: The values of spec.triggers, refreshed every five minutes and with any other change.
                 items:
                   properties:
+                    maxReplicas:
+                      description: 'The most replicas that can share the load: the partition count of a Kafka trigger.'
+                      format: int32
+                      maximum: 2147483647
+                      minimum: -2147483648
+                      type: integer
                     message:
                       description: The reason why the value is unavailable or incomplete.
                       type: string

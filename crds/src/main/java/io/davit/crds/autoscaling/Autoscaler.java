@@ -30,7 +30,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 @JsonClassDescription(
-        "Scales a workload on metrics, Prometheus queries, HTTP endpoints and schedules, also to and from zero.")
+        "Scales a workload on metrics, Prometheus queries, Kafka lag, HTTP endpoints and schedules, also to and from zero.")
 @Group("davit.io")
 @Version("v1")
 @AdditionalPrinterColumn(name = "Active", jsonPath = ".status.conditions[?(@.type==\"Active\")].status")
@@ -60,7 +60,7 @@ public class Autoscaler extends CustomResource<Autoscaler.Spec, Autoscaler.Statu
 
             @Size(max = 8)
             @JsonPropertyDescription(
-                    "Metrics that the operator reads from Prometheus, an HTTP endpoint or a custom source.")
+                    "Metrics that the operator reads from Prometheus, Kafka, an HTTP endpoint or a custom source.")
             @Nullable
             List<Trigger> triggers,
 
@@ -95,7 +95,50 @@ public class Autoscaler extends CustomResource<Autoscaler.Spec, Autoscaler.Statu
 
             @Default("false")
             @JsonPropertyDescription("If true, pods that are starting and rollouts do not cause scaling.")
-            boolean safeMode) {}
+            boolean safeMode,
+
+            @JsonPropertyDescription("The time between evaluations, from 1s to 1h. Defaults to 15s.") @Nullable
+            Duration pollingInterval,
+
+            @Positive
+            @JsonPropertyDescription(
+                    "The replica count to restore when the Autoscaler is deleted, if the workload has fewer.")
+            @Nullable
+            Integer replicasOnDeletion) {
+
+        /** Creates a spec with the default polling interval, which restores no replicas. */
+        public Spec(
+                ScaleTargetRef scaleTargetRef,
+                int minReplicas,
+                int maxReplicas,
+                @Nullable List<Metric> metrics,
+                @Nullable List<Trigger> triggers,
+                @Nullable List<Schedule> schedules,
+                @Nullable HorizontalPodAutoscalerBehavior behavior,
+                Duration cooldownPeriod,
+                @Nullable Fallback fallback,
+                boolean paused,
+                @Nullable Integer pausedReplicas,
+                boolean recommendOnly,
+                boolean safeMode) {
+            this(
+                    scaleTargetRef,
+                    minReplicas,
+                    maxReplicas,
+                    metrics,
+                    triggers,
+                    schedules,
+                    behavior,
+                    cooldownPeriod,
+                    fallback,
+                    paused,
+                    pausedReplicas,
+                    recommendOnly,
+                    safeMode,
+                    null,
+                    null);
+        }
+    }
 
     public record ScaleTargetRef(
             @Default("apps/v1")
@@ -188,7 +231,7 @@ public class Autoscaler extends CustomResource<Autoscaler.Spec, Autoscaler.Statu
 
     public record Status(
             @PrinterColumn(name = "Replicas")
-            @JsonPropertyDescription("The replica count of the workload at the last evaluation.")
+            @JsonPropertyDescription("The replica count of the workload after the last evaluation.")
             @Nullable
             Integer currentReplicas,
 
@@ -206,10 +249,14 @@ public class Autoscaler extends CustomResource<Autoscaler.Spec, Autoscaler.Statu
             @JsonPropertyDescription("The time since which metrics or triggers have been failing.") @Nullable
             Instant failingSince,
 
-            @JsonPropertyDescription("The last values of spec.metrics.") @Nullable
+            @JsonPropertyDescription(
+                    "The values of spec.metrics, refreshed every five minutes and with any other change.")
+            @Nullable
             List<MetricStatus> currentMetrics,
 
-            @JsonPropertyDescription("The last values of spec.triggers.") @Nullable
+            @JsonPropertyDescription(
+                    "The values of spec.triggers, refreshed every five minutes and with any other change.")
+            @Nullable
             List<TriggerStatus> triggers,
 
             @JsonPropertyDescription("Recent recommendations, scaling actions and load, in an internal format.")
@@ -224,5 +271,16 @@ public class Autoscaler extends CustomResource<Autoscaler.Spec, Autoscaler.Statu
             String value,
 
             @JsonPropertyDescription("The reason why the value is unavailable or incomplete.") @Nullable
-            String message) {}
+            String message,
+
+            @JsonPropertyDescription(
+                    "The most replicas that can share the load: the partition count of a Kafka trigger.")
+            @Nullable
+            Integer maxReplicas) {
+
+        /** Creates the status of a trigger whose load any number of replicas can share. */
+        public TriggerStatus(String name, @Nullable String value, @Nullable String message) {
+            this(name, value, message, null);
+        }
+    }
 }

@@ -1,6 +1,7 @@
 package io.davit.crds.autoscaling;
 
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import io.fabric8.generator.annotation.Default;
 import io.fabric8.generator.annotation.ValidationRule;
 import io.fabric8.kubernetes.api.model.LocalObjectReference;
 import io.fabric8.kubernetes.api.model.Quantity;
@@ -8,17 +9,22 @@ import jakarta.validation.constraints.NotBlank;
 import jakarta.validation.constraints.NotNull;
 import jakarta.validation.constraints.Pattern;
 import jakarta.validation.constraints.Size;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** A metric of an {@link Autoscaler} that the operator reads from its source, without a metrics API. */
 @ValidationRule(
-        value = "[has(self.prometheus), has(self.http), has(self.custom)].filter(x, x).size() == 1",
-        message = "specify exactly one of prometheus, http and custom")
+        value = "[has(self.prometheus), has(self.http), has(self.kafka), has(self.custom)].filter(x, x).size() == 1",
+        message = "specify exactly one of prometheus, http, kafka and custom")
 @ValidationRule(
         value =
-                "has(self.url) || has(self.custom) || has(self.prometheus) && !has(self.headers) && !has(self.secretRef)",
+                "has(self.url) || has(self.kafka) || has(self.custom) || has(self.prometheus) && !has(self.headers) && !has(self.secretRef)",
         message = "url is required with http, headers or secretRef")
+@ValidationRule(
+        value = "!has(self.kafka) || !has(self.url) && !has(self.headers) && has(self.target.averageValue)",
+        message = "kafka requires target.averageValue, and takes neither url nor headers")
+@ValidationRule(value = "!has(self.secretKeys) || has(self.secretRef)", message = "secretKeys requires secretRef")
 public record Trigger(
         @NotNull
         @Size(max = 63)
@@ -54,7 +60,30 @@ public record Trigger(
         Target target,
 
         @JsonPropertyDescription("The value above which the trigger activates the workload. Defaults to 0.") @Nullable
-        Quantity activationThreshold) {
+        Quantity activationThreshold,
+
+        @JsonPropertyDescription("Reads the lag of a Kafka consumer group.") @Nullable
+        Kafka kafka,
+
+        @Size(max = 16)
+        @JsonPropertyDescription(
+                "The keys of the Secret by their use, such as {token: api-key}. If set, its other keys are ignored.")
+        @Nullable
+        Map<String, String> secretKeys) {
+
+    /** Creates a trigger without {@code kafka} and {@code secretKeys}. */
+    public Trigger(
+            String name,
+            @Nullable Prometheus prometheus,
+            @Nullable Http http,
+            @Nullable Custom custom,
+            @Nullable String url,
+            @Nullable Map<String, String> headers,
+            @Nullable LocalObjectReference secretRef,
+            Target target,
+            @Nullable Quantity activationThreshold) {
+        this(name, prometheus, http, custom, url, headers, secretRef, target, activationThreshold, null, null);
+    }
 
     public record Prometheus(
             @NotBlank
@@ -69,6 +98,40 @@ public record Trigger(
             @JsonPropertyDescription(
                     "The JSON Pointer (RFC 6901) to a number in the response, such as /queues/0/messages.")
             String jsonPointer) {}
+
+    public record Kafka(
+            @NotNull
+            @Size(min = 1, max = 16)
+            @JsonPropertyDescription(
+                    "The brokers to contact first, as host:port. The operator's allowlist must permit every broker.")
+            List<String> bootstrapServers,
+
+            @NotBlank @Size(max = 255) @JsonPropertyDescription("The ID of the consumer group.")
+            String consumerGroup,
+
+            @Size(max = 64)
+            @JsonPropertyDescription("The topics. Defaults to those for which the group has committed offsets.")
+            @Nullable
+            List<String> topics,
+
+            @Default("true") @JsonPropertyDescription("Whether the brokers use TLS.")
+            boolean tls,
+
+            @Pattern(regexp = "PLAIN|SCRAM-SHA-256|SCRAM-SHA-512")
+            @JsonPropertyDescription(
+                    "The SASL mechanism for the Secret's username and password: PLAIN, SCRAM-SHA-256 or SCRAM-SHA-512.")
+            @Nullable
+            String sasl,
+
+            @Default("earliest")
+            @Pattern(regexp = "earliest|latest")
+            @JsonPropertyDescription(
+                    "The consumers' auto.offset.reset. Without a committed offset, the lag of a partition is its length with earliest, and 1 with latest.")
+            String offsetResetPolicy,
+
+            @Default("false")
+            @JsonPropertyDescription("If true, the trigger may recommend more replicas than there are partitions.")
+            boolean allowIdleConsumers) {}
 
     public record Custom(
             @NotBlank @JsonPropertyDescription("The type of the TriggerSource.")
