@@ -56,6 +56,7 @@
     <google-api-client.version>2.9.4</google-api-client.version>
     <google-auth.version>1.61.0</google-auth.version>
     <zstd.version>1.6.0-3</zstd.version>
+    <scram.version>3.2</scram.version>
   </properties>
 
   <dependencyManagement>
@@ -562,6 +563,11 @@
             <artifactId>j2objc-annotations</artifactId>
           </exclusion>
         </exclusions>
+      </dependency>
+      <dependency>
+        <groupId>com.ongres.scram</groupId>
+        <artifactId>scram-client</artifactId>
+        <version>${scram.version}</version>
       </dependency>
       <dependency>
         <groupId>com.github.luben</groupId>

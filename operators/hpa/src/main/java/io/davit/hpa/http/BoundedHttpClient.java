@@ -11,11 +11,9 @@ import java.net.ProxySelector;
 import java.net.Socket;
 import java.net.URI;
 import java.net.URLDecoder;
-import java.net.UnknownHostException;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
-import java.util.Arrays;
 import java.util.Objects;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
@@ -27,7 +25,6 @@ import java.util.function.Predicate;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLSocket;
 import org.apache.hc.client5.http.ClientProtocolException;
-import org.apache.hc.client5.http.SystemDefaultDnsResolver;
 import org.apache.hc.client5.http.classic.methods.HttpUriRequestBase;
 import org.apache.hc.client5.http.config.ConnectionConfig;
 import org.apache.hc.client5.http.config.RequestConfig;
@@ -108,33 +105,6 @@ public final class BoundedHttpClient implements AutoCloseable {
                         .build())
                 .setUserAgent("davit-hpa")
                 .build();
-    }
-
-    /** The client connects to the addresses that were checked, so a second DNS response cannot replace them. */
-    private static final class CheckingResolver extends SystemDefaultDnsResolver {
-
-        private final Predicate<InetAddress> isAllowed;
-
-        CheckingResolver(Predicate<InetAddress> isAllowed) {
-            this.isAllowed = isAllowed;
-        }
-
-        @Override
-        public InetAddress[] resolve(String host) throws UnknownHostException {
-            InetAddress[] all;
-            try {
-                all = super.resolve(host);
-            } catch (UnknownHostException e) {
-                throw new UnknownHostException("unknown host " + host);
-            }
-            InetAddress[] allowed = Arrays.stream(all).filter(isAllowed).toArray(InetAddress[]::new);
-            if (allowed.length == 0) {
-                throw new UnknownHostException(
-                        "the address %s of %s is not allowed: an administrator must add it to davit.hpa.allowed-networks"
-                                .formatted(all[0].getHostAddress(), host));
-            }
-            return allowed;
-        }
     }
 
     private static SSLSocket handshake(

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A URL with the headers and TLS settings of requests to it.
  *
- * @param url an HTTP or HTTPS URL; its user information is sent as basic authentication
+ * @param url the URL, whose user information is sent as basic authentication
  */
 public record Endpoint(URI url, Map<String, String> headers, Tls tls) {
 
@@ -42,7 +42,7 @@ public record Endpoint(URI url, Map<String, String> headers, Tls tls) {
 
         public static final Tls DEFAULT = new Tls(null, null, null);
 
-        SSLContext context() throws GeneralSecurityException {
+        public SSLContext context() throws GeneralSecurityException {
             return ClientTls.trusting(
                     authorities == null ? List.of() : Pem.certificates(bytes(authorities)),
                     certificate == null || key == null ? null : Credential.fromPem(bytes(certificate), bytes(key)));

@@ -6,6 +6,7 @@ import io.davit.model.name.Ip;
 import io.davit.operator.runtime.event.CredentialRedactor;
 import java.net.InetAddress;
 import java.net.URI;
+import java.net.UnknownHostException;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
@@ -20,7 +21,7 @@ import java.util.stream.Stream;
 public final class EndpointAllowlist {
 
     private static final Pattern ENTRY = Pattern.compile(
-            "(?<scheme>https?)://(?<host>(?:\\*\\.)?[-a-zA-Z0-9.{}]+|\\[[0-9a-fA-F:]+])(?::(?<port>\\d{1,5}|\\*))?(?<path>/[^?#*]*)?");
+            "(?<scheme>https?|kafka)://(?<host>(?:\\*\\.)?[-a-zA-Z0-9.{}]+|\\[[0-9a-fA-F:]+])(?::(?<port>\\d{1,5}|\\*))?(?<path>/[^?#*]*)?");
     private static final String NAMESPACE = "{namespace}";
     private static final int ANY_PORT = -1;
 
@@ -76,7 +77,11 @@ public final class EndpointAllowlist {
         }
 
         private static int defaultPort(String scheme) {
-            return scheme.equals("https") ? 443 : 80;
+            return switch (scheme) {
+                case "https" -> 443;
+                case "kafka" -> 9092;
+                default -> 80;
+            };
         }
     }
 
@@ -116,6 +121,11 @@ public final class EndpointAllowlist {
                     "%s is not an allowed endpoint: an administrator must add it to davit.hpa.allowed-endpoints"
                             .formatted(endpoint));
         }
+    }
+
+    /** Returns the allowed addresses of a host. Connect to these, so that a second DNS response cannot replace them. */
+    public InetAddress[] resolve(String host) throws UnknownHostException {
+        return new CheckingResolver(this::allows).resolve(host);
     }
 
     /** A restricted address is allowed only by a network within its range, not by one such as {@code 0.0.0.0/0}. */

@@ -1,0 +1,96 @@
+package io.davit.hpa.kafka;
+
+import io.davit.hpa.decision.Metrics.MissingException;
+import io.davit.hpa.http.EndpointAllowlist;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+
+/** Sends requests to the brokers that the allowlist permits. Keeps one idle connection per broker and credentials. */
+public final class BrokerPool implements AutoCloseable {
+
+    private static final int IDLE_SECONDS = 70;
+
+    private record Route(BrokerAddress broker, KafkaSecurity security) {}
+
+    private record Idle(BrokerConnection connection, long since) {}
+
+    private final EndpointAllowlist allowlist;
+    private final Duration timeout;
+    private final Map<Route, Idle> idle = new ConcurrentHashMap<>();
+
+    /**
+     * @param timeout the time after which one broker counts as unavailable
+     */
+    public BrokerPool(EndpointAllowlist allowlist, Duration timeout) {
+        this.allowlist = allowlist;
+        this.timeout = timeout;
+    }
+
+    KafkaResponse send(String namespace, BrokerAddress broker, KafkaSecurity security, KafkaRequest request)
+            throws IOException {
+        try {
+            allowlist.check(broker.endpoint(), namespace);
+            return send(new Route(broker, security), request);
+        } catch (MissingException e) {
+            throw new IOException(e.getMessage(), e);
+        } catch (IOException e) {
+            throw new IOException("broker " + broker + ": " + e.getMessage(), e);
+        }
+    }
+
+    private KafkaResponse send(Route route, KafkaRequest request) throws IOException {
+        Idle reusable = idle.remove(route);
+        IOException failure = null;
+        if (reusable != null) {
+            try {
+                return exchange(route, reusable.connection(), request);
+            } catch (IOException e) {
+                failure = e; // the broker may have restarted or ended the session
+            }
+        }
+        for (InetAddress address : allowlist.resolve(route.broker().host())) {
+            try {
+                return exchange(
+                        route, BrokerConnection.open(route.broker(), address, route.security(), timeout), request);
+            } catch (IOException e) {
+                failure = e;
+            }
+        }
+        throw Objects.requireNonNull(failure);
+    }
+
+    private KafkaResponse exchange(Route route, BrokerConnection connection, KafkaRequest request) throws IOException {
+        boolean isKept = false;
+        try {
+            KafkaResponse response = connection.send(request);
+            Idle entry = new Idle(connection, System.nanoTime());
+            isKept = idle.putIfAbsent(route, entry) == null;
+            if (isKept) {
+                CompletableFuture.delayedExecutor(IDLE_SECONDS, TimeUnit.SECONDS)
+                        .execute(() -> evict(route, entry));
+            }
+            return response;
+        } finally {
+            if (!isKept) {
+                connection.close();
+            }
+        }
+    }
+
+    private void evict(Route route, Idle entry) {
+        if (idle.remove(route, entry)) {
+            entry.connection().close();
+        }
+    }
+
+    @Override
+    public void close() {
+        idle.forEach(this::evict);
+    }
+}

@@ -1,0 +1,84 @@
+package io.davit.hpa.kafka;
+
+import java.io.DataInputStream;
+import java.io.EOFException;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+
+/** Decodes a response. No length in it can make the operator allocate more than the broker has sent. */
+final class KafkaResponse {
+
+    private static final int MAX_BYTES = 2 << 20;
+
+    private final ByteBuffer content;
+
+    private KafkaResponse(byte[] content) {
+        this.content = ByteBuffer.wrap(content);
+    }
+
+    static KafkaResponse read(DataInputStream input) throws IOException {
+        int length = input.readInt();
+        if (length < Integer.BYTES || length > MAX_BYTES || input.readInt() != KafkaRequest.CORRELATION_ID) {
+            throw new IOException("not a Kafka response of at most 2 MiB: check the port and kafka.tls");
+        }
+        byte[] content = input.readNBytes(length - Integer.BYTES);
+        if (content.length < length - Integer.BYTES) {
+            throw new EOFException();
+        }
+        return new KafkaResponse(content);
+    }
+
+    private ByteBuffer next(int length) throws IOException {
+        if (length < 0 || length > content.remaining()) {
+            throw new IOException("the response is malformed");
+        }
+        ByteBuffer field = content.slice(content.position(), length);
+        content.position(content.position() + length);
+        return field;
+    }
+
+    void skip(int length) throws IOException {
+        next(length);
+    }
+
+    int int16() throws IOException {
+        return next(Short.BYTES).getShort();
+    }
+
+    int int32() throws IOException {
+        return next(Integer.BYTES).getInt();
+    }
+
+    long int64() throws IOException {
+        return next(Long.BYTES).getLong();
+    }
+
+    /** Reads a null string as an empty one. */
+    String string() throws IOException {
+        return StandardCharsets.UTF_8.decode(next(Math.max(0, int16()))).toString();
+    }
+
+    String bytes() throws IOException {
+        return StandardCharsets.UTF_8.decode(next(int32())).toString();
+    }
+
+    /** Throws unless the error code means success. */
+    static void check(int error, String subject) throws IOException {
+        if (error != 0) {
+            throw new IOException(subject + ": " + describe(error));
+        }
+    }
+
+    static String describe(int error) {
+        return switch (error) {
+            case 3 -> "does not exist";
+            case 5, 6, 78 -> "the leader is unavailable";
+            case 14, 15, 16 -> "the coordinator is unavailable";
+            case 29, 30 -> "the user lacks the Describe permission";
+            case 33, 34 -> "the listener does not offer this mechanism";
+            case 58 -> "the username or password is wrong";
+            default -> "Kafka error code " + error;
+        };
+    }
+}

@@ -1,0 +1,19 @@
+package io.davit.hpa.kafka;
+
+import io.davit.hpa.http.Endpoint;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The encryption and authentication of connections to Kafka.
+ *
+ * @param tls null for plaintext
+ * @param mechanism the SASL mechanism; null for none
+ */
+public record KafkaSecurity(
+        Endpoint.@Nullable Tls tls, @Nullable String mechanism, String username, String password) {
+
+    @Override
+    public String toString() {
+        return "KafkaSecurity";
+    }
+}
