@@ -1,0 +1,149 @@
+package io.davit.hpa.keda;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/** Converts the TriggerAuthentication of one trigger to a Secret reference. No credential becomes part of the result. */
+final class AuthenticationConverter {
+
+    private static final String FIELD = "authenticationRef";
+
+    private record SecretKey(String secret, String key) {}
+
+    private final ConversionContext context;
+    private final Fields trigger;
+    private final String secretNamespace;
+    private final Map<String, SecretKey> unused = new TreeMap<>();
+    private final Map<String, SecretKey> uses = new TreeMap<>();
+
+    AuthenticationConverter(ConversionContext context, Fields trigger) {
+        this.context = context;
+        this.trigger = trigger;
+        Fields reference = trigger.object(FIELD);
+        boolean isClusterWide = reference.text("kind", "").equals("ClusterTriggerAuthentication");
+        this.secretNamespace = isClusterWide ? context.kedaNamespace : context.namespace;
+        if (trigger.has(FIELD)) {
+            String kind = isClusterWide ? "ClusterTriggerAuthentication" : "TriggerAuthentication";
+            String name = reference.required("name");
+            context.find(kind, isClusterWide ? "" : context.namespace, name)
+                    .ifPresentOrElse(
+                            found -> read(new Fields(found.path("spec"), kind + " " + name + ": spec", context)),
+                            () -> trigger.error(FIELD, "%s %s is missing or unreadable".formatted(kind, name)));
+        }
+    }
+
+    private void read(Fields spec) {
+        for (Fields entry : spec.list("secretTargetRef")) {
+            unused.put(entry.required("parameter"), new SecretKey(entry.required("name"), entry.required("key")));
+        }
+        if (!spec.take("podIdentity").path("provider").asText("none").equals("none")) {
+            spec.error("podIdentity", "has no equivalent: use a proxy that authenticates with the cloud provider");
+        }
+        spec.rejectUnread();
+    }
+
+    /** Returns a parameter that KEDA keeps in a Secret, but that is not a credential. */
+    String setting(String parameter, String otherwise) {
+        SecretKey source = unused.remove(parameter);
+        if (source == null) {
+            return otherwise;
+        }
+        Optional<String> value =
+                context.find("Secret", secretNamespace, source.secret()).flatMap(secret -> value(secret, source.key()));
+        if (value.isEmpty()) {
+            trigger.error(
+                    FIELD,
+                    "the parameter %s is in the key %s of Secret %s, which is missing or unreadable"
+                            .formatted(parameter, source.key(), source.secret()));
+        }
+        return value.orElse(otherwise).strip();
+    }
+
+    private static Optional<String> value(JsonNode secret, String key) {
+        try {
+            return Optional.ofNullable(secret.path("stringData").path(key).textValue())
+                    .or(() -> Optional.ofNullable(secret.path("data").path(key).textValue())
+                            .map(encoded ->
+                                    new String(Base64.getDecoder().decode(encoded.strip()), StandardCharsets.UTF_8)));
+        } catch (IllegalArgumentException e) {
+            return Optional.empty();
+        }
+    }
+
+    void use(String parameter, String use) {
+        if (!unused.containsKey(parameter)) {
+            trigger.error(FIELD, "needs the parameter %s in a secretTargetRef".formatted(parameter));
+        }
+        useIfPresent(parameter, use);
+    }
+
+    void useIfPresent(String parameter, String use) {
+        SecretKey source = unused.remove(parameter);
+        if (source != null) {
+            uses.put(use, source);
+        }
+    }
+
+    void usePassword() {
+        use("username", "username");
+        useIfPresent("password", "password");
+    }
+
+    void useCertificate() {
+        use("cert", "tls.crt");
+        use("key", "tls.key");
+    }
+
+    /** References the existing Secret if it is the only one and in the same namespace, and otherwise a new one. */
+    void addTo(ObjectNode converted, int number) {
+        if (unused.containsKey("keyPassword")) {
+            trigger.error(FIELD, "keyPassword has no equivalent: store the key unencrypted");
+        }
+        unused.keySet().forEach(parameter -> trigger.warn(FIELD, "the parameter %s is not used".formatted(parameter)));
+        List<String> secrets =
+                uses.values().stream().map(SecretKey::secret).distinct().toList();
+        if (secrets.isEmpty()) {
+            return;
+        }
+        String name = secrets.getFirst();
+        if (secrets.size() == 1 && secretNamespace.equals(context.namespace)) {
+            uses.forEach(
+                    (use, source) -> converted.withObjectProperty("secretKeys").put(use, source.key()));
+        } else {
+            name = context.scaledObject.at("/metadata/name").asText() + "-trigger-" + number;
+            context.commands.add(copyCommand(name));
+            trigger.warn(
+                    FIELD,
+                    "the credentials must be copied to Secret %s, and again whenever they are rotated".formatted(name));
+        }
+        converted.putObject("secretRef").put("name", name);
+        context.commands.add("%s label --overwrite secret %s hpa.davit.io/credentials=true"
+                .formatted(kubectl(context.namespace), word(name)));
+    }
+
+    private String copyCommand(String name) {
+        StringBuilder command = new StringBuilder(kubectl(context.namespace) + " create secret generic " + word(name));
+        uses.forEach((use, source) -> command.append(
+                " --from-file=%s=<(%s get secret %s -o go-template='{{index .data \"%s\" | base64decode}}')"
+                        .formatted(word(use), kubectl(secretNamespace), word(source.secret()), word(source.key()))));
+        return command.toString();
+    }
+
+    private String kubectl(String namespace) {
+        return namespace.isEmpty() ? "kubectl" : "kubectl -n " + word(namespace);
+    }
+
+    /** An administrator runs the commands, but a tenant may have written the names in them. */
+    private String word(String text) {
+        if (!text.matches("[A-Za-z0-9_.][-A-Za-z0-9_.]*")) {
+            trigger.error(FIELD, "has an invalid name, namespace or key");
+        }
+        return text;
+    }
+}

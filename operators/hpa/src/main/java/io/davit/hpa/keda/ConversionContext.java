@@ -1,0 +1,48 @@
+package io.davit.hpa.keda;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/** The input of one conversion, and the messages that it collects. */
+final class ConversionContext {
+
+    private static final ObjectMapper JSON = new ObjectMapper();
+
+    final JsonNode scaledObject;
+    final String namespace;
+    final String kedaNamespace;
+    final Set<String> errors = new LinkedHashSet<>();
+    final Set<String> warnings = new LinkedHashSet<>();
+    final Set<String> commands = new LinkedHashSet<>();
+    final Set<String> endpoints = new LinkedHashSet<>();
+
+    private final KedaObjects objects;
+
+    ConversionContext(Map<?, ?> scaledObject, KedaObjects objects, String kedaNamespace) {
+        this.scaledObject = JSON.valueToTree(scaledObject);
+        this.namespace = this.scaledObject.at("/metadata/namespace").asText("");
+        this.objects = objects;
+        this.kedaNamespace = kedaNamespace;
+    }
+
+    Optional<JsonNode> find(String kind, String inNamespace, String name) {
+        return objects.find(kind, inNamespace, name).map(JSON::valueToTree);
+    }
+
+    Conversion result(ObjectNode autoscaler) {
+        return errors.isEmpty()
+                ? new Conversion(
+                        JSON.convertValue(autoscaler, Map.class),
+                        List.of(),
+                        List.copyOf(warnings),
+                        List.copyOf(commands),
+                        List.copyOf(endpoints))
+                : new Conversion(null, List.copyOf(errors), List.of(), List.of(), List.of());
+    }
+}

@@ -1,0 +1,153 @@
+package io.davit.hpa.keda;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.IntStream;
+
+/** A part of a KEDA object. It tracks which fields were read, so that none is dropped silently. */
+final class Fields {
+
+    private final JsonNode node;
+    private final String path;
+    private final ConversionContext context;
+    private final Set<String> read = new HashSet<>();
+    private final List<Fields> children = new ArrayList<>();
+
+    Fields(JsonNode node, String path, ConversionContext context) {
+        this.node = node;
+        this.path = path;
+        this.context = context;
+    }
+
+    boolean has(String name) {
+        JsonNode value = node.path(name);
+        return value.isContainerNode() ? !value.isEmpty() : !value.asText("").isBlank();
+    }
+
+    JsonNode take(String name) {
+        read.add(name);
+        return node.path(name);
+    }
+
+    Fields object(String name) {
+        return child(take(name), name);
+    }
+
+    List<Fields> list(String name) {
+        JsonNode items = take(name);
+        return IntStream.range(0, items.size())
+                .mapToObj(index -> child(items.path(index), name + "[" + index + "]"))
+                .toList();
+    }
+
+    private Fields child(JsonNode value, String name) {
+        if (!value.isObject() && !value.isMissingNode() && !value.isNull()) {
+            error(name, "must be an object");
+        }
+        Fields child = new Fields(value, path + "." + name, context);
+        children.add(child);
+        return child;
+    }
+
+    String text(String name, String otherwise) {
+        if (has(name) && take(name).isContainerNode()) {
+            error(name, "must be a single value");
+        }
+        return has(name) ? take(name).asText().strip() : otherwise;
+    }
+
+    String required(String name) {
+        if (!has(name)) {
+            error(name, "is required");
+        }
+        return text(name, "");
+    }
+
+    /** Reads a comma-separated list. */
+    List<String> values(String name) {
+        return Arrays.stream(text(name, "").split(","))
+                .map(String::strip)
+                .filter(value -> !value.isEmpty())
+                .toList();
+    }
+
+    /** Reads a list such as {@code a=1,b=2}. */
+    Map<String, String> pairs(String name) {
+        Map<String, String> pairs = new LinkedHashMap<>();
+        for (String pair : values(name)) {
+            String[] parts = pair.split("=", 2);
+            if (parts.length == 2) {
+                pairs.put(parts[0].strip(), parts[1].strip());
+            } else {
+                error(name, "must have the form name=value,name=value");
+            }
+        }
+        return pairs;
+    }
+
+    int count(String name, int otherwise) {
+        String text = text(name, Integer.toString(otherwise));
+        if (!text.matches("\\d{1,9}")) {
+            error(name, "must be a non-negative integer");
+            return otherwise;
+        }
+        return Integer.parseInt(text);
+    }
+
+    /** Reads a number, and returns it as a quantity. */
+    String number(String name, String otherwise) {
+        String text = text(name, otherwise);
+        if (!text.matches("[-+]?(\\d+\\.?\\d*|\\.\\d+)([eE][-+]?\\d{1,2})?")) {
+            error(name, "must be a number");
+            return "1";
+        }
+        return new BigDecimal(text).stripTrailingZeros().toPlainString();
+    }
+
+    /** Reads a Boolean in any form that Go accepts. */
+    boolean flag(String name, boolean otherwise) {
+        String text = text(name, Boolean.toString(otherwise));
+        if (!text.matches("(?i)true|t|1|false|f|0")) {
+            error(name, "must be true or false");
+        }
+        return text.matches("(?i)true|t|1");
+    }
+
+    void error(String name, String message) {
+        read.add(name);
+        context.errors.add(path + "." + name + ": " + message);
+    }
+
+    void warn(String name, String message) {
+        context.warnings.add(path + "." + name + ": " + message);
+    }
+
+    /** Drops a field, with a warning unless it is unset, false or zero. */
+    void drop(String name, String effect) {
+        if (!text(name, "0").matches("(?i)0|false")) {
+            warn(name, "is dropped: " + effect);
+        }
+    }
+
+    /** Accepts all remaining fields, after an error that covers them. */
+    void skipRest() {
+        node.fieldNames().forEachRemaining(read::add);
+        children.clear();
+    }
+
+    void rejectUnread() {
+        node.fieldNames().forEachRemaining(name -> {
+            if (has(name) && !read.contains(name)) {
+                error(name, "has no equivalent");
+            }
+        });
+        children.forEach(Fields::rejectUnread);
+    }
+}

@@ -1,0 +1,155 @@
+package io.davit.hpa.keda;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.Set;
+import java.util.regex.Pattern;
+
+/** Converts a ScaledObject, and writes out the defaults of KEDA where they differ from those of an Autoscaler. */
+final class ScaledObjectConverter {
+
+    private static final String ANNOTATION = "autoscaling.keda.sh/";
+    private static final int HPA_PERIOD_SECONDS = 15;
+
+    /** Deployment tools would prune an object that has their labels but is not in their manifests. */
+    private static final Pattern OWNER_LABEL = Pattern.compile(
+            ".*(keda\\.sh|fluxcd\\.io|argoproj\\.io|helm\\.sh)/.*|app\\.kubernetes\\.io/(managed-by|instance)");
+
+    private final ConversionContext context;
+    private final Fields source;
+    private final ObjectNode spec = JsonNodeFactory.instance.objectNode();
+
+    ScaledObjectConverter(ConversionContext context) {
+        this.context = context;
+        this.source = new Fields(context.scaledObject.path("spec"), "spec", context);
+    }
+
+    ObjectNode convert() {
+        ObjectNode autoscaler =
+                spec.objectNode().put("apiVersion", "davit.io/v1").put("kind", "Autoscaler");
+        Fields metadata = new Fields(context.scaledObject.path("metadata"), "metadata", context);
+        metadata(metadata, autoscaler.putObject("metadata"));
+        spec.put("recommendOnly", true);
+        target(source.object("scaleTargetRef"));
+        if (source.take("triggers").isEmpty()) {
+            source.error("triggers", "must list at least one trigger");
+        }
+        source.list("triggers").forEach(trigger -> new TriggerConverter(context, trigger, spec).convert());
+        bounds();
+        timing();
+        if (source.has("fallback")) {
+            fallback(source.object("fallback"));
+        }
+        advanced(source.object("advanced"));
+        annotations(metadata.object("annotations"));
+        source.rejectUnread();
+        return autoscaler.set("spec", spec);
+    }
+
+    private void metadata(Fields metadata, ObjectNode converted) {
+        converted.put("name", metadata.required("name"));
+        if (!context.namespace.isEmpty()) {
+            converted.put("namespace", context.namespace);
+        }
+        metadata.take("labels").forEachEntry((name, value) -> {
+            if (!OWNER_LABEL.matcher(name).matches()) {
+                converted.withObjectProperty("labels").put(name, value.asText());
+            }
+        });
+    }
+
+    private void target(Fields target) {
+        String kind = target.text("kind", "Deployment");
+        spec.putObject("scaleTargetRef")
+                .put("apiVersion", target.text("apiVersion", "apps/v1"))
+                .put("kind", kind)
+                .put("name", target.required("name"));
+        if (kind.matches(".*(s|x|ch|sh|[^aeiou]y)")) {
+            target.warn("kind", "set scaleTargetRef.resource to the plural of " + kind);
+        }
+        target.take("envSourceContainerName"); // the parameters that use it are rejected
+    }
+
+    private void bounds() {
+        int min = source.count("minReplicaCount", 0);
+        int max = source.count("maxReplicaCount", 100);
+        if (max < Math.max(1, min)) {
+            source.error("maxReplicaCount", "must be at least " + Math.max(1, min));
+        }
+        int idle = source.count("idleReplicaCount", min);
+        if (idle < min && min > 1) {
+            source.warn("idleReplicaCount", "is dropped: an inactive workload keeps %d replicas".formatted(min));
+        } else {
+            min = Math.min(min, idle);
+        }
+        boolean canActivate = spec.has("triggers") || spec.has("schedules");
+        spec.put("minReplicas", canActivate ? min : Math.max(1, min)).put("maxReplicas", max);
+    }
+
+    private void timing() {
+        spec.put("cooldownPeriod", source.count("cooldownPeriod", 300) + "s");
+        source.drop("initialCooldownPeriod", "the first cooldown is as long as the others");
+        if (source.has("pollingInterval")) {
+            int seconds = Math.clamp(source.count("pollingInterval", 0), 1, 3600);
+            spec.put("pollingInterval", seconds + "s");
+            if (seconds > 2 * HPA_PERIOD_SECONDS) {
+                source.warn("pollingInterval", "now applies to all scaling, not only to scaling from zero");
+            }
+        }
+    }
+
+    private void fallback(Fields fallback) {
+        int replicas = fallback.count("replicas", 0);
+        long seconds = (long) fallback.count("failureThreshold", 3) * HPA_PERIOD_SECONDS;
+        String behavior = fallback.text("behavior", "static");
+        if (replicas > 0 && !Set.of("currentReplicas", "currentReplicasIfLower").contains(behavior)) {
+            spec.putObject("fallback").put("replicas", replicas).put("after", seconds + "s");
+        }
+        if (!Set.of("currentReplicas", "currentReplicasIfHigher").contains(behavior)) {
+            source.warn("fallback", "never scales down");
+        }
+    }
+
+    private void advanced(Fields advanced) {
+        Fields hpa = advanced.object("horizontalPodAutoscalerConfig");
+        hpa.take("name"); // there is no HPA
+        if (hpa.has("behavior") && hpa.take("behavior") instanceof ObjectNode behavior) {
+            spec.set("behavior", behavior);
+            if (behavior.hasNonNull("scaleDown") && spec.path("minReplicas").asInt() == 0) {
+                hpa.warn("behavior.scaleDown", "now also applies to scaling to zero");
+            }
+        } else if (hpa.has("behavior")) {
+            hpa.error("behavior", "must be an object");
+        }
+        if (advanced.flag("restoreToOriginalReplicaCount", false)) {
+            int original = Math.max(
+                    1,
+                    context.scaledObject
+                            .at("/status/originalReplicaCount")
+                            .asInt(spec.path("minReplicas").asInt()));
+            spec.put("replicasOnDeletion", original);
+            advanced.warn(
+                    "restoreToOriginalReplicaCount",
+                    "becomes replicasOnDeletion: %d. Turn it off before you delete the ScaledObject, or KEDA resets the replica count"
+                            .formatted(original));
+        }
+    }
+
+    private void annotations(Fields annotations) {
+        if (annotations.has(ANNOTATION + "paused-replicas")) {
+            spec.put("paused", true).put("pausedReplicas", annotations.count(ANNOTATION + "paused-replicas", 0));
+        } else if (annotations.flag(ANNOTATION + "paused", false)) {
+            spec.put("paused", true);
+        }
+        if (annotations.flag(ANNOTATION + "paused-scale-in", false)) {
+            spec.withObjectProperty("behavior").putObject("scaleDown").put("selectPolicy", "Disabled");
+        }
+        if (annotations.flag(ANNOTATION + "paused-scale-out", false)) {
+            spec.withObjectProperty("behavior").putObject("scaleUp").put("selectPolicy", "Disabled");
+            annotations.warn(ANNOTATION + "paused-scale-out", "activation, schedules and the fallback still scale up");
+        }
+        if (annotations.flag(ANNOTATION + "force-activation", false)) {
+            spec.put("minReplicas", Math.max(1, spec.path("minReplicas").asInt()));
+        }
+    }
+}

@@ -1,0 +1,254 @@
+package io.davit.hpa.keda;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.davit.hpa.http.Endpoint;
+import io.davit.hpa.kafka.BrokerAddress;
+import java.math.BigDecimal;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.BiConsumer;
+import java.util.stream.Collectors;
+
+/** Adds a KEDA trigger to an Autoscaler's spec, as a metric, a schedule or a trigger. */
+final class TriggerConverter {
+
+    private final ConversionContext context;
+    private final Fields source;
+    private final Fields metadata;
+    private final ObjectNode spec;
+
+    TriggerConverter(ConversionContext context, Fields source, ObjectNode spec) {
+        this.context = context;
+        this.source = source;
+        this.metadata = source.object("metadata");
+        this.spec = spec;
+    }
+
+    void convert() {
+        String type = source.required("type");
+        String name = source.text("name", type);
+        source.take("useCachedMetrics"); // each trigger is read once per polling interval
+        switch (type) {
+            case "cpu", "memory" -> resource(type);
+            case "cron" -> schedule();
+            case "prometheus" -> trigger(name, this::prometheus);
+            case "metrics-api" -> trigger(name, this::http);
+            case "kafka", "apache-kafka" -> trigger(name, this::kafka);
+            default -> {
+                source.error(
+                        "type",
+                        "'%s' is not supported: read the value with a prometheus or http trigger".formatted(type));
+                source.skipRest();
+            }
+        }
+    }
+
+    private ObjectNode add(String list, int limit) {
+        if (spec.path(list).size() == limit) {
+            source.error("type", "an Autoscaler has at most %d %s".formatted(limit, list));
+        }
+        return spec.withArrayProperty(list).addObject();
+    }
+
+    private void resource(String name) {
+        ObjectNode metric = add("metrics", 16);
+        ObjectNode resource = metadata.has("containerName")
+                ? metric.put("type", "ContainerResource")
+                        .putObject("containerResource")
+                        .put("container", metadata.required("containerName"))
+                : metric.put("type", "Resource").putObject("resource");
+        String type = source.text("metricType", metadata.text("type", ""));
+        String value = metadata.required("value");
+        ObjectNode target = resource.put("name", name).putObject("target").put("type", type);
+        switch (type) {
+            case "Utilization" -> target.put("averageUtilization", metadata.count("value", 1));
+            case "AverageValue" -> target.put("averageValue", value);
+            default -> source.error("metricType", "must be Utilization or AverageValue");
+        }
+    }
+
+    private void schedule() {
+        metadata.required("desiredReplicas");
+        source.take("metricType");
+        int replicas = metadata.count("desiredReplicas", 1);
+        if (replicas == 0) {
+            metadata.error(
+                    "desiredReplicas", "0 has no effect, because the highest replica count wins: remove the trigger");
+        }
+        add("schedules", 32)
+                .put("start", metadata.required("start"))
+                .put("end", metadata.required("end"))
+                .put("timeZone", metadata.required("timezone"))
+                .put("replicas", replicas);
+    }
+
+    private void trigger(String wanted, BiConsumer<ObjectNode, AuthenticationConverter> converter) {
+        String base = wanted.replaceAll("[^-A-Za-z0-9_.]", "-");
+        base = base.matches("[A-Za-z0-9].{0,59}") ? base : "trigger";
+        Set<String> taken = spec.path("triggers")
+                .valueStream()
+                .map(each -> each.path("name").asText())
+                .collect(Collectors.toSet());
+        String name = base;
+        for (int number = 2; taken.contains(name); number++) {
+            name = base + "-" + number;
+        }
+        ObjectNode trigger = add("triggers", 8).put("name", name);
+        AuthenticationConverter authentication = new AuthenticationConverter(context, source);
+        converter.accept(trigger, authentication);
+        authentication.addTo(trigger, spec.path("triggers").size());
+        metadata.drop("unsafeSsl", "the certificate is always verified, so add its CA to the Secret as ca.crt");
+        metadata.drop("timeout", "the operator's davit.hpa.trigger-timeout applies");
+    }
+
+    private void target(ObjectNode trigger, String field, String otherwise, String activation) {
+        String type = source.text("metricType", "AverageValue");
+        if (!type.equals("AverageValue") && (!type.equals("Value") || trigger.has("kafka"))) {
+            source.error("metricType", type + " is not supported for this trigger");
+        }
+        String value = metadata.number(field, otherwise);
+        if (new BigDecimal(value).signum() <= 0) {
+            metadata.error(field, "must be positive");
+        }
+        trigger.putObject("target").put(type.equals("Value") ? "value" : "averageValue", value);
+        if (metadata.has(activation)) {
+            trigger.put("activationThreshold", metadata.number(activation, "0"));
+        }
+    }
+
+    private void url(ObjectNode trigger, String field, Map<String, String> parameters) {
+        StringBuilder url = new StringBuilder(metadata.text(field, ""));
+        parameters.forEach((name, value) -> url.append(url.indexOf("?") < 0 ? '?' : '&')
+                .append(URLEncoder.encode(name, StandardCharsets.UTF_8))
+                .append('=')
+                .append(URLEncoder.encode(value, StandardCharsets.UTF_8)));
+        try {
+            context.endpoints.add(
+                    new Endpoint(Endpoint.parse(url.toString()), Map.of(), Endpoint.Tls.DEFAULT).toString());
+        } catch (IllegalArgumentException e) {
+            metadata.error(field, String.valueOf(e.getMessage()));
+        }
+        trigger.put("url", url.toString());
+    }
+
+    private void prometheus(ObjectNode trigger, AuthenticationConverter authentication) {
+        Map<String, String> parameters = metadata.pairs("queryParameters");
+        if (metadata.has("namespace")) {
+            parameters.put("namespace", metadata.required("namespace"));
+        }
+        url(trigger, "serverAddress", parameters);
+        String query = metadata.required("query");
+        boolean isNeverEmpty =
+                query.endsWith("or vector(0)") || query.startsWith("scalar(") || query.matches("[0-9.]+");
+        if (metadata.flag("ignoreNullValues", true) && !isNeverEmpty) {
+            // No operator has a lower precedence, but a comment extends to the end of its line.
+            query += (query.contains("#") ? "\n" : " ") + "or vector(0)";
+            metadata.warn(
+                    "query",
+                    "an empty result means zero, as in KEDA: remove 'or vector(0)' to keep the replicas instead");
+        }
+        trigger.putObject("prometheus").put("query", query);
+        target(trigger, "threshold", "", "activationThreshold");
+        metadata.take("metricName"); // it only named the external metric
+        Map<String, String> headers = metadata.pairs("customHeaders");
+        if (metadata.has("cortexOrgID")) {
+            headers.put("X-Scope-OrgID", metadata.required("cortexOrgID"));
+        }
+        headers.forEach((name, value) -> trigger.withObjectProperty("headers").put(name, value));
+        authentication.useIfPresent("ca", "ca.crt");
+        for (String mode : metadata.values("authModes")) {
+            switch (mode) {
+                case "bearer" -> authentication.use("bearerToken", "token");
+                case "basic" -> authentication.usePassword();
+                case "tls" -> authentication.useCertificate();
+                case "custom" ->
+                    authentication.use("customAuthValue", "header." + authentication.setting("customAuthHeader", ""));
+                default -> metadata.error("authModes", mode + " is not supported");
+            }
+        }
+    }
+
+    private void http(ObjectNode trigger, AuthenticationConverter authentication) {
+        url(trigger, "url", Map.of());
+        if (!metadata.text("format", "json").equals("json")) {
+            metadata.error("format", "only json is supported");
+        }
+        String location = metadata.required("valueLocation");
+        if (location.replace("\\.", "").matches(".*[#*?@|!\\[{\\\\].*")) {
+            metadata.error("valueLocation", "only a path of keys and indexes can become a JSON Pointer");
+        }
+        trigger.putObject("http")
+                .put(
+                        "jsonPointer",
+                        "/"
+                                + location.replace("~", "~0")
+                                        .replace("/", "~1")
+                                        .replaceAll("(?<!\\\\)\\.", "/")
+                                        .replace("\\.", "."));
+        target(trigger, "targetValue", "", "activationTargetValue");
+        authentication.useIfPresent("ca", "ca.crt");
+        if (!metadata.text("method", "header").equals("header")) {
+            metadata.error("method", "an API key can only be sent in a header");
+        }
+        for (String mode : metadata.values("authMode")) {
+            switch (mode) {
+                case "bearer" -> authentication.use("token", "token");
+                case "basic" -> authentication.usePassword();
+                case "tls" -> authentication.useCertificate();
+                case "apiKey" -> authentication.use("apiKey", "header." + metadata.text("keyParamName", "X-API-KEY"));
+                default -> metadata.error("authMode", mode + " is not supported");
+            }
+        }
+    }
+
+    private void kafka(ObjectNode trigger, AuthenticationConverter authentication) {
+        ObjectNode kafka = trigger.putObject("kafka");
+        metadata.required("bootstrapServers");
+        for (String server : metadata.values("bootstrapServers")) {
+            try {
+                context.endpoints.add("kafka://" + BrokerAddress.parse(server));
+            } catch (IllegalArgumentException e) {
+                metadata.error("bootstrapServers", String.valueOf(e.getMessage()));
+            }
+            kafka.withArrayProperty("bootstrapServers").add(server);
+        }
+        kafka.put("consumerGroup", metadata.required("consumerGroup"));
+        metadata.values("topic")
+                .forEach(topic -> kafka.withArrayProperty("topics").add(topic));
+        kafka.put("offsetResetPolicy", metadata.text("offsetResetPolicy", "latest"));
+        if (metadata.flag("allowIdleConsumers", false)) {
+            kafka.put("allowIdleConsumers", true);
+        }
+        target(trigger, "lagThreshold", "10", "activationLagThreshold");
+        metadata.take("version"); // the same requests work with every version
+        metadata.drop("scaleToZeroOnInvalidOffset", "a partition without a committed offset has lag");
+        metadata.drop("excludePersistentLag", "the lag of a stuck partition counts");
+        metadata.drop("limitToPartitionsWithLag", "the count of all partitions limits the replicas");
+        metadata.drop("ensureEvenDistributionOfPartitions", "the replica count need not divide the partition count");
+        kafkaSecurity(kafka, authentication);
+    }
+
+    private void kafkaSecurity(ObjectNode kafka, AuthenticationConverter authentication) {
+        switch (metadata.has("tls") ? metadata.required("tls") : authentication.setting("tls", "disable")) {
+            case "disable" -> kafka.put("tls", false);
+            case "enable" -> {
+                authentication.useIfPresent("ca", "ca.crt");
+                authentication.useIfPresent("cert", "tls.crt");
+                authentication.useIfPresent("key", "tls.key");
+            }
+            default -> metadata.error("tls", "must be enable or disable");
+        }
+        switch (metadata.has("sasl") ? metadata.required("sasl") : authentication.setting("sasl", "none")) {
+            case "none" -> {}
+            case "plaintext" -> kafka.put("sasl", "PLAIN");
+            case "scram_sha256" -> kafka.put("sasl", "SCRAM-SHA-256");
+            case "scram_sha512" -> kafka.put("sasl", "SCRAM-SHA-512");
+            default -> metadata.error("sasl", "only plaintext, scram_sha256 and scram_sha512 are supported");
+        }
+        if (kafka.has("sasl")) {
+            authentication.usePassword();
+        }
+    }
+}
