@@ -5,7 +5,11 @@ import io.davit.hpa.http.Endpoint;
 import io.davit.hpa.prometheus.Prometheus;
 import io.davit.operator.runtime.boot.StartFailure;
 import io.davit.operator.runtime.event.CredentialRedactor;
+import io.davit.pki.Pem;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -24,7 +28,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param scrapeTimeout Timeout for scraping all pods of an HPA.
  * @param prometheus Prometheus server that evaluates the queries in HPA annotations, and in triggers without a URL.
  * @param triggerTimeout Timeout for a request to the URL of an Autoscaler's trigger.
- * @param allowedEndpoints URL patterns that triggers may use, such as https://mimir.example.com/prometheus. By default, none are allowed.
+ * @param allowedEndpoints URL patterns that triggers may use, such as https://mimir.example.com/prometheus or kafka://broker.example.com:9093. By default, none are allowed.
  * @param allowedNetworks CIDRs to which the hosts of those URLs may resolve. Defaults to all except loopback, link-local and cloud metadata addresses.
  */
 @ConfigurationProperties("davit.hpa")
@@ -44,15 +48,17 @@ public record HpaProperties(
      *
      * @param url URL of the server, such as http://prometheus.monitoring:9090. Unset by default.
      * @param timeout Query timeout.
-     * @param maxAge Maximum age of a sample.
+     * @param maxAge Age of a sample beyond which a result cannot cause a scale-down. Unset by default.
      * @param tokenFile File that contains a bearer token.
+     * @param caFile PEM file with the CAs that verify the server, instead of the public ones.
      * @param headers Headers of each query, such as X-Scope-OrgID. {namespace} is replaced in their values.
      */
     public record PrometheusServer(
             @Nullable String url,
             @DefaultValue("5s") Duration timeout,
-            @DefaultValue("1m") Duration maxAge,
+            @Nullable Duration maxAge,
             @Nullable Path tokenFile,
+            @Nullable Path caFile,
             @DefaultValue Map<String, String> headers) {
 
         /** Returns null if no server is configured. */
@@ -68,7 +74,16 @@ public record HpaProperties(
                         "davit.hpa.prometheus.url is not a valid server URL: " + CredentialRedactor.redact(url),
                         "Set it to a URL such as http://prometheus.monitoring:9090.");
             }
-            return new Prometheus(url, timeout, maxAge, tokenFile, headers);
+            if (caFile != null) {
+                try {
+                    Pem.certificates(Files.readAllBytes(caFile));
+                } catch (IOException | GeneralSecurityException e) {
+                    throw new StartFailure(
+                            "davit.hpa.prometheus.ca-file is not a readable file of PEM certificates: " + caFile,
+                            "Mount the file with the chart values volumes and volumeMounts.");
+                }
+            }
+            return new Prometheus(url, timeout, maxAge, tokenFile, caFile, headers);
         }
     }
 

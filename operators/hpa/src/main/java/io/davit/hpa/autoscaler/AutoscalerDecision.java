@@ -44,7 +44,7 @@ public record AutoscalerDecision(
             AutoscalerState state,
             HpaSettings settings,
             Instant now) {
-        return new AutoscalerRules(spec, workload, state, now).decide(metrics, settings);
+        return new AutoscalerRules(spec, workload, state, settings, now).decide(metrics);
     }
 
     /** Decides for a paused Autoscaler. Its cooldown and fallback timers restart when it is resumed. */
@@ -67,7 +67,7 @@ public record AutoscalerDecision(
 
     /** Returns the state once the workload has been scaled, which counts toward the scaling policies. */
     public AutoscalerState scaled(Autoscaler.Spec spec, Instant now) {
-        // The policies do not limit scaling to zero, so it must not use up the allowance of a scale-up.
+        // A workload that has just reached zero must be able to start again at the full rate.
         ScalingHistory history = replicas == 0
                 ? ScalingHistory.NONE
                 : state.history()
@@ -75,6 +75,6 @@ public record AutoscalerDecision(
                                 replicas - current,
                                 now,
                                 AutoscalerSpecs.asHpa(spec).getBehavior());
-        return new AutoscalerState(history, state.inactiveSince(), state.failingSince());
+        return new AutoscalerState(history, state.inactiveSince(), state.failingSince(), replicas);
     }
 }

@@ -4,21 +4,25 @@ import io.davit.crds.autoscaling.Autoscaler;
 import io.davit.hpa.autoscaler.AutoscalerSpecs.Input;
 import io.davit.hpa.decision.DesiredReplicas;
 import io.davit.hpa.decision.HpaSettings;
+import io.davit.hpa.decision.LimitedReplicas;
 import io.davit.hpa.decision.MetricResult;
 import io.davit.hpa.decision.Metrics;
 import io.davit.hpa.decision.Mode;
 import io.davit.hpa.decision.PodClassification;
 import io.davit.hpa.decision.Sample;
+import io.davit.hpa.decision.ScalingBehavior;
 import io.davit.hpa.decision.ScalingHistory;
 import io.davit.hpa.decision.Workload;
 import io.davit.hpa.recording.Load;
+import io.fabric8.kubernetes.api.model.autoscaling.v2.HorizontalPodAutoscalerBehavior;
 import io.fabric8.kubernetes.client.readiness.Readiness;
+import java.math.BigDecimal;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -32,16 +36,23 @@ final class AutoscalerRules {
     private final Autoscaler.Spec spec;
     private final Workload workload;
     private final AutoscalerState before;
+    private final HpaSettings settings;
+    private final HorizontalPodAutoscalerBehavior behavior;
     private final Instant now;
     private final int current;
     private final List<Input> inputs;
     private final List<String> adjustments = new ArrayList<>();
+    private ScalingHistory history;
     private int replicas;
     private String reason = "";
 
-    AutoscalerRules(Autoscaler.Spec spec, Workload workload, AutoscalerState before, Instant now) {
+    AutoscalerRules(
+            Autoscaler.Spec spec, Workload workload, AutoscalerState before, HpaSettings settings, Instant now) {
         this.spec = spec;
         this.before = before;
+        this.history = before.history();
+        this.settings = settings;
+        this.behavior = Objects.requireNonNullElseGet(spec.behavior(), HorizontalPodAutoscalerBehavior::new);
         this.now = now;
         this.current = workload.specReplicas();
         // A rollout's surge must not become the desired count, and only the metrics of pods need a selector.
@@ -51,17 +62,25 @@ final class AutoscalerRules {
                 .toList();
     }
 
-    AutoscalerDecision decide(Metrics metrics, HpaSettings settings) {
-        Optional<Autoscaler.Schedule> window = AutoscalerSpecs.orEmpty(spec.schedules()).stream()
-                .filter(schedule -> ScheduleWindow.of(schedule).isOpen(now))
-                .max(Comparator.comparingInt(Autoscaler.Schedule::replicas));
+    AutoscalerDecision decide(Metrics metrics) {
+        boolean wasScaledUp = accountForOtherScaling();
+        Optional<Autoscaler.Schedule> window = AutoscalerSpecs.openSchedule(spec, now);
         int required =
                 Math.clamp(window.map(Autoscaler.Schedule::replicas).orElse(0), spec.minReplicas(), spec.maxReplicas());
-        DesiredReplicas measured = inputs.isEmpty() ? null : measure(metrics, settings, Math.max(1, required));
+        // Below its minimum, the HPA algorithm would not evaluate the metrics.
+        int least = Math.max(1, Math.min(required, current));
+        DesiredReplicas measured = inputs.isEmpty() ? null : measure(metrics, least);
         List<MetricResult> results = measured == null ? List.of() : measured.answers();
-        replicas = measured == null ? Math.max(Math.min(1, current), required) : measured.replicas();
-        reason = measured == null ? "no schedule requires more" : measured.reason();
-        holdForUnmeasuredPods(results);
+        if (measured == null) {
+            descendTo(least);
+        } else {
+            replicas = measured.replicas();
+            reason = measured.reason();
+            history = measured.history();
+        }
+        boolean hasUnmeasuredPods = results.stream().anyMatch(AutoscalerRules::hasUnmeasuredPods);
+        holdIf(hasUnmeasuredPods, "Some pods have no metrics");
+        holdIf(results.stream().anyMatch(AutoscalerRules::exceedsValueTarget), "A metric is above its target");
         window.ifPresent(open ->
                 raise(required, "the schedule '%s' to '%s' requires %d".formatted(open.start(), open.end(), required)));
         if (replicas < required) {
@@ -75,15 +94,14 @@ final class AutoscalerRules {
                 .flatMap(result -> failure(result).stream())
                 .findFirst()
                 .orElse(null);
-        boolean isKnown = failure == null && results.size() == inputs.size();
-        Instant inactiveSince = activity == null && isKnown ? since(before.inactiveSince()) : null;
+        boolean isKnown = failure == null && !hasUnmeasuredPods && results.size() == inputs.size();
+        Instant inactiveSince = activity == null && isKnown ? since(wasScaledUp ? null : before.inactiveSince()) : null;
         if (required == 0) {
             applyActivation(activity, inactiveSince);
         }
         Instant failingSince = results.stream().anyMatch(this::countsForFallback) ? since(before.failingSince()) : null;
         boolean isFallback = failingSince != null && applyFallback(failingSince);
 
-        ScalingHistory history = measured == null || replicas == 0 ? ScalingHistory.NONE : measured.history();
         return new AutoscalerDecision(
                 current,
                 replicas,
@@ -93,15 +111,68 @@ final class AutoscalerRules {
                 activity,
                 failure,
                 isFallback,
-                new AutoscalerState(history, inactiveSince, failingSince));
+                new AutoscalerState(
+                        current == 0 && replicas == 0 ? ScalingHistory.NONE : history,
+                        inactiveSince,
+                        failingSince,
+                        current));
     }
 
-    private DesiredReplicas measure(Metrics metrics, HpaSettings settings, int minReplicas) {
+    /**
+     * Adds scaling that the state does not record to the history, and returns whether it was a scale-up. It comes from a
+     * user, or from an operator that crashed before it updated the status.
+     */
+    private boolean accountForOtherScaling() {
+        Integer expected = before.replicas();
+        if (expected == null) {
+            if (!inputs.isEmpty() || hasScaleDownBehavior()) {
+                recommend(current);
+            }
+        } else if (current > expected && (expected == 0 || !spec.recommendOnly())) {
+            adjustments.add("The workload was scaled up from %d: its stabilization window and cooldown period restart."
+                    .formatted(expected));
+            recommend(current);
+            return true;
+        } else if (current < expected) {
+            history = history.changed(current - expected, now, behavior);
+        }
+        return false;
+    }
+
+    /** Unlike the default behavior, an explicit one also applies when a schedule, the fallback or the cooldown ends. */
+    private boolean hasScaleDownBehavior() {
+        return behavior.getScaleDown() != null;
+    }
+
+    private void recommend(int count) {
+        history = history.recommended(count, now, ScalingBehavior.memory(behavior, settings));
+    }
+
+    private ScalingBehavior limits() {
+        return new ScalingBehavior(behavior, settings, history, now);
+    }
+
+    /** Takes the place of the HPA algorithm for an Autoscaler that has only schedules. */
+    private void descendTo(int least) {
+        reason = "no schedule requires more";
+        int stable = explained(limits().stabilize(current, Math.min(current, least)));
+        replicas = Math.min(spec.maxReplicas(), explained(limits().limit(current, stable, least, spec.maxReplicas())));
+        recommend(0);
+    }
+
+    private int explained(LimitedReplicas limit) {
+        if (limit.applied()) {
+            adjustments.add("The scale-down stops at %d: %s.".formatted(limit.replicas(), limit.because()));
+        }
+        return limit.replicas();
+    }
+
+    private DesiredReplicas measure(Metrics metrics, int minReplicas) {
         return DesiredReplicas.of(
                 AutoscalerSpecs.asHpa(spec, inputs, minReplicas),
                 workload,
                 metrics,
-                before.history(),
+                history,
                 settings,
                 spec.safeMode() ? Mode.SAFE : Mode.USUAL,
                 true,
@@ -112,18 +183,29 @@ final class AutoscalerRules {
         return earlier == null ? now.truncatedTo(ChronoUnit.SECONDS) : earlier;
     }
 
-    private void holdForUnmeasuredPods(List<MetricResult> results) {
-        if (replicas < current
-                && results.stream()
-                        .anyMatch(result -> result instanceof MetricResult.Asked asked
-                                && asked.pods().containsValue(PodClassification.UNMEASURED))) {
+    private static boolean hasUnmeasuredPods(MetricResult result) {
+        return result instanceof MetricResult.Asked asked && asked.pods().containsValue(PodClassification.UNMEASURED);
+    }
+
+    /** The HPA algorithm multiplies such a ratio by the ready pods, so it would scale down an overloaded workload. */
+    private static boolean exceedsValueTarget(MetricResult result) {
+        return result instanceof MetricResult.Asked asked
+                && Load.target(asked.spec()).getValue() != null
+                && asked.proposal().ratio() > 1;
+    }
+
+    private void holdIf(boolean condition, String cause) {
+        if (condition && replicas < current) {
             replicas = current;
-            adjustments.add("Some pods have no metrics: no scale-down.");
+            adjustments.add(cause + ": no scale-down.");
         }
     }
 
     private void raise(int minimum, String cause) {
         adjustments.add("The minimum is %d, because %s.".formatted(minimum, cause));
+        if (hasScaleDownBehavior() && minimum >= history.latest()) {
+            recommend(minimum);
+        }
         if (replicas <= minimum) {
             replicas = minimum;
             reason = minimum > current ? cause : reason;
@@ -134,7 +216,7 @@ final class AutoscalerRules {
         return IntStream.range(0, results.size())
                 .filter(index -> results.get(index) instanceof MetricResult.Asked asked
                         && asked.total() != null
-                        && asked.total().milli() > inputs.get(index).threshold())
+                        && asked.total().value().compareTo(inputs.get(index).threshold()) > 0)
                 .mapToObj(index -> Load.id(results.get(index).spec()) + " is above its activation threshold")
                 .findFirst();
     }
@@ -151,7 +233,7 @@ final class AutoscalerRules {
     /** Pods that are still starting have no metrics, and more of them would not help. */
     private boolean countsForFallback(MetricResult result) {
         return failure(result).isPresent()
-                && (!new Input(result.spec(), 0).isPerPod()
+                && (!new Input(result.spec(), BigDecimal.ZERO).isPerPod()
                         || workload.pods().stream().anyMatch(Readiness::isPodReady));
     }
 
@@ -163,21 +245,21 @@ final class AutoscalerRules {
         } else if (current == 0) {
             adjustments.add("Nothing is above its activation threshold: the workload stays at zero.");
             replicas = 0;
-        } else if (inactiveSince != null && !isScaleDownDisabled()) {
-            Duration left = spec.cooldownPeriod().minus(Duration.between(inactiveSince, now));
-            adjustments.add("The workload has been inactive since %s: its cooldown period %s."
-                    .formatted(inactiveSince, left.isPositive() ? "ends in " + left.toSeconds() + " s" : "has ended"));
+        } else if (inactiveSince != null) {
+            Duration window = hasScaleDownBehavior() ? limits().scaleDownWindow() : Duration.ZERO;
+            boolean isWindowLonger = window.compareTo(spec.cooldownPeriod()) > 0;
+            Duration left =
+                    (isWindowLonger ? window : spec.cooldownPeriod()).minus(Duration.between(inactiveSince, now));
+            adjustments.add("The workload has been inactive since %s: its %s %s."
+                    .formatted(
+                            inactiveSince,
+                            isWindowLonger ? "stabilization window" : "cooldown period",
+                            left.isPositive() ? "ends in " + left.toSeconds() + " s" : "has ended"));
             if (!left.isPositive()) {
-                replicas = 0;
+                replicas = Math.min(spec.maxReplicas(), explained(limits().limit(current, 0, 0, spec.maxReplicas())));
                 reason = "the workload has been inactive for its cooldown period";
             }
         }
-    }
-
-    private boolean isScaleDownDisabled() {
-        return spec.behavior() != null
-                && spec.behavior().getScaleDown() != null
-                && "Disabled".equals(spec.behavior().getScaleDown().getSelectPolicy());
     }
 
     private boolean applyFallback(Instant failingSince) {

@@ -4,7 +4,6 @@ import io.davit.crds.autoscaling.Autoscaler;
 import io.davit.crds.autoscaling.Autoscaler.Metric;
 import io.davit.crds.autoscaling.Trigger;
 import io.davit.hpa.Pause;
-import io.davit.hpa.decision.Sample;
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.autoscaling.v2.CrossVersionObjectReference;
 import io.fabric8.kubernetes.api.model.autoscaling.v2.ExternalMetricSource;
@@ -13,22 +12,30 @@ import io.fabric8.kubernetes.api.model.autoscaling.v2.HorizontalPodAutoscalerSpe
 import io.fabric8.kubernetes.api.model.autoscaling.v2.MetricIdentifier;
 import io.fabric8.kubernetes.api.model.autoscaling.v2.MetricSpec;
 import io.fabric8.kubernetes.api.model.autoscaling.v2.MetricTarget;
+import java.math.BigDecimal;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Translates the spec of an Autoscaler into the terms of a HorizontalPodAutoscaler. */
 public final class AutoscalerSpecs {
 
+    private static final Duration DEFAULT_POLLING_INTERVAL = Duration.ofSeconds(15);
+
     private AutoscalerSpecs() {}
 
     /**
      * A metric or a trigger.
      *
-     * @param threshold the activation threshold in milli-units
+     * @param threshold the activation threshold
      */
-    record Input(MetricSpec spec, long threshold) {
+    record Input(MetricSpec spec, BigDecimal threshold) {
 
         boolean isPerPod() {
             return spec.getObject() == null && spec.getExternal() == null;
@@ -39,13 +46,14 @@ public final class AutoscalerSpecs {
     static List<Input> inputs(Autoscaler.Spec spec) {
         return Stream.concat(
                         orEmpty(spec.metrics()).stream()
-                                .map(each -> new Input(metric(each), milli(each.activationThreshold()))),
-                        triggers(spec).stream().map(each -> new Input(metric(each), milli(each.activationThreshold()))))
+                                .map(each -> new Input(metric(each), threshold(each.activationThreshold()))),
+                        triggers(spec).stream()
+                                .map(each -> new Input(metric(each), threshold(each.activationThreshold()))))
                 .toList();
     }
 
-    private static long milli(@Nullable Quantity threshold) {
-        return threshold == null ? 0 : Sample.milli(threshold);
+    private static BigDecimal threshold(@Nullable Quantity threshold) {
+        return threshold == null ? BigDecimal.ZERO : threshold.getNumericalAmount();
     }
 
     static MetricSpec metric(Metric metric) {
@@ -99,5 +107,29 @@ public final class AutoscalerSpecs {
     /** Returns whether the Autoscaler is paused by its spec or by the annotation that also pauses an HPA. */
     public static boolean isPaused(Autoscaler autoscaler) {
         return autoscaler.getSpec().paused() || Pause.isWanted(autoscaler);
+    }
+
+    public static Duration pollingInterval(Autoscaler.Spec spec) {
+        return Objects.requireNonNullElse(spec.pollingInterval(), DEFAULT_POLLING_INTERVAL);
+    }
+
+    /** Returns the open schedule that requires the most replicas. */
+    public static Optional<Autoscaler.Schedule> openSchedule(Autoscaler.Spec spec, Instant now) {
+        return orEmpty(spec.schedules()).stream()
+                .filter(schedule -> ScheduleWindow.of(schedule).isOpen(now))
+                .max(Comparator.comparingInt(Autoscaler.Schedule::replicas));
+    }
+
+    /** Returns the time of the next evaluation: after the polling interval, or when a schedule opens or closes. */
+    public static Instant nextEvaluation(Autoscaler.Spec spec, Instant last) {
+        Instant due = last.plus(pollingInterval(spec));
+        Optional<Autoscaler.Schedule> open = openSchedule(spec, last);
+        return Stream.iterate(
+                        last.truncatedTo(ChronoUnit.MINUTES).plusSeconds(60),
+                        due::isAfter,
+                        minute -> minute.plusSeconds(60))
+                .filter(minute -> !openSchedule(spec, minute).equals(open))
+                .findFirst()
+                .orElse(due);
     }
 }

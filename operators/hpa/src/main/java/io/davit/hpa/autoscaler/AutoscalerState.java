@@ -11,24 +11,27 @@ import org.jspecify.annotations.Nullable;
  *
  * @param inactiveSince the start of the cooldown period; null while the workload is active or its activity is unknown
  * @param failingSince the time since which metrics have been failing; null if they work
+ * @param replicas the replica count after the last evaluation; null if it is unknown
  */
 public record AutoscalerState(
         ScalingHistory history,
         @Nullable Instant inactiveSince,
-        @Nullable Instant failingSince) {
+        @Nullable Instant failingSince,
+        @Nullable Integer replicas) {
 
-    public static final AutoscalerState NONE = new AutoscalerState(ScalingHistory.NONE, null, null);
+    public static final AutoscalerState NONE = new AutoscalerState(ScalingHistory.NONE, null, null, null);
 
-    public static AutoscalerState of(Autoscaler autoscaler, Instant now) {
-        Autoscaler.Status status = autoscaler.getStatus();
+    public static AutoscalerState of(Autoscaler.@Nullable Status status, Instant now) {
         return status == null
                 ? NONE
                 : new AutoscalerState(
-                        recording(autoscaler, now).history(), status.inactiveSince(), status.failingSince());
+                        Recording.parseHistory(status.history(), now),
+                        status.inactiveSince(),
+                        status.failingSince(),
+                        status.currentReplicas());
     }
 
-    public static Recording recording(Autoscaler autoscaler, Instant now) {
-        return Recording.parse(
-                autoscaler.getStatus() == null ? null : autoscaler.getStatus().history(), now);
+    public static Recording recording(Autoscaler.@Nullable Status status, Instant now) {
+        return Recording.parse(status == null ? null : status.history(), now);
     }
 }

@@ -5,6 +5,7 @@ import io.davit.crds.autoscaling.Autoscaler.Metric;
 import io.davit.crds.autoscaling.Trigger;
 import io.davit.hpa.decision.Sample;
 import io.davit.hpa.http.Endpoint;
+import io.davit.hpa.kafka.BrokerAddress;
 import io.davit.hpa.recording.Load;
 import io.davit.operator.runtime.api.PathSegment;
 import io.fabric8.kubernetes.api.model.autoscaling.v2.CrossVersionObjectReference;
@@ -12,6 +13,7 @@ import io.fabric8.kubernetes.api.model.autoscaling.v2.HPAScalingRules;
 import io.fabric8.kubernetes.api.model.autoscaling.v2.MetricIdentifier;
 import io.fabric8.kubernetes.api.model.autoscaling.v2.MetricSpec;
 import io.fabric8.kubernetes.api.model.autoscaling.v2.MetricTarget;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -52,6 +54,10 @@ public final class AutoscalerValidation {
             rules("spec.behavior.scaleDown", spec.behavior().getScaleDown());
         }
         require(!spec.cooldownPeriod().isNegative(), "spec.cooldownPeriod: must not be negative");
+        Duration interval = AutoscalerSpecs.pollingInterval(spec);
+        require(
+                interval.toSeconds() >= 1 && interval.compareTo(Duration.ofHours(1)) <= 0,
+                "spec.pollingInterval: must be between 1s and 1h");
         if (spec.fallback() != null) {
             require(!spec.fallback().after().isNegative(), "spec.fallback.after: must not be negative");
         }
@@ -138,6 +144,19 @@ public final class AutoscalerValidation {
 
     private void trigger(String path, Trigger trigger) {
         target(path, AutoscalerSpecs.metric(trigger));
+        Trigger.Kafka kafka = trigger.kafka();
+        if (kafka != null) {
+            each(
+                    path + ".kafka.bootstrapServers",
+                    kafka.bootstrapServers(),
+                    (at, server) -> attempt(at + ": ", () -> BrokerAddress.parse(server)));
+            each(
+                    path + ".kafka.topics",
+                    kafka.topics(),
+                    (at, topic) ->
+                            require(topic.matches("[-A-Za-z0-9._]{1,249}"), at + ": must be the name of a topic"));
+            require(kafka.sasl() == null || trigger.secretRef() != null, path + ".kafka.sasl: requires a secretRef");
+        }
         String url = trigger.url();
         if (url != null) {
             attempt(path + ".url: ", () -> Endpoint.parse(url));

@@ -5,11 +5,20 @@ import io.davit.model.cron.CronSchedule;
 import io.davit.model.text.TimeZones;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.LocalDateTime;
 import java.time.ZoneId;
+import java.time.ZoneOffset;
+import java.time.zone.ZoneOffsetTransition;
 import java.util.Locale;
 
-/** A recurring time window. It is open if it has started more recently than it has ended. */
-record ScheduleWindow(CronSchedule start, CronSchedule end) {
+/**
+ * A recurring time window. It is open if it has started more recently than it has ended, on the wall clock. A time that
+ * daylight saving skips takes effect when the clock jumps over it. Within a repeated hour, the window opens at the
+ * first occurrence and closes at the second.
+ *
+ * @param start matches wall-clock times that are expressed in UTC, as does {@code end}
+ */
+record ScheduleWindow(CronSchedule start, CronSchedule end, ZoneId zone) {
 
     /** Long enough for a window that opens on a leap day. */
     private static final Duration LOOKBACK = Duration.ofDays(4 * 366);
@@ -24,7 +33,11 @@ record ScheduleWindow(CronSchedule start, CronSchedule end) {
         if (schedule.start().equals(schedule.end())) {
             throw new IllegalArgumentException("start and end must differ");
         }
-        return new ScheduleWindow(parse(schedule.start(), zone), parse(schedule.end(), zone));
+        if (schedule.start().contains("TZ=") || schedule.end().contains("TZ=")) {
+            // These expressions convert to their own time zones, which may differ.
+            return new ScheduleWindow(parse(schedule.start(), zone), parse(schedule.end(), zone), ZoneOffset.UTC);
+        }
+        return new ScheduleWindow(parse(schedule.start(), ZoneOffset.UTC), parse(schedule.end(), ZoneOffset.UTC), zone);
     }
 
     private static CronSchedule parse(String text, ZoneId zone) {
@@ -39,8 +52,27 @@ record ScheduleWindow(CronSchedule start, CronSchedule end) {
     }
 
     boolean isOpen(Instant now) {
-        return start.latest(now.minus(LOOKBACK), now)
-                .filter(opened -> end.latest(opened.minusSeconds(1), now).isEmpty())
+        LocalDateTime wallClock = LocalDateTime.ofInstant(now, zone);
+        ZoneOffsetTransition repetition = zone.getRules().getTransition(wallClock);
+        if (repetition == null) {
+            return isOpenAt(wallClock.toInstant(ZoneOffset.UTC));
+        }
+        return now.isBefore(repetition.getInstant())
+                ? isEverOpen(repetition.getDateTimeAfter(), wallClock)
+                : isEverOpen(wallClock, repetition.getDateTimeBefore().minusNanos(1));
+    }
+
+    private boolean isEverOpen(LocalDateTime from, LocalDateTime to) {
+        Instant first = from.toInstant(ZoneOffset.UTC);
+        return isOpenAt(first)
+                || start.latest(first, to.toInstant(ZoneOffset.UTC))
+                        .filter(this::isOpenAt)
+                        .isPresent();
+    }
+
+    private boolean isOpenAt(Instant wallClock) {
+        return start.latest(wallClock.minus(LOOKBACK), wallClock)
+                .filter(opened -> end.latest(opened.minusSeconds(1), wallClock).isEmpty())
                 .isPresent();
     }
 }

@@ -2,11 +2,13 @@ package io.davit.hpa.autoscaler;
 
 import io.davit.crds.autoscaling.Autoscaler.TriggerStatus;
 import io.davit.hpa.decision.Metrics;
+import io.davit.hpa.decision.Metrics.MissingException;
 import io.davit.hpa.decision.Sample;
 import io.fabric8.kubernetes.api.model.LabelSelector;
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.autoscaling.v2.CrossVersionObjectReference;
 import io.fabric8.kubernetes.api.model.autoscaling.v2.MetricIdentifier;
+import java.math.BigDecimal;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -45,8 +47,13 @@ public record TriggerMetrics(List<TriggerStatus> triggers, Metrics apis, Instant
                 if (trigger.value() == null) {
                     throw new MissingException(String.valueOf(trigger.message()));
                 }
-                return List.of(
-                        new Sample(Sample.milli(new Quantity(trigger.value())), now, Duration.ZERO, trigger.message()));
+                return List.of(new Sample(
+                        Sample.milli(new Quantity(trigger.value())),
+                        now,
+                        Duration.ZERO,
+                        trigger.message(),
+                        new BigDecimal(trigger.value()),
+                        trigger.maxReplicas()));
             }
         }
         return apis.external(namespace, metric);

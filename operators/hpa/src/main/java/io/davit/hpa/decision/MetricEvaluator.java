@@ -17,6 +17,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
 /** Evaluates each metric of an HPA independently. */
@@ -209,8 +210,8 @@ final class MetricEvaluator {
             Sample sample = unless(
                     () -> metrics.ofObject(workload.namespace(), source.getDescribedObject(), source.getMetric()),
                     "unable to get metric " + source.getMetric().getName());
-            Proposal proposal = justified(
-                    shared(target, sample.milli(), "invalid object metric source: " + NO_TARGET), List.of(sample));
+            Proposal proposal =
+                    justified(shared(target, sample, "invalid object metric source: " + NO_TARGET), List.of(sample));
             MetricStatus status = new MetricStatusBuilder()
                     .withType("Object")
                     .withNewObject()
@@ -237,8 +238,11 @@ final class MetricEvaluator {
                     () -> metrics.external(workload.namespace(), source.getMetric()),
                     "unable to get external metric " + workload.namespace() + "/" + name + "/" + selector);
             long used = samples.stream().mapToLong(Sample::milli).reduce(0, ReplicaCalculator::sum);
+            Sample total = samples.size() == 1
+                    ? samples.getFirst()
+                    : new Sample(used, now, Duration.ZERO, Sample.gapIn(samples).orElse(null));
             Proposal proposal =
-                    justified(shared(target, used, "invalid external metric source: " + NO_TARGET), samples);
+                    justified(shared(target, total, "invalid external metric source: " + NO_TARGET), samples);
             MetricStatus status = new MetricStatusBuilder()
                     .withType("External")
                     .withNewExternal()
@@ -254,7 +258,7 @@ final class MetricEvaluator {
                     Map.of(),
                     Map.of(),
                     Map.of(),
-                    new Sample(used, now, Duration.ZERO, Sample.gapIn(samples).orElse(null)));
+                    total);
         } catch (Metrics.MissingException e) {
             throw new MetricEvaluationException(
                     "FailedGetExternalMetric",
@@ -267,17 +271,33 @@ final class MetricEvaluator {
      * Evaluates an object or external metric against a total or per-replica target. Safe mode divides by the desired
      * replicas rather than by the pods, whose number fluctuates during a rollout.
      */
-    private Proposal shared(MetricTarget target, long used, String invalid) throws Metrics.MissingException {
+    private Proposal shared(MetricTarget target, Sample used, String invalid) throws Metrics.MissingException {
         int current = workload.specReplicas();
         if (target.getAverageValue() != null) {
             int replicas = mode == Mode.SAFE ? current : workload.statusReplicas();
-            return math.averageValue(replicas, used, Sample.milli(target.getAverageValue()));
+            return propose(used, target.getAverageValue(), (value, goal) -> math.averageValue(replicas, value, goal));
         }
         if (target.getValue() != null) {
             int ready = mode == Mode.SAFE || current == 0 ? current : ReplicaCalculator.ready(workload.pods());
-            return math.value(current, ready, used, Sample.milli(target.getValue()));
+            return propose(used, target.getValue(), (value, goal) -> math.value(current, ready, value, goal));
         }
         throw new Metrics.MissingException(invalid);
+    }
+
+    /** Calculates in nano-units if the sample is exact and milli-units would distort the target. */
+    private static Proposal propose(Sample used, Quantity target, BiFunction<Long, Long, Proposal> calculation) {
+        Proposal proposal = calculation.apply(used.milli(), Sample.milli(target));
+        if (used.exact() != null
+                && target.getNumericalAmount().stripTrailingZeros().scale() > 3) {
+            proposal = calculation
+                    .apply(nano(used.value()), nano(target.getNumericalAmount()))
+                    .withMilli(proposal.milli());
+        }
+        return used.maxReplicas() == null ? proposal : proposal.cappedAt(used.maxReplicas());
+    }
+
+    private static long nano(BigDecimal value) {
+        return (long) Math.ceil(value.movePointRight(9).doubleValue());
     }
 
     private static MetricValueStatus current(MetricTarget target, Proposal proposal) {

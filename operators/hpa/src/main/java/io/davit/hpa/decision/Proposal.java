@@ -33,9 +33,21 @@ public record Proposal(
         TURNED,
         /** The value is divided by the per-replica target. */
         SHARED,
+        /** No more replicas can share the load. */
+        CAPPED,
         /** Safe mode: no scale-down while pods lack metrics. */
         MISSING,
         /** Safe mode: no pod has been ready for a minute. */
         UNSETTLED
+    }
+
+    Proposal withMilli(long measured) {
+        return new Proposal(replicas, utilization, measured, ratio, careful, multiplier, rule, taken);
+    }
+
+    Proposal cappedAt(int maxReplicas) {
+        return replicas <= maxReplicas
+                ? this
+                : new Proposal(maxReplicas, utilization, milli, ratio, careful, multiplier, Rule.CAPPED, taken);
     }
 }

@@ -18,9 +18,20 @@ import org.jspecify.annotations.Nullable;
  * @param window the length of the measurement window
  * @param gap describes the data that is missing from the measurement, which then cannot justify a scale-down; null if
  *     it is complete
+ * @param exact the value without rounding; null if the source has only milli-units
+ * @param maxReplicas the most replicas that can share this load; null for any number
  */
 public record Sample(
-        long milli, Instant at, Duration window, @Nullable String gap) {
+        long milli,
+        Instant at,
+        Duration window,
+        @Nullable String gap,
+        @Nullable BigDecimal exact,
+        @Nullable Integer maxReplicas) {
+
+    public Sample(long milli, Instant at, Duration window, @Nullable String gap) {
+        this(milli, at, window, gap, null, null);
+    }
 
     /** Creates a complete sample. */
     public Sample(long milli, Instant at, Duration window) {
@@ -28,7 +39,11 @@ public record Sample(
     }
 
     public Sample withGap(@Nullable String missing) {
-        return new Sample(milli, at, window, missing);
+        return new Sample(milli, at, window, missing, exact, maxReplicas);
+    }
+
+    public BigDecimal value() {
+        return exact == null ? BigDecimal.valueOf(milli, 3) : exact;
     }
 
     /** Returns the first gap among the samples. */
@@ -43,5 +58,11 @@ public record Sample(
                 .setScale(0, RoundingMode.CEILING)
                 .min(BigDecimal.valueOf(Long.MAX_VALUE))
                 .longValue();
+    }
+
+    /** Converts to the nearest milli-unit, but never turns some load into none. */
+    public static long milli(double value) {
+        long nearest = Math.round(value * 1000);
+        return value > 0 ? Math.max(1, nearest) : nearest;
     }
 }

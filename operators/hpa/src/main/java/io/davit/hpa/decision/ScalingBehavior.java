@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  *     href="https://kubernetes.io/docs/tasks/run-application/horizontal-pod-autoscale/#configurable-scaling-behavior">Configurable
  *     scaling behavior</a>
  */
-final class ScalingBehavior {
+public final class ScalingBehavior {
 
     private static final HPAScalingPolicy DOUBLE = new HPAScalingPolicy(15, "Percent", 100);
     private static final HPAScalingPolicy FOUR_MORE = new HPAScalingPolicy(15, "Pods", 4);
@@ -30,7 +30,7 @@ final class ScalingBehavior {
     private final ScalingHistory history;
     private final Instant now;
 
-    ScalingBehavior(
+    public ScalingBehavior(
             @Nullable HorizontalPodAutoscalerBehavior behavior,
             HpaSettings settings,
             ScalingHistory history,
@@ -42,7 +42,7 @@ final class ScalingBehavior {
     }
 
     /** Returns how long recommendations must be retained. */
-    static Duration memory(@Nullable HorizontalPodAutoscalerBehavior behavior, HpaSettings settings) {
+    public static Duration memory(@Nullable HorizontalPodAutoscalerBehavior behavior, HpaSettings settings) {
         int usual = (int) settings.downscaleStabilization().toSeconds();
         return Duration.ofSeconds(
                 behavior == null
@@ -51,7 +51,7 @@ final class ScalingBehavior {
     }
 
     /** Applies the stabilization windows to prevent flapping. */
-    LimitedReplicas stabilize(int current, int desired) {
+    public LimitedReplicas stabilize(int current, int desired) {
         int usual = (int) settings.downscaleStabilization().toSeconds();
         Recommendation asked = new Recommendation(now, desired);
         if (behavior == null) {
@@ -79,6 +79,12 @@ final class ScalingBehavior {
                         : LimitedReplicas.heldUp(desired, stable, because("highest", down, highest));
     }
 
+    /** Returns the scale-down stabilization window. */
+    public Duration scaleDownWindow() {
+        return Duration.ofSeconds(window(behavior == null ? null : behavior.getScaleDown(), (int)
+                settings.downscaleStabilization().toSeconds()));
+    }
+
     private String because(String which, int seconds, Recommendation found) {
         return "the %s recommendation in the last %d s is %d%s"
                 .formatted(which, seconds, found.replicas(), found.at().equals(now) ? "" : ", at " + found.at());
@@ -98,7 +104,7 @@ final class ScalingBehavior {
     }
 
     /** Applies the replica bounds and rate limits. A limit never reverses the direction of a change. */
-    LimitedReplicas limit(int current, int desired, int least, int most) {
+    public LimitedReplicas limit(int current, int desired, int least, int most) {
         if (behavior == null) {
             int limit = Math.max(2 * current, 4);
             String because =

@@ -54,7 +54,7 @@ public record ScalingHistory(List<Recommendation> recommendations, List<Change> 
      *
      * @param memory how long recommendations are retained
      */
-    ScalingHistory recommended(int replicas, Instant now, Duration memory) {
+    public ScalingHistory recommended(int replicas, Instant now, Duration memory) {
         List<Recommendation> kept = new ArrayList<>();
         int most = replicas;
         int least = replicas;
@@ -88,6 +88,11 @@ public record ScalingHistory(List<Recommendation> recommendations, List<Change> 
         }
         all.add(new Change(now, by));
         return new ScalingHistory(recommendations, all);
+    }
+
+    /** Returns the latest recommendation, or 0 if there is none. */
+    public int latest() {
+        return recommendations.isEmpty() ? 0 : recommendations.getLast().replicas();
     }
 
     /** Returns the number of replicas added within the given period. */

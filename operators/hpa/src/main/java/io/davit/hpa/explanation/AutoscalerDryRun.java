@@ -106,7 +106,7 @@ public final class AutoscalerDryRun {
                 target.workload(selector ->
                         DecisionDryRun.pods(api, autoscaler.getMetadata().getNamespace(), selector)),
                 new TriggerMetrics(values, new MetricsApis(api, new RestMapper(api), () -> now), now),
-                AutoscalerState.of(autoscaler, now),
+                AutoscalerState.of(autoscaler.getStatus(), now),
                 settings,
                 now);
     }

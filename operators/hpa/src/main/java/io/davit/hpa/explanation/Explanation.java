@@ -159,6 +159,7 @@ final class Explanation {
                                         ratio(last * proposal.multiplier()),
                                         proposal.replicas());
                     case SHARED -> "The total divided by the target per pod, rounded up: " + proposal.replicas() + ".";
+                    case CAPPED -> "More replicas than partitions would be idle: " + proposal.replicas() + ".";
                     case TOLERANCE ->
                         "That is within the tolerance of %s to %s: no change."
                                 .formatted(ratio(1 - tolerances.down()), ratio(1 + tolerances.up()));

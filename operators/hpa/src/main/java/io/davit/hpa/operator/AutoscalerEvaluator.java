@@ -8,27 +8,20 @@ import io.davit.crds.autoscaling.Autoscaler.TriggerStatus;
 import io.davit.hpa.autoscaler.AutoscalerDecision;
 import io.davit.hpa.autoscaler.AutoscalerSpecs;
 import io.davit.hpa.autoscaler.AutoscalerState;
+import io.davit.hpa.autoscaler.AutoscalerStatuses;
 import io.davit.hpa.autoscaler.TargetOwnership;
 import io.davit.hpa.autoscaler.TriggerMetrics;
-import io.davit.hpa.decision.DesiredReplicas;
 import io.davit.hpa.decision.HpaSettings;
-import io.davit.hpa.decision.MetricResult;
-import io.davit.hpa.recording.Load;
-import io.davit.hpa.recording.Recording;
 import io.davit.hpa.scale.ScaleTarget;
 import io.davit.hpa.trigger.TriggerReader;
 import io.davit.operator.Events;
 import io.fabric8.kubernetes.api.model.Condition;
-import io.fabric8.kubernetes.api.model.autoscaling.v2.MetricStatus;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.temporal.ChronoUnit;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -85,14 +78,14 @@ record AutoscalerEvaluator(ClusterViews clusters, TriggerReader triggers, HpaSet
                         spec,
                         cluster.workload(target),
                         new TriggerMetrics(values, cluster.metrics(), now),
-                        AutoscalerState.of(autoscaler, now),
+                        AutoscalerState.of(autoscaler.getStatus(), now),
                         settings,
                         now);
 
         Condition able = carryOut(cluster, autoscaler, target, decision, events);
         boolean hasScaled = able.getReason().equals("SucceededRescale");
         return new Evaluation(
-                status(autoscaler, decision, hasScaled, values, now),
+                AutoscalerStatuses.after(spec, previous(autoscaler), decision, hasScaled, values, now),
                 Stream.concat(Stream.of(able), Evaluation.conditions(autoscaler, decision).stream())
                         .toList());
     }
@@ -121,44 +114,6 @@ record AutoscalerEvaluator(ClusterViews clusters, TriggerReader triggers, HpaSet
         }
         events.normal(autoscaler, "SuccessfulRescale", change);
         return condition(ABLE_TO_SCALE, true, "SucceededRescale", change);
-    }
-
-    private static Autoscaler.Status status(
-            Autoscaler autoscaler,
-            AutoscalerDecision decision,
-            boolean hasScaled,
-            List<TriggerStatus> values,
-            Instant now) {
-        Autoscaler.Spec spec = autoscaler.getSpec();
-        AutoscalerState state = hasScaled ? decision.scaled(spec, now) : decision.state();
-        DesiredReplicas measured = decision.measured();
-        Map<String, Load> loads =
-                new HashMap<>(AutoscalerState.recording(autoscaler, now).load());
-        loads.keySet()
-                .retainAll(AutoscalerSpecs.asHpa(spec).getMetrics().stream()
-                        .map(Load::id)
-                        .toList());
-        List<MetricStatus> metrics = List.of();
-        if (measured != null) {
-            loads.putAll(
-                    new Recording(state.history(), loads).with(measured, now).load());
-            metrics = measured.answers().stream()
-                    .limit(Math.max(0, measured.answers().size() - values.size()))
-                    .filter(MetricResult.Asked.class::isInstance)
-                    .map(MetricResult::status)
-                    .toList();
-        }
-        return new Autoscaler.Status(
-                decision.current(),
-                decision.replicas(),
-                hasScaled
-                        ? now.truncatedTo(ChronoUnit.SECONDS)
-                        : previous(autoscaler).lastScaleTime(),
-                state.inactiveSince(),
-                state.failingSince(),
-                metrics.isEmpty() ? null : metrics,
-                values.isEmpty() ? null : values,
-                new Recording(state.history(), loads).text());
     }
 
     /** Keeps only the history: the other values would be outdated, and the timers must restart. */

@@ -155,7 +155,7 @@ final class PodScraper {
         boolean isComplete = chosen.size() == selected.size();
         String gap = "a sample of " + metric.getName() + " is not finite";
         if (!found.isCounter()) {
-            return Optional.of(new Sample(Math.round(sum * 1000), now, Duration.ZERO, isComplete ? null : gap));
+            return Optional.of(new Sample(Sample.milli(sum), now, Duration.ZERO, isComplete ? null : gap));
         }
         if (!isComplete) {
             throw new MissingException(gap); // a partial sum would look like a counter reset
@@ -172,6 +172,6 @@ final class PodScraper {
         // A decrease means that the counter was reset.
         double grown = now.value() < before.value() ? now.value() : now.value() - before.value();
         double speed = grown * 1000 / window.toMillis();
-        return new Count(now.value(), now.at(), new Sample(Math.round(speed * 1000), now.at(), window));
+        return new Count(now.value(), now.at(), new Sample(Sample.milli(speed), now.at(), window));
     }
 }

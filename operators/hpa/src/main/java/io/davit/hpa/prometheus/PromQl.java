@@ -8,8 +8,7 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
 /**
- * Limits the age of the samples that a PromQL query selects, for servers that ignore the {@code lookback_delta}
- * parameter.
+ * Limits the age of the samples that a PromQL query selects. Not all servers have a parameter for that.
  *
  * <p>Each instant vector selector {@code x} becomes {@code (last_over_time(x[60s]) and x)}. The first operand drops old
  * samples, and the second drops series that are marked as stale.

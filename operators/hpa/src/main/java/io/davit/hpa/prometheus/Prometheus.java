@@ -17,35 +17,43 @@ import org.jspecify.annotations.Nullable;
  *
  * @param url the server URL; <code>{namespace}</code> is replaced with the autoscaler's namespace, for multi-tenant proxies
  * @param timeout the query timeout
- * @param maxAge the maximum age of a sample
+ * @param maxAge the age of a sample beyond which a result counts as incomplete; null for no limit
  * @param tokenFile a file with a bearer token, which may be rotated; null for none
+ * @param caFile a PEM file with the CAs that verify the server, which may be rotated; null for those of the JDK
  * @param headers the headers of each query; <code>{namespace}</code> is replaced in their values
  */
 public record Prometheus(
         String url,
         Duration timeout,
-        Duration maxAge,
+        @Nullable Duration maxAge,
         @Nullable Path tokenFile,
+        @Nullable Path caFile,
         Map<String, String> headers) {
 
     private static final String NAMESPACE = "{namespace}";
 
     /** Runs an instant query. */
     public QueryResult query(String namespace, String query) throws MissingException {
+        return api(namespace).query(query);
+    }
+
+    /** Returns a client for the queries of a namespace, with the current credentials. */
+    public PrometheusApi api(String namespace) throws MissingException {
         Map<String, String> all = new HashMap<>();
         headers.forEach((name, value) -> all.put(name, value.replace(NAMESPACE, namespace)));
         if (tokenFile != null) {
-            all.put("Authorization", "Bearer " + token(tokenFile));
+            all.put("Authorization", "Bearer " + read("token", tokenFile));
         }
-        Endpoint server = new Endpoint(URI.create(url.replace(NAMESPACE, namespace)), all, Endpoint.Tls.DEFAULT);
-        return new PrometheusApi(BoundedHttpClient.TRUSTED, server, timeout, maxAge).query(query);
+        Endpoint.Tls tls = new Endpoint.Tls(caFile == null ? null : read("CA", caFile), null, null);
+        Endpoint server = new Endpoint(URI.create(url.replace(NAMESPACE, namespace)), all, tls);
+        return new PrometheusApi(BoundedHttpClient.TRUSTED, server, timeout, maxAge);
     }
 
-    private static String token(Path file) throws MissingException {
+    private static String read(String content, Path file) throws MissingException {
         try {
             return Files.readString(file).strip();
         } catch (IOException e) {
-            throw new MissingException("cannot read the Prometheus token: " + e.getMessage());
+            throw new MissingException("cannot read the Prometheus " + content + ": " + e.getMessage());
         }
     }
 }

@@ -10,6 +10,7 @@ import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -18,39 +19,97 @@ import org.jspecify.annotations.Nullable;
 /**
  * A client for the Prometheus query API.
  *
- * @param maxAge the maximum age of a sample
+ * @param maxAge the age of a sample beyond which a result counts as incomplete; null for no limit
  * @see <a href="https://prometheus.io/docs/prometheus/latest/querying/api/">HTTP API</a>
  */
-public record PrometheusApi(BoundedHttpClient http, Endpoint server, Duration timeout, Duration maxAge) {
+public record PrometheusApi(
+        BoundedHttpClient http,
+        Endpoint server,
+        Duration timeout,
+        @Nullable Duration maxAge) {
 
     private static final ObjectMapper JSON = new ObjectMapper();
-    private static final int BAD_REQUEST = 400;
+    private static final String FAILED = "unable to fetch metrics from Prometheus: ";
+    private static final Duration DEFAULT_LOOKBACK = Duration.ofMinutes(5);
 
-    /** Runs an instant query. */
+    /** Well below Prometheus' limit of 11,000, so that a response has room for dozens of series. */
+    private static final int POINTS_PER_REQUEST = 720;
+
+    /** Runs an instant query exactly as it is written. */
     public QueryResult query(String query) throws MissingException {
         try {
-            String limited = PromQl.withMaxAge(query, maxAge);
-            BoundedHttpClient.Response response = send(limited);
-            // A syntax error must refer to the user's own text.
-            return read(response.status() == BAD_REQUEST && !limited.equals(query) ? send(query) : response);
+            if (maxAge == null) {
+                return instant(query, "");
+            }
+            // Managed services reject this parameter, so it is sent only if the configuration depends on it.
+            return maxAge.compareTo(DEFAULT_LOOKBACK) > 0
+                    ? instant(query, "&lookback_delta=" + maxAge.toMillis() + "ms")
+                    : checkingAge(query, maxAge);
         } catch (MissingException e) {
-            throw new MissingException("unable to fetch metrics from Prometheus: " + e.getMessage());
+            throw new MissingException(FAILED + e.getMessage());
         }
     }
 
-    private BoundedHttpClient.Response send(String query) throws MissingException {
-        String form = "lookback_delta=%dms&query=%s&timeout=%dms"
-                .formatted(maxAge.toMillis(), URLEncoder.encode(query, StandardCharsets.UTF_8), timeout.toMillis());
-        return http.send(server.below("/api/v1/query"), form, timeout);
+    /** Old samples mark the result as incomplete. Omitting them would make a full queue look empty. */
+    private QueryResult checkingAge(String query, Duration limit) throws MissingException {
+        QueryResult result = instant(query, "");
+        String recent = PromQl.withMaxAge(query, limit);
+        if (result.series().isEmpty()
+                || recent.equals(query)
+                || result.agreesWith(
+                        instant(recent, "&time=" + result.series().getFirst().at()))) {
+            return result;
+        }
+        return new QueryResult(
+                result.series(),
+                "the result depends on samples older than %d s (davit.hpa.prometheus.max-age)"
+                        .formatted(limit.toSeconds()));
     }
 
-    private static QueryResult read(BoundedHttpClient.Response response) throws MissingException {
+    /** Returns the sum of the query's series at each step at which it has any. */
+    public Map<Instant, Double> queryRange(String query, Instant from, Instant to, Duration step)
+            throws MissingException {
+        Map<Instant, Double> sums = new HashMap<>();
+        try {
+            for (Instant start = from; !start.isAfter(to); start = start.plus(step.multipliedBy(POINTS_PER_REQUEST))) {
+                Instant end = start.plus(step.multipliedBy(POINTS_PER_REQUEST - 1));
+                JsonNode body = send(
+                        "query_range",
+                        query,
+                        "&start=" + start + "&end=" + (end.isAfter(to) ? to : end) + "&step=" + step.toSeconds() + "s");
+                String gap = gap(body);
+                if (gap != null) {
+                    throw new MissingException(gap);
+                }
+                for (JsonNode series : body.path("data").path("result")) {
+                    series.path("values")
+                            .forEach(point ->
+                                    sums.merge(time(point), number(point.path(1).asText()), Double::sum));
+                }
+            }
+        } catch (MissingException e) {
+            throw new MissingException(FAILED + e.getMessage());
+        }
+        return sums;
+    }
+
+    private JsonNode send(String operation, String query, String parameters) throws MissingException {
+        String form = "query=" + URLEncoder.encode(query, StandardCharsets.UTF_8) + "&timeout=" + timeout.toMillis()
+                + "ms" + parameters;
+        return read(http.send(server.below("/api/v1/" + operation), form, timeout));
+    }
+
+    private static JsonNode read(BoundedHttpClient.Response response) throws MissingException {
         String foreign = "not a Prometheus API response: " + response.describeStatus();
         JsonNode body;
         try {
             body = JSON.readTree(response.body());
         } catch (JsonProcessingException e) {
             throw new MissingException(foreign);
+        }
+        if (body.path("error").has("message")) { // the format of Google's APIs
+            throw new MissingException(response.describeStatus() + ": "
+                    + body.path("error").path("message").asText());
         }
         if (!"success".equals(body.path("status").asText())) {
             throw new MissingException(
@@ -59,6 +118,11 @@ public record PrometheusApi(BoundedHttpClient http, Endpoint server, Duration ti
                                     + body.path("error").asText()
                             : foreign);
         }
+        return body;
+    }
+
+    private QueryResult instant(String query, String parameters) throws MissingException {
+        JsonNode body = send("query", query, parameters);
         JsonNode result = body.path("data").path("result");
         String type = body.path("data").path("resultType").asText();
         List<PrometheusSeries> series = switch (type) {
@@ -90,10 +154,11 @@ public record PrometheusApi(BoundedHttpClient http, Endpoint server, Duration ti
         Map<String, String> labels = metric.properties().stream()
                 .collect(Collectors.toMap(
                         Map.Entry::getKey, label -> label.getValue().asText()));
-        return new PrometheusSeries(
-                labels,
-                number(value.path(1).asText()),
-                Instant.ofEpochMilli(Math.round(value.path(0).asDouble() * 1000)));
+        return new PrometheusSeries(labels, number(value.path(1).asText()), time(value));
+    }
+
+    private static Instant time(JsonNode point) {
+        return Instant.ofEpochMilli(Math.round(point.path(0).asDouble() * 1000));
     }
 
     /** Parses a Go floating-point number. Anything else, such as the absent value of a histogram, is NaN. */

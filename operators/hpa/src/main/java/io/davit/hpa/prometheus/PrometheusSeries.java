@@ -21,6 +21,6 @@ record PrometheusSeries(Map<String, String> labels, double value, Instant at) {
     }
 
     Sample sample() {
-        return new Sample(Math.round(value * 1000), at, WINDOW);
+        return new Sample(Sample.milli(value), at, WINDOW);
     }
 }

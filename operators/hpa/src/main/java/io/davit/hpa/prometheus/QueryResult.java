@@ -64,4 +64,17 @@ public final class QueryResult {
                 .map(each -> each.sample().withGap(missing))
                 .toList();
     }
+
+    /** Returns the sum of the finite values, without rounding them. */
+    public double sum() {
+        return series.stream()
+                .filter(PrometheusSeries::isNumber)
+                .mapToDouble(PrometheusSeries::value)
+                .sum();
+    }
+
+    /** Ignores the rounding errors that depend on the order in which a server aggregates. */
+    boolean agreesWith(QueryResult other) {
+        return series.size() == other.series.size() && Math.abs(sum() - other.sum()) <= 1e-9 * Math.abs(sum());
+    }
 }

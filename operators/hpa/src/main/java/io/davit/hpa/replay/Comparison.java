@@ -49,6 +49,9 @@ public record Comparison(Curve present, @Nullable Curve changed) {
     }
 
     private static String time(Duration time) {
+        if (time.toHours() >= 48) {
+            return time.toHours() + " h";
+        }
         return time.toSeconds() < 120 ? time.toSeconds() + " s" : time.toMinutes() + " min";
     }
 

@@ -64,25 +64,45 @@ public final class Replay {
 
     /** Compares the current spec of an Autoscaler with the changed one. */
     public Comparison compare(Autoscaler autoscaler, List<SpecChange> changes, @Nullable String load) {
-        Autoscaler.Spec present = valid(autoscaler);
-        Autoscaler.Spec changed = changes.isEmpty() ? null : valid(changed(autoscaler, changes));
+        Autoscaler present = valid(autoscaler);
+        Autoscaler changed = changes.isEmpty() ? null : valid(changed(autoscaler, changes));
         Map<String, Load> loads = load == null
-                ? recorded(autoscaler, AutoscalerState.recording(autoscaler, now), "")
+                ? recorded(autoscaler, AutoscalerState.recording(autoscaler.getStatus(), now), "")
                 : given(
                         load,
-                        AutoscalerSpecs.asHpa(present),
+                        AutoscalerSpecs.asHpa(present.getSpec()),
                         new AutoscalerDryRun(api, settings, now).requests(autoscaler));
         return new Comparison(
                 Simulation.run(present, settings, loads),
                 changed == null ? null : Simulation.run(changed, settings, loads));
     }
 
-    private static Autoscaler.Spec valid(Autoscaler autoscaler) {
+    /** Compares the specs of an HPA under a past load. */
+    public Comparison comparePast(HorizontalPodAutoscaler autoscaler, List<SpecChange> changes, PrometheusLoad load) {
+        HorizontalPodAutoscaler changed = changes.isEmpty() ? null : changed(autoscaler, changes);
+        Map<String, Load> loads = load.read(autoscaler, new DecisionDryRun(api, settings, now).requests(autoscaler));
+        return new Comparison(run(autoscaler, loads), changed == null ? null : run(changed, loads));
+    }
+
+    /** Compares the specs of an Autoscaler under a past load. A change may also concern a query. */
+    public Comparison comparePast(Autoscaler autoscaler, List<SpecChange> changes, PrometheusLoad load) {
+        Autoscaler changed = changes.isEmpty() ? null : valid(changed(autoscaler, changes));
+        return new Comparison(runPast(valid(autoscaler), load), changed == null ? null : runPast(changed, load));
+    }
+
+    private Curve runPast(Autoscaler autoscaler, PrometheusLoad load) {
+        return Simulation.run(
+                autoscaler,
+                settings,
+                load.read(autoscaler, new AutoscalerDryRun(api, settings, now).requests(autoscaler)));
+    }
+
+    private static Autoscaler valid(Autoscaler autoscaler) {
         List<String> errors = AutoscalerValidation.errors(autoscaler.getSpec());
         if (!errors.isEmpty()) {
             throw new ReplayException(String.join("; ", errors));
         }
-        return autoscaler.getSpec();
+        return autoscaler;
     }
 
     /** Uses a patch, because an update of a custom resource would conflict with the operator's status updates. */

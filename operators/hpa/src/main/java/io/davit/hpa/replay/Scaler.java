@@ -2,6 +2,7 @@ package io.davit.hpa.replay;
 
 import io.davit.crds.autoscaling.Autoscaler;
 import io.davit.hpa.autoscaler.AutoscalerDecision;
+import io.davit.hpa.autoscaler.AutoscalerSpecs;
 import io.davit.hpa.autoscaler.AutoscalerState;
 import io.davit.hpa.decision.DesiredReplicas;
 import io.davit.hpa.decision.HpaSettings;
@@ -38,9 +39,14 @@ interface Scaler {
     static Scaler of(Autoscaler.Spec spec, HpaSettings settings) {
         return new Scaler() {
             private AutoscalerState state = AutoscalerState.NONE;
+            private Instant due = Instant.MIN;
 
             @Override
             public int scale(Workload workload, Metrics metrics, Instant now) {
+                if (now.isBefore(due)) {
+                    return workload.specReplicas();
+                }
+                due = AutoscalerSpecs.nextEvaluation(spec, now);
                 AutoscalerDecision decision = AutoscalerDecision.of(spec, workload, metrics, state, settings, now);
                 state = decision.isChange() ? decision.scaled(spec, now) : decision.state();
                 return decision.replicas();

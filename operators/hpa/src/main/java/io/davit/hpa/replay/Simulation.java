@@ -1,9 +1,11 @@
 package io.davit.hpa.replay;
 
 import io.davit.crds.autoscaling.Autoscaler;
+import io.davit.crds.autoscaling.Autoscaler.TriggerStatus;
 import io.davit.hpa.autoscaler.AutoscalerSpecs;
 import io.davit.hpa.decision.HpaSettings;
 import io.davit.hpa.decision.Metrics;
+import io.davit.hpa.decision.Metrics.MissingException;
 import io.davit.hpa.decision.Mode;
 import io.davit.hpa.decision.Sample;
 import io.davit.hpa.decision.Workload;
@@ -28,6 +30,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,6 +40,10 @@ import org.jspecify.annotations.Nullable;
 final class Simulation {
 
     static final Duration PERIOD = Duration.ofSeconds(15);
+
+    /** The value of a load while its metric fails. */
+    static final long UNAVAILABLE = -1;
+
     private static final Duration START = Duration.ofSeconds(30);
 
     private final HorizontalPodAutoscalerSpec spec;
@@ -44,6 +51,7 @@ final class Simulation {
     private final Map<String, Load> loads;
     private final Map<String, Long> capacities;
     private final List<Replica> replicas = new ArrayList<>();
+    private final Map<String, Integer> maxReplicas = new HashMap<>();
     private int made;
 
     private Simulation(HorizontalPodAutoscalerSpec spec, Scaler scaler, Map<String, Load> loads) {
@@ -72,8 +80,21 @@ final class Simulation {
         return new Simulation(spec, Scaler.of(spec, mode, settings), loads).run();
     }
 
-    static Curve run(Autoscaler.Spec spec, HpaSettings settings, Map<String, Load> loads) {
-        return new Simulation(AutoscalerSpecs.asHpa(spec), Scaler.of(spec, settings), loads).run();
+    static Curve run(Autoscaler autoscaler, HpaSettings settings, Map<String, Load> loads) {
+        Autoscaler.Spec spec = autoscaler.getSpec();
+        Simulation simulation = new Simulation(AutoscalerSpecs.asHpa(spec), Scaler.of(spec, settings), loads);
+        for (TriggerStatus trigger : Optional.ofNullable(autoscaler.getStatus())
+                .map(Autoscaler.Status::triggers)
+                .orElse(List.of())) {
+            boolean isCapped = AutoscalerSpecs.triggers(spec).stream()
+                    .anyMatch(each -> each.name().equals(trigger.name())
+                            && each.kafka() != null
+                            && !each.kafka().allowIdleConsumers());
+            if (isCapped && trigger.maxReplicas() != null) {
+                simulation.maxReplicas.put("External/" + trigger.name(), trigger.maxReplicas());
+            }
+        }
+        return simulation.run();
     }
 
     private Curve run() {
@@ -118,7 +139,7 @@ final class Simulation {
     /** Returns the number of replicas needed to meet the target of the most demanding metric. */
     private double load(Instant now) {
         return capacities.entrySet().stream()
-                .mapToDouble(each -> total(each.getKey(), now) / (double) each.getValue())
+                .mapToDouble(each -> Math.max(0, total(each.getKey(), now)) / (double) each.getValue())
                 .max()
                 .orElse(0);
     }
@@ -203,38 +224,50 @@ final class Simulation {
 
         @Override
         public Map<String, Sample> resource(
-                String namespace, LabelSelector pods, String resource, @Nullable String container) {
+                String namespace, LabelSelector pods, String resource, @Nullable String container)
+                throws MissingException {
             return ofPods(
                     container == null ? "Resource/" + resource : "ContainerResource/" + container + "/" + resource);
         }
 
         @Override
-        public Map<String, Sample> ofPods(String namespace, LabelSelector pods, MetricIdentifier metric) {
+        public Map<String, Sample> ofPods(String namespace, LabelSelector pods, MetricIdentifier metric)
+                throws MissingException {
             return ofPods("Pods/" + metric.getName());
         }
 
-        private Map<String, Sample> ofPods(String metric) {
+        private Map<String, Sample> ofPods(String metric) throws MissingException {
+            long total = available(metric);
             int ready = ready(now);
             Map<String, Sample> samples = new HashMap<>();
-            replicas.forEach(each ->
-                    samples.put(each.name(), sample(each.isReady(now) ? total(metric, now) / ready : 0)));
+            replicas.forEach(each -> samples.put(each.name(), sample(each.isReady(now) ? total / ready : 0)));
             return samples;
         }
 
         @Override
-        public Sample ofObject(String namespace, CrossVersionObjectReference object, MetricIdentifier metric) {
+        public Sample ofObject(String namespace, CrossVersionObjectReference object, MetricIdentifier metric)
+                throws MissingException {
             return shared("Object/" + metric.getName());
         }
 
         @Override
-        public List<Sample> external(String namespace, MetricIdentifier metric) {
+        public List<Sample> external(String namespace, MetricIdentifier metric) throws MissingException {
             return List.of(shared("External/" + metric.getName()));
         }
 
-        private Sample shared(String metric) {
+        private Sample shared(String metric) throws MissingException {
             boolean isWhole =
                     spec.getMetrics().stream().anyMatch(each -> Load.id(each).equals(metric) && Capacity.isWhole(each));
-            return sample(isWhole ? total(metric, now) / Math.max(1, ready(now)) : total(metric, now));
+            long milli = Math.ceilDiv(available(metric), isWhole ? Math.max(1, ready(now)) : 1);
+            return new Sample(milli, now, PERIOD, null, null, maxReplicas.get(metric));
+        }
+
+        private long available(String metric) throws MissingException {
+            long total = total(metric, now);
+            if (total == UNAVAILABLE) {
+                throw new MissingException("the load has no value");
+            }
+            return total;
         }
 
         private Sample sample(long milli) {

@@ -3,11 +3,13 @@ package io.davit.hpa.trigger;
 import io.davit.crds.autoscaling.Trigger;
 import io.davit.hpa.decision.Metrics.MissingException;
 import io.davit.hpa.http.Endpoint;
+import io.davit.hpa.kafka.KafkaSecurity;
 import io.davit.operator.Resources;
 import io.davit.operator.client.ClusterClient;
 import io.fabric8.kubernetes.api.model.LocalObjectReference;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -57,6 +59,22 @@ final class TriggerCredentials {
                         .collect(Collectors.toUnmodifiableMap(key -> key, key -> Resources.text(secret, key))));
     }
 
+    /** Returns only the keys that a trigger's {@code secretKeys} lists, under the names of their uses. */
+    TriggerCredentials select(@Nullable Map<String, String> keys) throws MissingException {
+        if (keys == null) {
+            return this;
+        }
+        Map<String, String> selected = new HashMap<>();
+        for (Map.Entry<String, String> key : keys.entrySet()) {
+            String value = data.get(key.getValue());
+            if (value == null) {
+                throw invalid("has no key " + key.getValue());
+            }
+            selected.put(key.getKey(), value);
+        }
+        return new TriggerCredentials(name, Map.copyOf(selected));
+    }
+
     Map<String, String> data() {
         return data;
     }
@@ -71,13 +89,26 @@ final class TriggerCredentials {
                 && data.keySet().stream().noneMatch(key -> KEYS.contains(key) || key.startsWith(HEADER))) {
             throw invalid("has none of the keys " + String.join(", ", KEYS) + " and header.NAME");
         }
+        return new Endpoint(Endpoint.parse(trigger.url()), headers(trigger), tls());
+    }
+
+    KafkaSecurity kafka(Trigger.Kafka kafka) throws MissingException {
+        String username = data.getOrDefault("username", "").strip();
+        if (kafka.sasl() != null && (username.isEmpty() || password().isEmpty())) {
+            throw invalid("must have a username and a password for SASL");
+        }
+        return new KafkaSecurity(kafka.tls() ? tls() : null, kafka.sasl(), username, password());
+    }
+
+    private Endpoint.Tls tls() throws MissingException {
         if (data.containsKey("tls.crt") != data.containsKey("tls.key")) {
             throw invalid("must have both tls.crt and tls.key, or neither");
         }
-        return new Endpoint(
-                Endpoint.parse(trigger.url()),
-                headers(trigger),
-                new Endpoint.Tls(data.get("ca.crt"), data.get("tls.crt"), data.get("tls.key")));
+        return new Endpoint.Tls(data.get("ca.crt"), data.get("tls.crt"), data.get("tls.key"));
+    }
+
+    private String password() {
+        return data.getOrDefault("password", "").replaceFirst("\r?\n$", "");
     }
 
     private Map<String, String> headers(Trigger trigger) throws MissingException {
@@ -95,10 +126,7 @@ final class TriggerCredentials {
         } else if (token != null) {
             headers.put("Authorization", "Bearer " + token.strip());
         } else if (user != null) {
-            headers.put(
-                    "Authorization",
-                    Endpoint.basic(
-                            user.strip(), data.getOrDefault("password", "").replaceFirst("\r?\n$", "")));
+            headers.put("Authorization", Endpoint.basic(user.strip(), password()));
         }
         try {
             headers.forEach(Endpoint::checkHeader);

@@ -10,6 +10,8 @@ import io.davit.hpa.decision.Sample;
 import io.davit.hpa.http.BoundedHttpClient;
 import io.davit.hpa.http.Endpoint;
 import io.davit.hpa.http.EndpointAllowlist;
+import io.davit.hpa.kafka.BrokerPool;
+import io.davit.hpa.kafka.ConsumerLag;
 import io.davit.hpa.prometheus.Prometheus;
 import io.davit.hpa.prometheus.PrometheusApi;
 import io.davit.hpa.prometheus.QueryResult;
@@ -17,6 +19,8 @@ import io.davit.operator.client.ClusterClient;
 import io.davit.operator.runtime.event.CredentialRedactor;
 import java.io.IOException;
 import java.math.BigDecimal;
+import java.math.MathContext;
+import java.math.RoundingMode;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,33 +36,36 @@ public final class TriggerReader implements AutoCloseable {
 
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final int LONGEST_MESSAGE = 500;
+    private static final double LARGEST_VALUE = Long.MAX_VALUE / 1000.0;
 
     /** The time for reading the Secret, and for a request to report its own timeout. */
     private static final Duration GRACE = Duration.ofSeconds(5);
 
     private final EndpointAllowlist allowlist;
     private final BoundedHttpClient http;
+    private final BrokerPool brokers;
     private final @Nullable Prometheus defaultPrometheus;
     private final Map<String, TriggerSource> sources;
     private final Duration timeout;
-    private final Duration maxAge;
+    private final @Nullable Duration maxAge;
 
     /**
      * @param defaultPrometheus the server for queries without a URL; its credentials are never sent to another one
-     * @param maxAge the maximum age of a Prometheus sample
+     * @param maxAge the maximum age of a Prometheus sample; null for no limit
      */
     public TriggerReader(
             EndpointAllowlist allowlist,
             @Nullable Prometheus defaultPrometheus,
             List<TriggerSource> sources,
             Duration timeout,
-            Duration maxAge) {
+            @Nullable Duration maxAge) {
         this.allowlist = allowlist;
         this.defaultPrometheus = defaultPrometheus;
         this.sources = sources.stream().collect(Collectors.toUnmodifiableMap(TriggerSource::type, source -> source));
         this.timeout = timeout;
         this.maxAge = maxAge;
         this.http = new BoundedHttpClient(allowlist);
+        this.brokers = new BrokerPool(allowlist, timeout.dividedBy(2));
     }
 
     /** Reads all triggers concurrently. A failure is reported in the trigger's status. */
@@ -81,15 +88,21 @@ public final class TriggerReader implements AutoCloseable {
     }
 
     private TriggerStatus read(ClusterClient api, String namespace, Trigger trigger) throws Exception {
-        TriggerCredentials credentials = TriggerCredentials.read(api, namespace, trigger.secretRef());
+        TriggerCredentials credentials =
+                TriggerCredentials.read(api, namespace, trigger.secretRef()).select(trigger.secretKeys());
         Request request = new Request(namespace, trigger, credentials);
         if (trigger.prometheus() != null) {
-            List<Sample> samples =
-                    request.query(trigger.prometheus().query()).select(null).samples();
-            return status(
-                    trigger,
-                    samples.stream().mapToDouble(Sample::milli).sum() / 1000,
-                    Sample.gapIn(samples).orElse(null));
+            QueryResult result = request.query(trigger.prometheus().query()).select(null);
+            return status(trigger, result.sum(), Sample.gapIn(result.samples()).orElse(null));
+        }
+        Trigger.Kafka kafka = trigger.kafka();
+        if (kafka != null) {
+            ConsumerLag lag = ConsumerLag.read(brokers, namespace, kafka, credentials.kafka(kafka));
+            return new TriggerStatus(
+                    trigger.name(),
+                    Long.toString(lag.records()),
+                    lag.gap() == null ? null : message(lag.gap()),
+                    kafka.allowIdleConsumers() ? null : lag.partitions());
         }
         if (trigger.http() != null) {
             return status(trigger, number(request.get(), trigger.http().jsonPointer()), null);
@@ -108,7 +121,10 @@ public final class TriggerReader implements AutoCloseable {
         if (!Double.isFinite(value) || value < 0) {
             throw new MissingException("the value " + value + " is not a non-negative number");
         }
-        String decimal = BigDecimal.valueOf(Math.round(value * 1000), 3)
+        // Drops floating-point noise, then rounds up to the smallest quantity, so that some load never becomes none.
+        String decimal = BigDecimal.valueOf(Math.min(value, LARGEST_VALUE))
+                .round(new MathContext(14))
+                .setScale(9, RoundingMode.CEILING)
                 .stripTrailingZeros()
                 .toPlainString();
         return new TriggerStatus(trigger.name(), decimal, gap == null ? null : message(gap));
@@ -140,6 +156,7 @@ public final class TriggerReader implements AutoCloseable {
     @Override
     public void close() {
         http.close();
+        brokers.close();
     }
 
     private final class Request implements TriggerRequest {

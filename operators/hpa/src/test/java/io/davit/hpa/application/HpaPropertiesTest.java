@@ -21,6 +21,6 @@ class HpaPropertiesTest {
         assertThat(properties.scrapeTimeout()).isEqualTo(Duration.ofSeconds(3));
         assertThat(properties.allowedEndpoints()).isEmpty();
         assertThat(properties.prometheus())
-                .isEqualTo(new PrometheusServer(null, Duration.ofSeconds(5), Duration.ofMinutes(1), null, Map.of()));
+                .isEqualTo(new PrometheusServer(null, Duration.ofSeconds(5), null, null, null, Map.of()));
     }
 }

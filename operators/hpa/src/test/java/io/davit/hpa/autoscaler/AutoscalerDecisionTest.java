@@ -6,10 +6,13 @@ import io.davit.crds.autoscaling.Autoscaler;
 import io.davit.crds.autoscaling.Autoscaler.TriggerStatus;
 import io.davit.hpa.decision.HpaSettings;
 import io.davit.hpa.decision.Metrics;
+import io.davit.hpa.decision.Metrics.MissingException;
 import io.davit.hpa.decision.Sample;
 import io.davit.hpa.decision.Workload;
 import io.davit.operator.runtime.api.KubernetesJson;
 import io.fabric8.kubernetes.api.model.LabelSelector;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.fabric8.kubernetes.api.model.autoscaling.v2.CrossVersionObjectReference;
 import io.fabric8.kubernetes.api.model.autoscaling.v2.MetricIdentifier;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
@@ -17,6 +20,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -29,12 +33,43 @@ class AutoscalerDecisionTest {
     private static final String OFFICE_HOURS =
             "schedules: [{start: '0 8 * * 1-5', end: '0 18 * * *', timeZone: Europe/Berlin, replicas: 3}]\n";
 
+    private static final String SLOWLY =
+            "behavior: {scaleDown: {stabilizationWindowSeconds: 900, policies: [{type: Pods, value: 1, periodSeconds: 120}]}}";
+
+    static final Metrics APIS = new Metrics() {
+        @Override
+        public Map<String, Sample> resource(
+                String namespace, LabelSelector pods, String resource, @Nullable String container)
+                throws MissingException {
+            throw new MissingException("no metrics-server");
+        }
+
+        @Override
+        public Map<String, Sample> ofPods(String namespace, LabelSelector pods, MetricIdentifier metric)
+                throws MissingException {
+            throw new MissingException("no adapter");
+        }
+
+        @Override
+        public Sample ofObject(String namespace, CrossVersionObjectReference object, MetricIdentifier metric)
+                throws MissingException {
+            throw new MissingException("no adapter");
+        }
+
+        @Override
+        public List<Sample> external(String namespace, MetricIdentifier metric) {
+            return List.of(new Sample(30_000, Instant.EPOCH, Duration.ZERO));
+        }
+    };
+
     private Autoscaler.Spec spec = spec(QUEUE);
     private AutoscalerState state = AutoscalerState.NONE;
     private Instant now = Instant.parse("2026-03-01T12:00:00Z");
     private int replicas;
+    private @Nullable Integer partitions;
+    private List<Pod> pods = List.of();
 
-    private static Autoscaler.Spec spec(String fields) {
+    static Autoscaler.Spec spec(String fields) {
         String yaml =
                 "scaleTargetRef: {apiVersion: apps/v1, kind: Deployment, name: web}\nmaxReplicas: 10\ncooldownPeriod: 10m\n"
                         + fields;
@@ -46,37 +81,13 @@ class AutoscalerDecisionTest {
     /** Evaluates once after the given time, with the state stored as in the status. A null value is a failure. */
     private int after(Duration time, @Nullable String value, @Nullable String gap) {
         now = now.plus(time);
-        Metrics apis = new Metrics() {
-            @Override
-            public Map<String, Sample> resource(
-                    String namespace, LabelSelector pods, String resource, @Nullable String container)
-                    throws MissingException {
-                throw new MissingException("no metrics-server");
-            }
-
-            @Override
-            public Map<String, Sample> ofPods(String namespace, LabelSelector pods, MetricIdentifier metric)
-                    throws MissingException {
-                throw new MissingException("no adapter");
-            }
-
-            @Override
-            public Sample ofObject(String namespace, CrossVersionObjectReference object, MetricIdentifier metric)
-                    throws MissingException {
-                throw new MissingException("no adapter");
-            }
-
-            @Override
-            public List<Sample> external(String namespace, MetricIdentifier metric) {
-                return List.of(new Sample(30_000, now, Duration.ZERO));
-            }
-        };
         AutoscalerDecision decision = AutoscalerDecision.of(
                 spec,
-                new Workload("shop", replicas, replicas, new LabelSelector(), List.of()),
+                new Workload("shop", replicas, replicas, new LabelSelector(), pods),
                 new TriggerMetrics(
-                        List.of(new TriggerStatus("queue", value, value == null ? "connection refused" : gap)),
-                        apis,
+                        List.of(new TriggerStatus(
+                                "queue", value, value == null ? "connection refused" : gap, partitions)),
+                        APIS,
                         now),
                 state,
                 HpaSettings.USUAL,
@@ -168,6 +179,73 @@ class AutoscalerDecisionTest {
         assertThat(after(10, "0")).isEqualTo(3);
     }
 
+    @Test
+    void keepsAnExplicitScaleDownBehaviorWhenAQueueEmpties() {
+        spec = spec(QUEUE + SLOWLY);
+        assertThat(after(1, "30")).isEqualTo(3);
+        assertThat(IntStream.of(1, 13, 2, 1, 1, 1, 1).map(minutes -> after(minutes, "1")))
+                .containsExactly(3, 3, 2, 2, 1, 1, 0);
+    }
+
+    @Test
+    void keepsAnExplicitScaleDownBehaviorWhenAScheduleEnds() {
+        spec = spec(OFFICE_HOURS + SLOWLY);
+        assertThat(at("2026-03-27T16:59:00Z")).isEqualTo(3);
+        assertThat(IntStream.of(1, 13, 2, 1, 1, 1, 1).map(minutes -> after(minutes, "0")))
+                .containsExactly(3, 3, 2, 2, 1, 1, 0);
+    }
+
+    @Test
+    void givesAManualWakeUpItsStabilizationWindowAndCooldown() {
+        for (String fields : List.of(QUEUE, OFFICE_HOURS)) {
+            spec = spec(fields);
+            assertThat(after(1, "0")).isZero();
+            assertThat(after(60, "0")).isZero();
+            replicas = 2;
+            assertThat(IntStream.of(1, 4, 5, 1).map(minutes -> after(minutes, "0")))
+                    .containsExactly(2, 2, 1, 0);
+        }
+    }
+
+    @Test
+    void comparesValuesBelowOneThousandthExactly() {
+        spec = spec("triggers: [{name: queue, target: {averageValue: 100u}, activationThreshold: '0.0002'}]");
+        assertThat(after(1, "0.00019")).isZero();
+        assertThat(after(1, "0.000277778")).isEqualTo(3);
+    }
+
+    @Test
+    void recommendsNoMoreReplicasThanPartitions() {
+        partitions = 3;
+        assertThat(after(1, "1000")).isEqualTo(3);
+        partitions = 4;
+        assertThat(after(1, "1000")).isEqualTo(4);
+    }
+
+    @Test
+    void keepsOverloadedPodsThatAreNotReady() {
+        spec = spec("triggers: [{name: queue, target: {value: 1}}]");
+        pods = List.of(new PodBuilder()
+                .withNewMetadata()
+                .endMetadata()
+                .withNewStatus()
+                .withPhase("Running")
+                .endStatus()
+                .build());
+        replicas = 5;
+        assertThat(after(1, "2")).isEqualTo(5);
+        assertThat(after(60, "2")).isEqualTo(5);
+    }
+
+    @Test
+    void evaluatesEarlyWhenAScheduleOpens() {
+        spec = spec(OFFICE_HOURS + "pollingInterval: 10m");
+        assertThat(AutoscalerSpecs.nextEvaluation(spec, Instant.parse("2026-03-27T06:45:10Z")))
+                .isEqualTo("2026-03-27T06:55:10Z");
+        assertThat(AutoscalerSpecs.nextEvaluation(spec, Instant.parse("2026-03-27T06:55:10Z")))
+                .isEqualTo("2026-03-27T07:00:00Z");
+    }
+
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
             schedules: [{start: '0 8 * *', end: '0 9 * * *', timeZone: UTC, replicas: 1}]             | spec.schedules[0]: '0 8 * *' is not a cron expression
@@ -178,6 +256,8 @@ class AutoscalerDecisionTest {
             triggers: [{name: a, url: 'prometheus:9090', target: {value: 1}}]                         | spec.triggers[0].url: must be a URL
             triggers: [{name: a, headers: {Host: other}, target: {value: 1}}]                         | the header 'Host' cannot be set
             triggers: [{name: a, target: {value: 1}}, {name: a, target: {value: 1}}]                  | is also named a
+            pollingInterval: 0s                                                                       | spec.pollingInterval: must be between 1s and 1h
+            triggers: [{name: a, kafka: {bootstrapServers: [kafka]}, target: {averageValue: 1}}]      | kafka.bootstrapServers[0]: a broker's address
             behavior: {scaleUp: {policies: [{type: Pods}]}}                                           | spec.behavior.scaleUp.policies[0]: needs
             """)
     void namesTheInvalidField(String fields, String error) {

@@ -236,7 +236,7 @@ class DirectMetricsTest {
     }
 
     private Metrics queried(String url) {
-        Prometheus prometheus = new Prometheus(url, timeout, Duration.ofMinutes(1), null, Map.of());
+        Prometheus prometheus = new Prometheus(url, timeout, null, null, null, Map.of());
         return Scaled.with(
                 new DirectMetrics(prometheus, timeout, () -> now), Map.of(DirectMetrics.QUERY + "jobs", "jobs"));
     }

@@ -81,7 +81,7 @@ class PrometheusTest {
                 .redirectErrorStream(true)
                 .redirectOutput(folder.resolve("prometheus.log").toFile())
                 .start();
-        client = new Prometheus("http://" + address, Duration.ofSeconds(10), Duration.ofMinutes(1), null, Map.of());
+        client = new Prometheus("http://" + address, Duration.ofSeconds(10), null, null, null, Map.of());
         Await.atMost(Duration.ofSeconds(30))
                 .pollInterval(Duration.ofMillis(100))
                 .untilAsserted(() -> assertThat(hasBegun())
@@ -164,11 +164,32 @@ class PrometheusTest {
     }
 
     @Test
-    void leavesOldValuesOut() throws MissingException {
-        assertThatThrownBy(() -> external("old")).hasMessage("no metrics returned from Prometheus");
-        assertThatThrownBy(() -> external("sum(old)")).hasMessage("no metrics returned from Prometheus");
-        assertThat(ofObject("sum({__name__=~\"old|lag\"})").milli()).isEqualTo(10_000);
-        assertThat(external("last_over_time(old[5m])")).hasSize(1);
+    void readsRarelyScrapedSeriesAndSmallRates() throws MissingException {
+        assertThat(ofObject("sum(old) or vector(0)"))
+                .returns(7000L, Sample::milli)
+                .returns(null, Sample::gap);
+        assertThat(ofObject("vector(1 / 3600)").milli()).isEqualTo(1);
+    }
+
+    @Test
+    void reportsOldSamplesAsIncompleteDataIfTheirAgeIsLimited() throws MissingException {
+        Prometheus strict = new Prometheus(client.url(), client.timeout(), Duration.ofMinutes(1), null, null, Map.of());
+        Sample old = strict.query("default", "sum(old) or vector(0)").samples().getFirst();
+
+        assertThat(old.milli()).isEqualTo(7000);
+        assertThat(old.gap()).contains("older than 60 s");
+        assertThat(strict.query("default", "lag + time()").samples().getFirst().gap())
+                .isNull();
+    }
+
+    @Test
+    void readsAWeekInSeveralRequests() throws MissingException {
+        Instant from = Instant.parse("2026-03-01T00:00:00Z");
+
+        assertThat(client.api("default")
+                        .queryRange("time()", from, from.plus(Duration.ofDays(7)), Duration.ofSeconds(15)))
+                .hasSize(7 * 24 * 240 + 1)
+                .allSatisfy((time, value) -> assertThat(value.longValue()).isEqualTo(time.getEpochSecond()));
     }
 
     @Test

@@ -1,0 +1,122 @@
+package io.davit.hpa.replay;
+
+import io.davit.crds.autoscaling.Autoscaler;
+import io.davit.crds.autoscaling.Trigger;
+import io.davit.hpa.autoscaler.AutoscalerSpecs;
+import io.davit.hpa.decision.Metrics.MissingException;
+import io.davit.hpa.decision.Sample;
+import io.davit.hpa.prometheus.Prometheus;
+import io.davit.hpa.recording.Load;
+import io.fabric8.kubernetes.api.model.autoscaling.v2.HorizontalPodAutoscaler;
+import io.fabric8.kubernetes.api.model.autoscaling.v2.HorizontalPodAutoscalerSpec;
+import io.fabric8.kubernetes.api.model.autoscaling.v2.MetricSpec;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The load that Prometheus has recorded during a time range.
+ *
+ * @param queries PromQL queries by the name of a metric or trigger, which replace the autoscaler's own
+ */
+public record PrometheusLoad(Prometheus server, Instant from, Instant to, Map<String, String> queries) {
+
+    /** The name of the query for the past replica count. */
+    private static final String REPLICAS = "replicas";
+
+    private static final Duration LONGEST = Duration.ofDays(92);
+
+    public PrometheusLoad {
+        Duration length = Duration.between(from, to);
+        if (length.toMinutes() < 1 || length.compareTo(LONGEST) > 0) {
+            throw new ReplayException(
+                    "the time range must be between a minute and %d days long".formatted(LONGEST.toDays()));
+        }
+        from = from.truncatedTo(ChronoUnit.MINUTES); // query frontends align their steps
+        queries = Map.copyOf(queries);
+    }
+
+    /** The values of a trigger without a query come from the operator's own metrics. */
+    Map<String, Load> read(Autoscaler autoscaler, Map<String, Long> requests) {
+        String namespace = autoscaler.getMetadata().getNamespace();
+        Map<String, String> own = new HashMap<>();
+        for (Trigger trigger : AutoscalerSpecs.triggers(autoscaler.getSpec())) {
+            own.put(
+                    "External/" + trigger.name(),
+                    trigger.prometheus() != null
+                            ? trigger.prometheus().query()
+                            : "max(davit_autoscaler_trigger_value{namespace='%s',autoscaler='%s',trigger='%s'})"
+                                    .formatted(
+                                            namespace, autoscaler.getMetadata().getName(), trigger.name()));
+        }
+        return read(namespace, AutoscalerSpecs.asHpa(autoscaler.getSpec()), own, requests);
+    }
+
+    /** The queries in annotations are not used, because the controller filters their series by pods and selectors. */
+    Map<String, Load> read(HorizontalPodAutoscaler hpa, Map<String, Long> requests) {
+        return read(hpa.getMetadata().getNamespace(), hpa.getSpec(), Map.of(), requests);
+    }
+
+    private Map<String, Load> read(
+            String namespace, HorizontalPodAutoscalerSpec spec, Map<String, String> own, Map<String, Long> requests) {
+        List<String> names =
+                spec.getMetrics().stream().map(PrometheusLoad::name).toList();
+        for (String name : queries.keySet()) {
+            if (!name.equals(REPLICAS) && !names.contains(name)) {
+                throw new ReplayException(
+                        "--query %s matches none of the metrics and triggers %s".formatted(name, names));
+            }
+        }
+        Map<String, Load> loads = new LinkedHashMap<>();
+        for (MetricSpec metric : spec.getMetrics()) {
+            String id = Load.id(metric);
+            Map<Instant, Double> values = query(namespace, name(metric), own.get(id), "the total of " + id);
+            if (Capacity.isWhole(metric)) {
+                Map<Instant, Double> replicas =
+                        query(namespace, REPLICAS, null, "the past replica count, on which " + id + " depended");
+                values.replaceAll((time, value) -> value * Math.max(1, replicas.getOrDefault(time, Double.NaN)));
+            }
+            loads.put(id, new Load(requests.getOrDefault(id, 0L), points(values)));
+        }
+        // Without metrics, the load only sets the period during which schedules are simulated.
+        return loads.isEmpty() ? Map.of("", new Load(0, points(Map.of()))) : loads;
+    }
+
+    private static String name(MetricSpec metric) {
+        return Load.id(metric).substring(metric.getType().length() + 1);
+    }
+
+    private Map<Instant, Double> query(String namespace, String name, @Nullable String own, String meaning) {
+        String query = queries.getOrDefault(name, own);
+        if (query == null) {
+            throw new ReplayException("specify --query %s=PROMQL for %s".formatted(name, meaning));
+        }
+        try {
+            Map<Instant, Double> values = server.api(namespace).queryRange(query, from, to, Simulation.PERIOD);
+            if (values.values().stream().noneMatch(Double::isFinite)) {
+                throw new ReplayException(
+                        "Prometheus has no value for %s between %s and %s: specify another query with --query %s=PROMQL"
+                                .formatted(query, from, to, name));
+            }
+            return values;
+        } catch (MissingException e) {
+            throw new ReplayException(name + ": " + e.getMessage());
+        }
+    }
+
+    private List<Load.Point> points(Map<Instant, Double> values) {
+        List<Load.Point> points = new ArrayList<>();
+        for (Instant time = from; !time.isAfter(to); time = time.plus(Simulation.PERIOD)) {
+            double value = values.getOrDefault(time, Double.NaN);
+            points.add(new Load.Point(
+                    time, Double.isFinite(value) && value >= 0 ? Sample.milli(value) : Simulation.UNAVAILABLE));
+        }
+        return points;
+    }
+}
