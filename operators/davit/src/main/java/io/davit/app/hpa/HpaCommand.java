@@ -12,6 +12,7 @@ import io.davit.hpa.decision.HpaSettings;
 import io.davit.hpa.explanation.AutoscalerDryRun;
 import io.davit.hpa.explanation.DecisionDryRun;
 import io.davit.hpa.replay.Comparison;
+import io.davit.hpa.replay.PrometheusLoad;
 import io.davit.hpa.replay.Replay;
 import io.davit.hpa.replay.ReplayException;
 import io.davit.hpa.replay.SpecChange;
@@ -34,13 +35,14 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** {@code davit hpa}: explains an autoscaler's decisions and simulates spec changes. */
+/** {@code davit hpa}: explains an autoscaler's decisions, simulates spec changes and imports from KEDA. */
 @Command(
         name = "hpa",
         description =
-                "Explains the decisions of a HorizontalPodAutoscaler or an Autoscaler, and simulates spec changes.",
+                "Explains the decisions of a HorizontalPodAutoscaler or an Autoscaler, simulates spec changes, and imports from KEDA.",
         mixinStandardHelpOptions = true,
-        synopsisSubcommandLabel = "(explain | replay)")
+        subcommands = ImportCommand.class,
+        synopsisSubcommandLabel = "(explain | replay | import)")
 public final class HpaCommand implements Runnable {
 
     @Spec
@@ -64,7 +66,7 @@ public final class HpaCommand implements Runnable {
 
     @Override
     public void run() {
-        throw new ParameterException(spec.commandLine(), "missing subcommand: explain or replay");
+        throw new ParameterException(spec.commandLine(), "missing subcommand: explain, replay or import");
     }
 
     @Command(
@@ -88,7 +90,8 @@ public final class HpaCommand implements Runnable {
             footer = {
                 "",
                 "For example: davit hpa replay web --set behavior.scaleDown.stabilizationWindowSeconds=60",
-                "             davit hpa replay web --load spike --set maxReplicas=20 -o svg > web.svg"
+                "             davit hpa replay web --load spike --set maxReplicas=20 -o svg > web.svg",
+                "             davit hpa replay worker --prometheus http://localhost:9090 --from 7d --set cooldownPeriod=30m"
             },
             mixinStandardHelpOptions = true)
     void replay(
@@ -103,6 +106,7 @@ public final class HpaCommand implements Runnable {
                                     "steps, spike, daily, or a CSV file with a timestamp or seconds column and one column per metric (default: the recorded load).")
                     @Nullable
                     String load,
+            @Mixin PrometheusOptions prometheus,
             @Option(
                             names = {"-o", "--output"},
                             paramLabel = "FORMAT",
@@ -112,11 +116,20 @@ public final class HpaCommand implements Runnable {
         if (!List.of("text", "svg").contains(output)) {
             throw new ParameterException(spec.commandLine(), "-o must be text or svg, not " + output);
         }
+        PrometheusLoad past = prometheus.load(spec, Instant.now());
+        if (past != null && load != null) {
+            throw new ParameterException(spec.commandLine(), "specify either --load or --prometheus");
+        }
         Comparison comparison = with(named, (api, found) -> {
             Replay replay = new Replay(api, HpaSettings.USUAL, Instant.now());
             List<SpecChange> parsed = changes == null
                     ? List.of()
                     : changes.stream().map(SpecChange::parse).toList();
+            if (past != null) {
+                return found instanceof Autoscaler autoscaler
+                        ? replay.comparePast(autoscaler, parsed, past)
+                        : replay.comparePast((HorizontalPodAutoscaler) found, parsed, past);
+            }
             return found instanceof Autoscaler autoscaler
                     ? replay.compare(autoscaler, parsed, load)
                     : replay.compare((HorizontalPodAutoscaler) found, parsed, load);

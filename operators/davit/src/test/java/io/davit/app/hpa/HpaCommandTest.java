@@ -2,6 +2,7 @@ package io.davit.app.hpa;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.sun.net.httpserver.HttpServer;
 import io.davit.app.Davit;
 import io.davit.app.server.RunningServer;
 import io.davit.app.server.RunningServerTest;
@@ -12,13 +13,18 @@ import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import java.io.File;
+import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
@@ -31,7 +37,7 @@ class HpaCommandTest {
     Path temp;
 
     @Test
-    void explainsAnAutoscalerAndTriesChangesOfIt() {
+    void explainsAnAutoscalerAndTriesChangesOfIt() throws IOException {
         try (EmbeddedStore store = EmbeddedStore.open(temp.resolve("store"))) {
             put(store, "/registry/namespaces/shop", """
                     {"apiVersion":"v1","kind":"Namespace","metadata":{"name":"shop","uid":"0"}}""");
@@ -65,6 +71,8 @@ class HpaCommandTest {
                     .startsWith("<svg");
 
             explainsAndReplaysAnAutoscaler(kubeconfig);
+            replaysATimeRange(kubeconfig);
+            importsFromFilesAndFromTheCluster(kubeconfig);
         }
     }
 
@@ -120,6 +128,93 @@ class HpaCommandTest {
                         "--set",
                         "minReplicas=11"))
                 .contains("minReplicas must not exceed maxReplicas");
+    }
+
+    /** The queue has 50 jobs at the start of the hour, and no samples afterward. */
+    private void replaysATimeRange(String kubeconfig) throws IOException {
+        HttpServer prometheus = HttpServer.create(
+                new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0, "/api/v1/query_range", exchange -> {
+                    try (exchange) {
+                        exchange.sendResponseHeaders(200, 0);
+                        exchange.getResponseBody().write("""
+        {"status": "success", "data": {"result": [{"values": [[1772323200, "20"]]}, {"values": [[1772323200, "30"]]}]}}
+        """.getBytes(StandardCharsets.UTF_8));
+                    }
+                });
+        prometheus.start();
+        String replay = "replay -n shop --from 2026-03-01 --to 2026-03-01T01:00:00Z --prometheus http://127.0.0.1:"
+                + prometheus.getAddress().getPort();
+        try {
+            assertThat(run(
+                            kubeconfig,
+                            (replay + " autoscaler/web --set triggers[0].target.averageValue=25").split(" ")))
+                    .contains("peak at 2 replicas instead of 5, use 2.0 replica-hours instead of 5.0");
+            assertThat(run(kubeconfig, (replay + " hpa/web").split(" "))).contains("specify --query cpu=PROMQL");
+            assertThat(run(kubeconfig, (replay + " hpa/web --query cpu=sum(usage)").split(" ")))
+                    .contains("peak at 10 replicas");
+            assertThat(run(kubeconfig, "replay", "web", "--from", "7d")).contains("require --prometheus");
+        } finally {
+            prometheus.stop(0);
+        }
+    }
+
+    private void importsFromFilesAndFromTheCluster(String kubeconfig) throws IOException {
+        String manifests = """
+        apiVersion: keda.sh/v1alpha1
+        kind: ScaledObject
+        metadata: {name: orders, namespace: shop, annotations: {autoscaling.keda.sh/paused-replicas: "2"}}
+        spec:
+          scaleTargetRef: {name: web}
+          pollingInterval: 10
+          triggers:
+          - type: kafka
+            authenticationRef: {name: login}
+            metadata: {bootstrapServers: "kafka:9093", consumerGroup: orders, tls: enable}
+        ---
+        apiVersion: keda.sh/v1alpha1
+        kind: ScaledObject
+        metadata: {name: sessions, namespace: shop}
+        spec: {scaleTargetRef: {name: web}, triggers: [{type: redis}]}
+        ---
+        apiVersion: keda.sh/v1alpha1
+        kind: TriggerAuthentication
+        metadata: {name: login, namespace: shop}
+        spec: {secretTargetRef: [{parameter: ca, name: kafka, key: ca}]}
+        """;
+        String output = run(
+                kubeconfig,
+                "import",
+                "-f",
+                Files.writeString(temp.resolve("keda.yaml"), manifests).toString());
+        assertThat(output)
+                .contains(
+                        "pausedReplicas: 2",
+                        "ScaledObject shop/sessions is not converted",
+                        "kafka://kafka:9093",
+                        "Converted 1 of 2.");
+        assertThat(run(kubeconfig, "import")).contains("KEDA is not installed");
+        try (KubernetesClient client = new KubernetesClientBuilder()
+                .withConfig(Config.fromKubeconfig(new File(kubeconfig)))
+                .build()) {
+            client.resource(output.substring(0, output.indexOf("ScaledObject"))).serverSideApply();
+            for (String kind : List.of("ScaledObject", "TriggerAuthentication")) {
+                client.resource("""
+        apiVersion: apiextensions.k8s.io/v1
+        kind: CustomResourceDefinition
+        metadata: {name: %2$ss.keda.sh}
+        spec:
+          group: keda.sh
+          scope: Namespaced
+          names: {kind: %1$s, plural: %2$ss}
+          versions: [{name: v1alpha1, served: true, storage: true, schema: {openAPIV3Schema: {type: object, x-kubernetes-preserve-unknown-fields: true}}}]
+        """.formatted(kind, kind.toLowerCase(Locale.ROOT)))
+                        .create();
+            }
+            Await.atMost(Duration.ofSeconds(30))
+                    .ignoreExceptions()
+                    .until(() -> client.resourceList(manifests).serverSideApply() != null);
+        }
+        assertThat(run(kubeconfig, "import", "-A")).isEqualTo(output);
     }
 
     private static void put(EmbeddedStore store, String key, String value) {
