@@ -1,6 +1,7 @@
 package io.davit.test;
 
 import io.davit.generator.josdk.Reconcilers;
+import io.davit.operator.ControllerFor;
 import io.davit.operator.Conversion;
 import io.davit.operator.Operator;
 import io.davit.operator.Webhook;
@@ -49,6 +50,9 @@ record OperatedKinds(
                     .flatMap(step -> step.kinds().stream())
                     .filter(kind -> !GenericKubernetesResource.class.isAssignableFrom(kind))
                     .forEach(others::add);
+        }
+        if (bean.isAnnotationPresent(ControllerFor.class)) {
+            own.add(bean.getAnnotation(ControllerFor.class).value());
         }
         if (bean.isAnnotationPresent(Webhook.class)) {
             WebhookPlan.of(bean)

@@ -25,6 +25,7 @@ final class ClassFinder {
     private static final List<String> NAMES = List.of(
             "Lio/davit/operator/Operator;",
             "Lio/davit/operator/Webhook;",
+            "Lio/davit/operator/ControllerFor;",
             "Lio/davit/operator/RbacRule",
             "io/davit/operator/Conversion",
             "io/davit/webhook/review/ReviewEndpoint",

@@ -3,6 +3,7 @@ package io.davit.generator.crd;
 import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.type.TypeFactory;
 import io.davit.generator.josdk.Reconcilers;
+import io.davit.operator.ControllerFor;
 import io.davit.operator.Conversion;
 import io.davit.operator.Operator;
 import io.davit.operator.plan.OperatorPlan;
@@ -31,6 +32,9 @@ final class KindClasses {
     private static Stream<Class<?>> kinds(Class<?> type) {
         if (isKind(type)) {
             return Stream.of(type);
+        }
+        if (type.isAnnotationPresent(ControllerFor.class)) {
+            return Stream.of(type.getAnnotation(ControllerFor.class).value());
         }
         return type.isAnnotationPresent(Operator.class)
                 ? Stream.of(OperatorPlan.of(type).resource())

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.davit.operator.Events;
+import io.davit.operator.Stalled;
 import io.davit.operator.Waiting;
 import io.davit.operator.cache.Informer;
 import io.davit.operator.cache.ObjectChange;
@@ -16,6 +17,7 @@ import io.davit.operator.runtime.event.EventRecorder;
 import io.davit.operator.runtime.informer.Reflector;
 import io.davit.operator.runtime.status.Problem;
 import io.davit.operator.runtime.status.StatusWriter;
+import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.DeletionPropagation;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
@@ -197,11 +199,34 @@ public final class ClusterClient {
      */
     public <T extends HasMetadata> void reportStatus(
             T resource, @Nullable Object status, @Nullable Waiting unready, String fieldManager, Instant now) {
-        List<Problem> problems = unready == null
-                ? List.of()
-                : List.of(new Problem(
-                        null, Problem.Severity.WAITING, unready.reason(), String.valueOf(unready.getMessage())));
-        new StatusWriter<>(api, Kind.of(resource), fieldManager).write(resource, status, List.of(), problems, now);
+        reportStatus(resource, status, List.of(), unready, fieldManager, now);
+    }
+
+    /**
+     * Like {@link #reportStatus(HasMetadata, Object, Waiting, String, Instant)}, with further conditions.
+     *
+     * @param unready what an operator method would throw, such as {@link Waiting} or {@link Stalled}; null if the resource is ready
+     * @return the resource as stored, or empty if nothing was written
+     */
+    public <T extends HasMetadata> Optional<T> reportStatus(
+            T resource,
+            @Nullable Object status,
+            List<Condition> conditions,
+            @Nullable RuntimeException unready,
+            String fieldManager,
+            Instant now) {
+        List<Problem> problems = unready == null ? List.of() : List.of(problem(unready));
+        return new StatusWriter<>(api, Kind.of(resource), fieldManager)
+                .write(resource, status, conditions, problems, now);
+    }
+
+    private static Problem problem(RuntimeException cause) {
+        String message = String.valueOf(cause.getMessage());
+        return switch (cause) {
+            case Waiting waiting -> new Problem(null, Problem.Severity.WAITING, waiting.reason(), message);
+            case Stalled stalled -> new Problem(null, Problem.Severity.STALLED, stalled.reason(), message);
+            default -> new Problem(null, Problem.Severity.FAILED, "Failed", Messages.describe(cause));
+        };
     }
 
     /**

@@ -19,4 +19,13 @@ public final class LabelSelectors {
     public static String format(LabelSelector selector) {
         return Selectors.format(selector);
     }
+
+    /**
+     * Parses a selector such as {@code app=web,tier in (a,b)}.
+     *
+     * @throws IllegalArgumentException if it is invalid
+     */
+    public static LabelSelector parse(String selector) {
+        return Selectors.parse(selector);
+    }
 }
