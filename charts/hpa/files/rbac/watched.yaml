@@ -1,4 +1,4 @@
-# AutoscalerOperator; HpaController, @RbacRule
+# HpaController, @RbacRule
 - apiGroups: ['']
   resources: [events]
   verbs: [create, patch]
@@ -6,11 +6,11 @@
 - apiGroups: ['']
   resources: [pods]
   verbs: [list, watch]
-# AutoscalerOperator, @RbacRule
+# AutoscalerController, @RbacRule
 - apiGroups: ['']
   resources: [secrets]
   verbs: [get]
-# AutoscalerOperator, @RbacRule; HpaController, @RbacRule
+# AutoscalerController, @RbacRule; HpaController, @RbacRule
 - apiGroups: ['*']
   resources: ['*/scale']
   verbs: [get, update]
@@ -26,11 +26,11 @@
 - apiGroups: [custom.metrics.k8s.io]
   resources: ['*']
   verbs: [get]
-# AutoscalerOperator
+# AutoscalerController, @RbacRule
 - apiGroups: [davit.io]
   resources: [autoscalers]
-  verbs: [list, watch]
-# AutoscalerOperator
+  verbs: [list, watch, patch]
+# AutoscalerController, @RbacRule
 - apiGroups: [davit.io]
   resources: [autoscalers/status]
   verbs: [patch]

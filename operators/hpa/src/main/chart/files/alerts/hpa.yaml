@@ -32,6 +32,51 @@
     annotations:
       summary: Autoscalers fail with {{ $labels.error }}.
       description: See the Ready condition in kubectl get autoscalers --all-namespaces.
+  - alert: AutoscalerNotReady
+    expr: >-
+      davit_autoscaler_ready == 0
+      unless on (job, instance) leader_election_master_status == 0
+    for: 15m
+    labels: {severity: warning}
+    annotations:
+      summary: Autoscaler {{ $labels.namespace }}/{{ $labels.autoscaler }} is not ready.
+      description: See the Ready condition in kubectl describe autoscaler for the cause.
+  - alert: AutoscalerStuckAtZero
+    expr: >-
+      davit_autoscaler_ready == 0 and davit_autoscaler_current_replicas == 0
+      unless on (job, instance) leader_election_master_status == 0
+    for: 5m
+    labels: {severity: critical}
+    annotations:
+      summary: Autoscaler {{ $labels.namespace }}/{{ $labels.autoscaler }} fails while its workload has no replicas.
+      description: Work may be waiting. Scale the workload manually, or set spec.fallback.
+  - alert: AutoscalerTriggerFailing
+    expr: >-
+      avg_over_time(davit_autoscaler_trigger_up[10m]) < 0.8
+      unless on (job, instance) leader_election_master_status == 0
+    for: 5m
+    labels: {severity: warning}
+    annotations:
+      summary: Autoscaler {{ $labels.namespace }}/{{ $labels.autoscaler }} cannot read the trigger {{ $labels.trigger }}.
+      description: Each failure delays scaling down. See status.triggers for the cause.
+  - alert: AutoscalerInFallback
+    expr: >-
+      davit_autoscaler_fallback == 1
+      unless on (job, instance) leader_election_master_status == 0
+    for: 5m
+    labels: {severity: warning}
+    annotations:
+      summary: Autoscaler {{ $labels.namespace }}/{{ $labels.autoscaler }} uses its fallback.
+      description: The replica count does not follow the load.
+  - alert: AutoscalerMaxedOut
+    expr: >-
+      davit_autoscaler_desired_replicas >= davit_autoscaler_max_replicas > 1
+      unless on (job, instance) leader_election_master_status == 0
+    for: 30m
+    labels: {severity: warning}
+    annotations:
+      summary: Autoscaler {{ $labels.namespace }}/{{ $labels.autoscaler }} is at its maximum.
+      description: The workload may need a higher spec.maxReplicas.
   - alert: HpaSlow
     expr: >-
       histogram_quantile(0.99,

@@ -114,6 +114,7 @@ class HouseTest {
             .resideInAnyPackage(
                     Room.BACKUP.packages(),
                     Room.ETCD_SNAPSHOT.packages(),
+                    Room.HPA.packages(),
                     Room.COPIES.packages(),
                     Room.REPOSITORY.packages(),
                     Room.ADMISSION_WEBHOOKS.packages())

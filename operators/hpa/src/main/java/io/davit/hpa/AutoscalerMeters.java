@@ -1,7 +1,6 @@
 package io.davit.hpa;
 
 import io.davit.operator.cache.Key;
-import io.davit.operator.runtime.metrics.Telemetry;
 import io.fabric8.kubernetes.api.model.autoscaling.v2.HorizontalPodAutoscalerCondition;
 import io.fabric8.kubernetes.api.model.autoscaling.v2.HorizontalPodAutoscalerStatus;
 import io.micrometer.core.instrument.Counter;
@@ -40,9 +39,9 @@ final class AutoscalerMeters implements AutoCloseable {
      */
     private record Desired(Gauge gauge, AtomicInteger replicas) {}
 
-    AutoscalerMeters(Telemetry telemetry) {
-        this.registry = telemetry.meters();
-        this.tags = telemetry.tags();
+    AutoscalerMeters(MeterRegistry registry, Tags tags) {
+        this.registry = registry;
+        this.tags = tags;
         this.count = Gauge.builder(NAME + "num.horizontal.pod.autoscalers", desired, Map::size)
                 .description("HorizontalPodAutoscalers managed by this operator")
                 .tags(tags)

@@ -1,8 +1,8 @@
 package io.davit.hpa;
 
 import io.davit.operator.cache.Key;
+import io.davit.operator.client.ApiResource;
 import io.davit.operator.client.ClusterClient;
-import io.davit.operator.runtime.api.Kind;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ReplicationControllerBuilder;
 import io.fabric8.kubernetes.api.model.authorization.v1.SelfSubjectAccessReview;
@@ -136,7 +136,12 @@ final class Canary {
                 .endResourceAttributes()
                 .endSpec()
                 .build();
-        return api.send("POST", Kind.of(review).path(null), "application/json", review, SelfSubjectAccessReview.class)
+        return api.send(
+                        "POST",
+                        ApiResource.of(review.getClass()).path(null),
+                        "application/json",
+                        review,
+                        SelfSubjectAccessReview.class)
                 .getStatus()
                 .getAllowed();
     }

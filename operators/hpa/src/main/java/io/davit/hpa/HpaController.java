@@ -11,9 +11,7 @@ import io.davit.operator.cache.Cache;
 import io.davit.operator.cache.Key;
 import io.davit.operator.controller.Cluster;
 import io.davit.operator.controller.Controller;
-import io.davit.operator.runtime.metrics.Telemetry;
 import io.fabric8.kubernetes.api.model.autoscaling.v2.HorizontalPodAutoscaler;
-import io.micrometer.observation.ObservationRegistry;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
@@ -82,8 +80,7 @@ public final class HpaController implements Controller {
         AutoscalerContext around =
                 new AutoscalerContext(cluster, restMapper, metrics, source, pods, new SelectorTracker());
         Map<Key, HpaReconciler> known = new ConcurrentHashMap<>();
-        AutoscalerMeters meters =
-                new AutoscalerMeters(new Telemetry(ObservationRegistry.NOOP, cluster.meters(), cluster.meterTags()));
+        AutoscalerMeters meters = new AutoscalerMeters(cluster.meters(), cluster.meterTags());
         cluster.onStop(meters);
         OwnershipCheck others = canary == null ? null : new OwnershipCheck(cluster, canary);
         Pause pause = new Pause(cluster);

@@ -8,8 +8,8 @@ import io.davit.hpa.decision.Workload;
 import io.davit.hpa.recording.Recording;
 import io.davit.hpa.scale.ScaleTarget;
 import io.davit.operator.cache.Key;
+import io.davit.operator.client.ApiResource;
 import io.davit.operator.client.ClusterClient;
-import io.davit.operator.runtime.api.Kind;
 import io.fabric8.kubernetes.api.model.LabelSelector;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -273,7 +273,7 @@ final class HpaReconciler {
 
     private static String statusPath(HorizontalPodAutoscaler autoscaler) {
         ObjectMeta meta = autoscaler.getMetadata();
-        return Kind.of(autoscaler).path(meta.getNamespace(), meta.getName()) + "/status"
+        return ApiResource.of(autoscaler.getClass()).path(meta.getNamespace(), meta.getName()) + "/status"
                 + ScaleTarget.AS_CONTROLLER_MANAGER;
     }
 }

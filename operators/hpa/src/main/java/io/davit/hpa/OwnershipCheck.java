@@ -2,12 +2,9 @@ package io.davit.hpa;
 
 import io.davit.operator.cache.Key;
 import io.davit.operator.controller.Cluster;
-import io.davit.operator.runtime.api.Kind;
-import io.davit.operator.runtime.metrics.Gauges;
-import io.davit.operator.runtime.metrics.Telemetry;
 import io.fabric8.kubernetes.api.model.autoscaling.v2.HorizontalPodAutoscaler;
 import io.fabric8.kubernetes.client.KubernetesClientException;
-import io.micrometer.observation.ObservationRegistry;
+import io.micrometer.core.instrument.Gauge;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -24,7 +21,6 @@ import org.slf4j.event.Level;
 final class OwnershipCheck {
 
     private static final Logger LOG = LoggerFactory.getLogger(OwnershipCheck.class);
-    private static final Kind<HorizontalPodAutoscaler> KIND = Kind.of(HorizontalPodAutoscaler.class);
 
     /** Three sync periods of another controller. */
     private static final Duration PATIENCE = Duration.ofSeconds(45);
@@ -56,15 +52,11 @@ final class OwnershipCheck {
     OwnershipCheck(Cluster cluster, Key key) {
         this.cluster = cluster;
         this.key = key;
-        Gauges gauges = new Gauges(new Telemetry(ObservationRegistry.NOOP, cluster.meters(), cluster.meterTags()));
-        cluster.onStop(gauges);
-        gauges.add(
-                "davit.hpa.active",
-                "Whether this operator is scaling workloads; 0 while another autoscaling controller is",
-                "name",
-                key.name(),
-                this,
-                each -> each.alone ? 1 : 0);
+        Gauge active = Gauge.builder("davit.hpa.active", () -> alone ? 1 : 0)
+                .description("Whether this operator is scaling workloads; 0 while another autoscaling controller is")
+                .tags(cluster.meterTags().and("name", key.name()))
+                .register(cluster.meters());
+        cluster.onStop(() -> cluster.meters().remove(active));
         cluster.enqueue(key);
     }
 
@@ -95,7 +87,8 @@ final class OwnershipCheck {
     }
 
     private void look(Instant now) {
-        Optional<HorizontalPodAutoscaler> canary = cluster.api().get(KIND.type(), key.namespace(), key.name());
+        Optional<HorizontalPodAutoscaler> canary =
+                cluster.api().get(HorizontalPodAutoscaler.class, key.namespace(), key.name());
         if (canary.isEmpty()) {
             alone = false;
             if (!Canary.install(cluster.api(), key)) {

@@ -28,8 +28,8 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Prints how regularly the operator evaluates many Autoscalers, and its peak memory. Every value changes each time, so every evaluation writes a
- * status, and one query in ten never gets a response. It has no thresholds: it only checks that every workload is scaled correctly.
+ * Prints how regularly the operator evaluates many Autoscalers, its status writes and its peak memory. Every value changes each time,
+ * and one query in ten never gets a response. It has no thresholds: it only checks that every workload is scaled correctly.
  */
 @Tag("e2e")
 @EnabledIfSystemProperty(
@@ -39,7 +39,7 @@ import org.junit.jupiter.api.io.TempDir;
 class AutoscalerBenchmarkIT {
 
     private static final int COUNT = Integer.getInteger("davit.autoscalers", 0);
-    private static final int WARM_UP_ROUNDS = 4;
+    private static final int WARM_UP_ROUNDS = 7;
     private static final int ROUNDS = 6;
     private static final Pattern QUERY = Pattern.compile("vector%28(\\d+)%29");
 
@@ -61,11 +61,22 @@ class AutoscalerBenchmarkIT {
                             .mapToObj(i -> objects(i, url))
                             .collect(Collectors.joining())));
             try (Started operator = cluster.startOperator(
-                    "--davit.hpa.allowed-networks=127.0.0.1/32 --davit.hpa.allowed-endpoints=" + url)) {
+                    "--management.endpoints.web.exposure.include=prometheus --davit.hpa.allowed-networks=127.0.0.1/32 --davit.hpa.allowed-endpoints="
+                            + url)) {
                 awaitRounds(WARM_UP_ROUNDS);
+                long writes = statusWrites(cluster);
                 Duration cpu = cpu(operator);
                 long began = System.nanoTime();
-                awaitRounds(WARM_UP_ROUNDS + ROUNDS);
+                for (int round = 2; round <= ROUNDS; round += 2) {
+                    assertThat(cluster.countSeries("davit_autoscaler_ready")).isEqualTo(COUNT);
+                    awaitRounds(WARM_UP_ROUNDS + round);
+                }
+                System.out.printf(
+                        "%d status writes in %d evaluations, after %d during the warm-up; load average %s",
+                        statusWrites(cluster) - writes,
+                        COUNT * ROUNDS,
+                        writes,
+                        Files.readString(Path.of("/proc/loadavg")));
                 print(operator, cpu(operator).minus(cpu).toNanos() / (double) (System.nanoTime() - began));
             }
             assertThat(cluster.run("kubectl get deployments -o jsonpath={..spec.replicas}")
@@ -78,6 +89,14 @@ class AutoscalerBenchmarkIT {
             prometheus.stop(0);
             cluster.stop();
         }
+    }
+
+    private static long statusWrites(AutoscalingCluster cluster) throws Exception {
+        return cluster.run(
+                        "kubectl get --raw /metrics | grep '^apiserver_request_total.*resource=\"autoscalers\".*subresource=\"status\"'")
+                .lines()
+                .mapToLong(line -> Long.parseLong(line.substring(line.lastIndexOf(' ') + 1)))
+                .sum();
     }
 
     private static boolean isSlow(int autoscaler) {

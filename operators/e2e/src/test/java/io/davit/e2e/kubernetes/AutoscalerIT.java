@@ -87,6 +87,18 @@ class AutoscalerIT {
             cluster.run("kubectl scale deployment worker --replicas 0");
             awaitState("2 False");
 
+            cluster.run("kubectl patch autoscaler worker --type merge -p '{\"spec\": {\"replicasOnDeletion\": 3}}'");
+            eventually(() -> assertThat(cluster.run("kubectl get autoscaler worker -o jsonpath={.metadata.finalizers}"))
+                    .contains("restore-replicas"));
+            cluster.run("kubectl delete autoscaler worker");
+            assertThat(replicas("worker")).isEqualTo("3");
+            eventually(() -> assertThat(cluster.run("kubectl describe deployment worker"))
+                    .contains("ReplicasRestored"));
+            cluster.run("kubectl create --dry-run=server -f "
+                    + cluster.file(Guide.page("autoscaling.md")
+                            .yaml("consumerGroup:")
+                            .replace("spec:\n", manifest.substring(0, manifest.indexOf("  triggers:")))));
+
             eventually(() -> assertThat(replicas("web"))
                     .as("the built-in controller ignores the annotation")
                     .isEqualTo("2"));

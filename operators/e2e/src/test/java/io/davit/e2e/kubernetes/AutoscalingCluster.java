@@ -5,6 +5,7 @@ import static io.davit.e2e.Terminal.quote;
 import io.davit.e2e.Checkout;
 import io.davit.e2e.Started;
 import io.davit.e2e.Terminal;
+import io.davit.port.FreePort;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,6 +18,7 @@ final class AutoscalingCluster {
 
     private final Terminal terminal = Checkout.terminal();
     private final Path directory;
+    private final int managementPort = FreePort.next();
 
     AutoscalingCluster(Path directory) {
         this.directory = directory;
@@ -42,8 +44,15 @@ final class AutoscalingCluster {
                 """.formatted(kubeconfig));
         return terminal.start("""
                 exec "$JAVA_HOME/bin/java" -XX:MaxRAM=512m -XX:MaxRAMPercentage=50 -XX:+UseSerialGC @operators/distribution/src/main/operator.options \
-                -jar operators/hpa/target/davit-hpa-%s-application.jar --server.address=127.0.0.1 --server.port=0 --davit.operator.kubeconfig=%s %s
-                """.formatted(Checkout.VERSION, kubeconfig, arguments));
+                -jar operators/hpa/target/davit-hpa-%s-application.jar --server.address=127.0.0.1 --server.port=%d --davit.operator.kubeconfig=%s %s
+                """.formatted(Checkout.VERSION, managementPort, kubeconfig, arguments));
+    }
+
+    /** Scrapes the operator, and returns the number of series with this name. */
+    int countSeries(String metric) throws IOException, InterruptedException {
+        return Integer.parseInt(run("curl -fsS http://127.0.0.1:%d/actuator/prometheus | grep -c '^%s{'"
+                        .formatted(managementPort, metric))
+                .strip());
     }
 
     String run(String command) throws IOException, InterruptedException {

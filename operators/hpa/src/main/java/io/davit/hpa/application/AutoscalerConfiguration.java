@@ -2,25 +2,24 @@ package io.davit.hpa.application;
 
 import io.davit.crds.autoscaling.Autoscaler;
 import io.davit.hpa.http.EndpointAllowlist;
-import io.davit.hpa.operator.AutoscalerOperator;
-import io.davit.hpa.operator.ClusterViews;
+import io.davit.hpa.operator.AutoscalerController;
 import io.davit.hpa.trigger.TriggerReader;
 import io.davit.hpa.trigger.TriggerSource;
+import io.davit.operator.client.ApiResource;
 import io.davit.operator.client.ClusterClient;
-import io.davit.operator.runtime.api.Kind;
-import io.davit.operator.runtime.api.KubernetesJson;
-import io.davit.operator.runtime.boot.OperatorProperties;
-import io.davit.operator.runtime.boot.StartFailure;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
-import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.boot.diagnostics.FailureAnalyzedException;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.core.env.Environment;
 
 /**
  * Configures the operator of Autoscaler resources. It runs only if it can list them, so that an installation without
@@ -38,7 +37,7 @@ class AutoscalerConfiguration {
         try {
             allowlist = new EndpointAllowlist(properties.allowedEndpoints(), properties.allowedNetworks());
         } catch (IllegalArgumentException e) {
-            throw new StartFailure("davit.hpa." + e.getMessage(), "Correct the endpoint allowlist.");
+            throw new FailureAnalyzedException("davit.hpa." + e.getMessage(), "Correct the endpoint allowlist.");
         }
         return new TriggerReader(
                 allowlist,
@@ -50,38 +49,44 @@ class AutoscalerConfiguration {
 
     @Bean
     @Nullable
-    ClusterViews clusterViews(KubernetesClient client, KubernetesJson json, OperatorProperties operators) {
-        String namespace = operators.namespaces().stream().sorted().findFirst().orElse(null);
-        try {
-            ClusterClient.of(client, TIMEOUT)
-                    .readBytes(Kind.of(Autoscaler.class).path(namespace) + "?limit=1", "application/json");
-        } catch (KubernetesClientException e) {
-            if (e.getCode() == 404 || e.getCode() == 403) {
-                LOG.warn(
-                        "Autoscaler resources are ignored, because {}. Restart the operator after correcting that",
-                        e.getCode() == 404
-                                ? "their CRD is not installed"
-                                : "the operator has no permission to list them");
-                return null;
-            }
-            LOG.debug("Assuming that the CRD of Autoscalers is installed: {}", e.getMessage());
+    AutoscalerController autoscalerController(
+            KubernetesClient client, Environment environment, TriggerReader triggers, HpaProperties properties) {
+        Optional<String> obstacle =
+                obstacle(ClusterClient.of(client, TIMEOUT), HpaApplication.watchedNamespaces(environment));
+        if (obstacle.isPresent()) {
+            LOG.warn(
+                    "Autoscaler resources are ignored, because {}. Restart the operator after correcting that",
+                    obstacle.get());
+            return null;
         }
-        if (operators.sharding().enabled()) {
-            throw new StartFailure(
+        if (environment.getProperty("davit.operator.sharding.enabled", Boolean.class, false)) {
+            throw new FailureAnalyzedException(
                     "The HPA operator does not support sharding, because only its leader scales workloads.",
                     "Set the chart value sharding, or davit.operator.sharding.enabled, to false.");
         }
-        return new ClusterViews();
+        return new AutoscalerController(triggers, properties.settings());
     }
 
-    @Bean
-    @Nullable
-    AutoscalerOperator autoscalerOperator(
-            ObjectProvider<ClusterViews> clusters,
-            TriggerReader triggers,
-            HpaProperties properties,
-            MeterRegistry meters) {
-        ClusterViews views = clusters.getIfAvailable();
-        return views == null ? null : new AutoscalerOperator(views, triggers, properties.settings(), meters);
+    /** Returns why Autoscalers can be listed in none of the namespaces. */
+    private static Optional<String> obstacle(ClusterClient api, List<String> namespaces) {
+        ApiResource autoscalers = ApiResource.of(Autoscaler.class);
+        List<String> paths = namespaces.isEmpty()
+                ? List.of(autoscalers.path(null))
+                : namespaces.stream().map(autoscalers::path).toList();
+        for (String path : paths) {
+            try {
+                api.readBytes(path + "?limit=1");
+                return Optional.empty();
+            } catch (KubernetesClientException e) {
+                if (e.getCode() == 404) {
+                    return Optional.of("their CRD is not installed");
+                }
+                if (e.getCode() != 403) {
+                    LOG.debug("Assuming that the CRD of Autoscalers is installed: {}", e.getMessage());
+                    return Optional.empty();
+                }
+            }
+        }
+        return Optional.of("the operator has no permission to list them");
     }
 }

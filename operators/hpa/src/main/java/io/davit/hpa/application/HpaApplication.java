@@ -6,19 +6,21 @@ import io.davit.hpa.trigger.TriggerSource;
 import io.davit.operator.cache.Key;
 import io.davit.operator.client.ClusterClient;
 import io.davit.operator.controller.Controller;
-import io.davit.operator.runtime.api.KubernetesJson;
-import io.davit.operator.runtime.boot.OperatorProperties;
-import io.davit.operator.runtime.schedule.OperatorClock;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import java.time.Clock;
 import java.time.Duration;
+import java.util.List;
 import java.util.Objects;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.actuate.autoconfigure.endpoint.condition.ConditionalOnAvailableEndpoint;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.boot.context.properties.bind.Bindable;
+import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.context.annotation.Bean;
+import org.springframework.core.env.Environment;
 
 /** The Spring Boot application of the HPA operator. It manages Autoscalers, and also HPAs unless another HPA controller is running. */
 @SpringBootApplication(proxyBeanMethods = false)
@@ -34,36 +36,39 @@ public class HpaApplication {
     /** Returns the application's builder, to which a custom build can add {@link TriggerSource} beans. */
     public static SpringApplicationBuilder builder() {
         return new SpringApplicationBuilder(HpaApplication.class)
-                .properties(
-                        "spring.application.name=davit-hpa",
-                        "spring.main.banner-mode=off",
-                        "server.port=8081",
-                        // It would log every evaluation of every Autoscaler.
-                        "logging.level.io.davit.operator.runtime.reconcile.RunningOperator=WARN");
+                .properties("spring.application.name=davit-hpa", "spring.main.banner-mode=off", "server.port=8081");
     }
 
     @Bean
     Controller autoscaling(
             HpaProperties properties,
-            OperatorProperties operators,
+            Environment environment,
             Config config,
-            OperatorClock clock,
+            Clock clock,
             @Value("${spring.application.name}") String name) {
-        String lease = operators.leaderElection().leaseName();
-        String namespace = operators.namespaces().stream()
-                .sorted()
+        String lease = environment.getProperty("davit.operator.leader-election.lease-name", name);
+        String namespace = watchedNamespaces(environment).stream()
                 .findFirst()
                 .orElseGet(() -> Objects.requireNonNullElse(config.getNamespace(), "default"));
         return new HpaController(
                 properties.settings(),
-                new DirectMetrics(properties.prometheus().client(), properties.scrapeTimeout(), clock::now),
-                new Key(namespace, Objects.requireNonNullElse(lease, name)));
+                new DirectMetrics(properties.prometheus().client(), properties.scrapeTimeout(), clock::instant),
+                new Key(namespace, lease));
+    }
+
+    /** Returns the configured namespaces in alphabetical order; none means all. */
+    static List<String> watchedNamespaces(Environment environment) {
+        return Binder.get(environment)
+                .bind("davit.operator.namespaces", Bindable.listOf(String.class))
+                .orElseGet(List::of)
+                .stream()
+                .sorted()
+                .toList();
     }
 
     @Bean
     @ConditionalOnAvailableEndpoint
-    AutoscalersEndpoint autoscalersEndpoint(
-            KubernetesClient client, KubernetesJson json, HpaProperties properties, OperatorClock clock) {
-        return new AutoscalersEndpoint(ClusterClient.of(client, PATIENCE), properties.settings(), clock::now);
+    AutoscalersEndpoint autoscalersEndpoint(KubernetesClient client, HpaProperties properties, Clock clock) {
+        return new AutoscalersEndpoint(ClusterClient.of(client, PATIENCE), properties.settings(), clock::instant);
     }
 }

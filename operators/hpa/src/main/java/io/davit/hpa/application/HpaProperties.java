@@ -3,8 +3,7 @@ package io.davit.hpa.application;
 import io.davit.hpa.decision.HpaSettings;
 import io.davit.hpa.http.Endpoint;
 import io.davit.hpa.prometheus.Prometheus;
-import io.davit.operator.runtime.boot.StartFailure;
-import io.davit.operator.runtime.event.CredentialRedactor;
+import io.davit.operator.client.Messages;
 import io.davit.pki.Pem;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -16,6 +15,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
+import org.springframework.boot.diagnostics.FailureAnalyzedException;
 
 /**
  * Configuration properties of the HPA operator. The first four correspond to kube-controller-manager's {@code
@@ -70,15 +70,15 @@ public record HpaProperties(
             try {
                 Endpoint.parse(url.replace("{namespace}", "default"));
             } catch (IllegalArgumentException e) {
-                throw new StartFailure(
-                        "davit.hpa.prometheus.url is not a valid server URL: " + CredentialRedactor.redact(url),
+                throw new FailureAnalyzedException(
+                        "davit.hpa.prometheus.url is not a valid server URL: " + Messages.redact(url),
                         "Set it to a URL such as http://prometheus.monitoring:9090.");
             }
             if (caFile != null) {
                 try {
                     Pem.certificates(Files.readAllBytes(caFile));
                 } catch (IOException | GeneralSecurityException e) {
-                    throw new StartFailure(
+                    throw new FailureAnalyzedException(
                             "davit.hpa.prometheus.ca-file is not a readable file of PEM certificates: " + caFile,
                             "Mount the file with the chart values volumes and volumeMounts.");
                 }

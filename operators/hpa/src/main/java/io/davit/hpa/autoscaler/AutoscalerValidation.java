@@ -7,7 +7,8 @@ import io.davit.hpa.decision.Sample;
 import io.davit.hpa.http.Endpoint;
 import io.davit.hpa.kafka.BrokerAddress;
 import io.davit.hpa.recording.Load;
-import io.davit.operator.runtime.api.PathSegment;
+import io.davit.operator.client.ApiResource;
+import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.autoscaling.v2.CrossVersionObjectReference;
 import io.fabric8.kubernetes.api.model.autoscaling.v2.HPAScalingRules;
 import io.fabric8.kubernetes.api.model.autoscaling.v2.MetricIdentifier;
@@ -103,27 +104,31 @@ public final class AutoscalerValidation {
                     .formatted(path, metric.type()));
             return;
         }
-        target(path, spec);
+        target(path, spec, metric.activationThreshold());
         require(
                 metric.activationThreshold() == null || metric.object() != null || metric.external() != null,
                 path + ".activationThreshold: only Object and External metrics can activate a workload");
     }
 
     private static boolean isNamed(@Nullable MetricIdentifier metric) {
-        return metric != null && PathSegment.isValid(metric.getName());
+        return metric != null && ApiResource.isValidName(metric.getName());
     }
 
     /** These become part of a request path. */
     private static boolean isNamed(@Nullable CrossVersionObjectReference object) {
         return object != null
                 && object.getKind() != null
-                && PathSegment.isValid(object.getName())
+                && ApiResource.isValidName(object.getName())
                 && (object.getApiVersion() == null
                         || object.getApiVersion().matches("([a-z0-9][-a-z0-9.]*/)?[a-z][a-z0-9]*"));
     }
 
-    private void target(String path, MetricSpec metric) {
+    private void target(String path, MetricSpec metric, @Nullable Quantity threshold) {
         MetricTarget target = Load.target(metric);
+        if (!isComputable(target.getValue()) || !isComputable(target.getAverageValue()) || !isComputable(threshold)) {
+            errors.add(path + ": the exponent of a quantity must be an integer between -99 and 99");
+            return;
+        }
         Map<String, Long> given = new HashMap<>();
         Optional.ofNullable(target.getAverageUtilization())
                 .ifPresent(percent -> given.put("averageUtilization", percent.longValue()));
@@ -143,7 +148,7 @@ public final class AutoscalerValidation {
     }
 
     private void trigger(String path, Trigger trigger) {
-        target(path, AutoscalerSpecs.metric(trigger));
+        target(path, AutoscalerSpecs.metric(trigger), trigger.activationThreshold());
         Trigger.Kafka kafka = trigger.kafka();
         if (kafka != null) {
             each(
@@ -167,7 +172,7 @@ public final class AutoscalerValidation {
         }
         require(
                 trigger.secretRef() == null
-                        || PathSegment.isValid(trigger.secretRef().getName()),
+                        || ApiResource.isValidName(trigger.secretRef().getName()),
                 path + ".secretRef.name: must be the name of a Secret");
     }
 
@@ -183,8 +188,9 @@ public final class AutoscalerValidation {
                         || Set.of("Max", "Min", "Disabled").contains(rules.getSelectPolicy()),
                 path + ".selectPolicy: must be Max, Min or Disabled");
         require(
-                rules.getTolerance() == null || Sample.milli(rules.getTolerance()) >= 0,
-                path + ".tolerance: must not be negative");
+                rules.getTolerance() == null
+                        || (isComputable(rules.getTolerance()) && Sample.milli(rules.getTolerance()) >= 0),
+                path + ".tolerance: must be a non-negative number such as 0.05");
         each(
                 path + ".policies",
                 rules.getPolicies(),
@@ -194,6 +200,11 @@ public final class AutoscalerValidation {
                                 && isBetween(policy.getPeriodSeconds(), 1, LONGEST_PERIOD),
                         at + ": needs the type Pods or Percent, a positive value, and periodSeconds between 1 and "
                                 + LONGEST_PERIOD));
+    }
+
+    /** The schema allows any exponent, but expanding a large one would exhaust the operator's CPU and memory. */
+    private static boolean isComputable(@Nullable Quantity quantity) {
+        return quantity == null || !quantity.toString().matches(".*[eE][-+]?(\\d{3}|\\d*\\.).*");
     }
 
     private static boolean isBetween(@Nullable Integer value, int min, int max) {

@@ -1,12 +1,12 @@
 package io.davit.hpa.autoscaler;
 
 import io.davit.crds.autoscaling.Autoscaler;
-import io.davit.operator.runtime.api.Kind;
-import io.davit.operator.runtime.api.PathSegment;
-import io.davit.operator.runtime.api.Unreadable;
+import io.davit.operator.client.ClusterClient;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.autoscaling.v2.CrossVersionObjectReference;
 import io.fabric8.kubernetes.api.model.autoscaling.v2.HorizontalPodAutoscaler;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
@@ -47,13 +47,14 @@ public final class TargetOwnership {
         return Stream.<HasMetadata>concat(
                         hpas.stream().filter(hpa -> key(hpa).equals(target)),
                         autoscalers.stream()
-                                .filter(other -> Unreadable.of(other).isEmpty()
+                                .filter(other -> ClusterClient.readError(other).isEmpty()
                                         && key(other).equals(target)
                                         && !other.getSpec().recommendOnly())
                                 .filter(other -> yields || OLDEST_FIRST.compare(other, autoscaler) < 0)
                                 .sorted(OLDEST_FIRST))
                 .findFirst()
-                .map(rival -> Kind.of(rival).name() + " " + rival.getMetadata().getName());
+                .map(rival -> HasMetadata.getKind(rival.getClass()) + " "
+                        + rival.getMetadata().getName());
     }
 
     /**
@@ -69,6 +70,6 @@ public final class TargetOwnership {
                         autoscaler.getMetadata().getNamespace(),
                         Objects.requireNonNullElse(
                                 target.resource(), target.kind().toLowerCase(Locale.ROOT) + "s"),
-                        PathSegment.of(target.name()));
+                        URLEncoder.encode(target.name(), StandardCharsets.UTF_8));
     }
 }

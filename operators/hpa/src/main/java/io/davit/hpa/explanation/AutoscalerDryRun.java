@@ -67,12 +67,14 @@ public final class AutoscalerDryRun {
                     .formatted(of, rival.get());
         }
         AutoscalerDecision decision = decide(autoscaler, target);
-        return "%s, which has %d of %d to %d replicas.%n%s%nIn charge: %s.%n"
+        String age = AutoscalerSpecs.triggers(spec).isEmpty() ? "" : " The values of triggers may be five minutes old.";
+        return "%s, which has %d of %d to %d replicas.%s%n%s%nIn charge: %s.%n"
                 .formatted(
                         of,
                         target.replicas(),
                         spec.minReplicas(),
                         spec.maxReplicas(),
+                        age,
                         Explanation.of(decision, Tolerances.of(spec.behavior(), settings), spec.recommendOnly()),
                         inCharge(autoscaler, rival));
     }

@@ -14,9 +14,9 @@ import io.davit.hpa.recording.Load;
 import io.davit.hpa.recording.Recording;
 import io.davit.hpa.scale.ScaleTarget;
 import io.davit.operator.cache.Key;
+import io.davit.operator.client.ApiResource;
 import io.davit.operator.client.ClusterClient;
-import io.davit.operator.runtime.api.Kind;
-import io.davit.operator.runtime.match.Selectors;
+import io.davit.operator.client.LabelSelectors;
 import io.fabric8.kubernetes.api.model.LabelSelector;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.autoscaling.v2.CrossVersionObjectReference;
@@ -134,8 +134,8 @@ public final class DecisionDryRun {
     }
 
     static List<Pod> pods(ClusterClient api, String namespace, LabelSelector selector) {
-        String query = "?labelSelector=" + URLEncoder.encode(Selectors.format(selector), StandardCharsets.UTF_8);
-        return api.list(Kind.of(Pod.class).path(namespace) + query, Pod.class);
+        String query = "?labelSelector=" + URLEncoder.encode(LabelSelectors.format(selector), StandardCharsets.UTF_8);
+        return api.list(ApiResource.of(Pod.class).path(namespace) + query, Pod.class);
     }
 
     private ScalingHistory past(HorizontalPodAutoscaler autoscaler) {
@@ -173,15 +173,15 @@ public final class DecisionDryRun {
         private boolean hasOneOf(HorizontalPodAutoscaler other, List<Pod> pods) {
             return selector(other)
                     .anyMatch(selector -> pods.stream()
-                            .anyMatch(pod ->
-                                    Selectors.match(selector, pod.getMetadata().getLabels())));
+                            .anyMatch(pod -> LabelSelectors.matches(
+                                    selector, pod.getMetadata().getLabels())));
         }
 
         /** Returns an empty stream if the target does not exist or is not scalable. */
         private Stream<LabelSelector> selector(HorizontalPodAutoscaler other) {
             try {
                 String text = ScaleTarget.read(api, restMapper, other).selector();
-                return text.isEmpty() ? Stream.empty() : Stream.of(Selectors.parse(text));
+                return text.isEmpty() ? Stream.empty() : Stream.of(LabelSelectors.parse(text));
             } catch (KubernetesClientException | IllegalArgumentException e) {
                 return Stream.empty();
             }

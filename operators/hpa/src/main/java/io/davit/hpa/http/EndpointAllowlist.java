@@ -3,7 +3,7 @@ package io.davit.hpa.http;
 import io.davit.hpa.decision.Metrics.MissingException;
 import io.davit.model.name.Cidr;
 import io.davit.model.name.Ip;
-import io.davit.operator.runtime.event.CredentialRedactor;
+import io.davit.operator.client.Messages;
 import java.net.InetAddress;
 import java.net.URI;
 import java.net.UnknownHostException;
@@ -52,7 +52,7 @@ public final class EndpointAllowlist {
             if (!parts.matches() || text.replace(NAMESPACE, "").contains("{")) {
                 throw new IllegalArgumentException(
                         "allowed-endpoints: '%s' is not a URL pattern such as https://mimir.example.com/prometheus or http://*.{namespace}.svc:*"
-                                .formatted(CredentialRedactor.redact(text)));
+                                .formatted(Messages.redact(text)));
             }
             String scheme = parts.group("scheme");
             String port = parts.group("port");

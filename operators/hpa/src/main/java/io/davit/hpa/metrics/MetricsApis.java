@@ -2,10 +2,11 @@ package io.davit.hpa.metrics;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.davit.hpa.decision.Metrics;
+import io.davit.hpa.decision.Metrics.MissingException;
 import io.davit.hpa.decision.Sample;
 import io.davit.operator.cache.SelectorKeys;
 import io.davit.operator.client.ClusterClient;
-import io.davit.operator.runtime.match.Selectors;
+import io.davit.operator.client.LabelSelectors;
 import io.fabric8.kubernetes.api.model.LabelSelector;
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.autoscaling.v2.CrossVersionObjectReference;
@@ -67,7 +68,7 @@ public final class MetricsApis implements Metrics {
         boolean any = false;
         String key = SelectorKeys.ofSelector(namespace, pods.getMatchLabels());
         for (JsonNode pod : used().getOrDefault(key, List.of())) {
-            if (Selectors.match(pods, labels(pod))) {
+            if (LabelSelectors.matches(pods, labels(pod))) {
                 any = true;
                 Long sum = sum(pod.path("containers"), resource, container);
                 if (sum != null) {
@@ -216,10 +217,10 @@ public final class MetricsApis implements Metrics {
             String first, @Nullable LabelSelector one, String second, @Nullable LabelSelector other) {
         List<String> parts = new ArrayList<>();
         if (one != null) {
-            parts.add(first + "=" + URLEncoder.encode(Selectors.format(one), StandardCharsets.UTF_8));
+            parts.add(first + "=" + URLEncoder.encode(LabelSelectors.format(one), StandardCharsets.UTF_8));
         }
         if (other != null) {
-            parts.add(second + "=" + URLEncoder.encode(Selectors.format(other), StandardCharsets.UTF_8));
+            parts.add(second + "=" + URLEncoder.encode(LabelSelectors.format(other), StandardCharsets.UTF_8));
         }
         return parts.isEmpty() ? "" : "?" + String.join("&", parts);
     }

@@ -9,48 +9,71 @@ import io.davit.hpa.autoscaler.AutoscalerDecision;
 import io.davit.hpa.autoscaler.AutoscalerSpecs;
 import io.davit.hpa.autoscaler.AutoscalerState;
 import io.davit.hpa.autoscaler.AutoscalerStatuses;
+import io.davit.hpa.autoscaler.AutoscalerValidation;
 import io.davit.hpa.autoscaler.TargetOwnership;
 import io.davit.hpa.autoscaler.TriggerMetrics;
 import io.davit.hpa.decision.HpaSettings;
 import io.davit.hpa.scale.ScaleTarget;
 import io.davit.hpa.trigger.TriggerReader;
-import io.davit.operator.Events;
+import io.davit.operator.client.ClusterClient;
+import io.davit.operator.client.Messages;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.client.KubernetesClientException;
-import io.micrometer.core.instrument.MeterRegistry;
-import io.micrometer.core.instrument.Timer;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Gathers the inputs of an Autoscaler's decision, and carries it out. All state is kept in the status. */
-record AutoscalerEvaluator(ClusterViews clusters, TriggerReader triggers, HpaSettings settings, MeterRegistry meters) {
+/** Gathers the inputs of an Autoscaler's decision, and carries it out. */
+record AutoscalerEvaluator(
+        ClusterView cluster, AutoscalerDeletion deletion, TriggerReader triggers, HpaSettings settings) {
 
-    private static final Autoscaler.Status NONE = new Autoscaler.Status(null, null, null, null, null, null, null, null);
+    /** The annotation that pauses any resource of a Davit operator. Unlike {@code spec.paused}, it makes it unready. */
+    private static final String PAUSED = "davit.io/paused";
 
-    Evaluation evaluate(Autoscaler autoscaler, Instant now, Events events) {
-        long began = System.nanoTime();
-        Evaluation evaluation = evaluate(clusters.of(autoscaler), autoscaler, now, events);
-        evaluation
-                .problem()
-                .ifPresent(problem -> events.warning(autoscaler, problem.getReason(), problem.getMessage()));
-        Timer.builder("davit.autoscaler.evaluation.duration")
-                .description("Duration of an Autoscaler evaluation, by the reason of its error")
-                .tag("error", evaluation.problem().map(Condition::getReason).orElse("none"))
-                .register(meters)
-                .record(Duration.ofNanos(System.nanoTime() - began));
-        return evaluation;
+    /**
+     * @param before the result of the previous evaluation
+     */
+    Evaluation evaluate(Autoscaler autoscaler, Autoscaler.Status before, Instant now) {
+        try {
+            return checkAndScale(autoscaler, before, now);
+        } catch (RuntimeException e) {
+            return unable(before, "FailedEvaluation", Messages.describe(e));
+        }
     }
 
-    private Evaluation evaluate(ClusterView cluster, Autoscaler autoscaler, Instant now, Events events) {
+    private Evaluation checkAndScale(Autoscaler autoscaler, Autoscaler.Status before, Instant now) {
+        Optional<String> readError = ClusterClient.readError(autoscaler);
+        if (readError.isPresent()) {
+            return unable(before, Evaluation.UNREADABLE, readError.get());
+        }
+        List<String> errors = AutoscalerValidation.errors(autoscaler.getSpec());
+        if (!errors.isEmpty()) {
+            return unable(before, Evaluation.INVALID_SPEC, String.join("; ", errors));
+        }
+        Map<String, String> annotations = autoscaler.getMetadata().getAnnotations();
+        if (annotations != null && "true".equals(annotations.get(PAUSED))) {
+            return unable(before, "Paused", "reconciliation is paused; remove the annotation " + PAUSED);
+        }
+        if (cluster.isForbidden(autoscaler)) {
+            return unable(before, "Forbidden", "the operator may not watch the HPAs and Autoscalers of this namespace");
+        }
+        try {
+            deletion.prepare(autoscaler);
+        } catch (KubernetesClientException e) {
+            return unable(before, "FailedUpdateFinalizer", String.valueOf(e.getMessage()));
+        }
+        return scale(autoscaler, before, now);
+    }
+
+    private Evaluation scale(Autoscaler autoscaler, Autoscaler.Status before, Instant now) {
         Autoscaler.Spec spec = autoscaler.getSpec();
         Optional<String> rival = cluster.rival(autoscaler);
         if (rival.isPresent() && !spec.recommendOnly()) {
             return unable(
-                    autoscaler,
+                    before,
                     "TargetConflict",
                     "%s also scales %s %s: delete it, or set spec.recommendOnly"
                             .formatted(
@@ -68,7 +91,7 @@ record AutoscalerEvaluator(ClusterViews clusters, TriggerReader triggers, HpaSet
             target = ScaleTarget.read(cluster.api(), TargetOwnership.scalePath(autoscaler));
         } catch (KubernetesClientException e) {
             return unable(
-                    autoscaler,
+                    before,
                     "FailedGetScale",
                     "cannot get %s: %s".formatted(TargetOwnership.scalePath(autoscaler), e.getMessage()));
         }
@@ -78,29 +101,25 @@ record AutoscalerEvaluator(ClusterViews clusters, TriggerReader triggers, HpaSet
                         spec,
                         cluster.workload(target),
                         new TriggerMetrics(values, cluster.metrics(), now),
-                        AutoscalerState.of(autoscaler.getStatus(), now),
+                        AutoscalerState.of(before, now),
                         settings,
                         now);
 
-        Condition able = carryOut(cluster, autoscaler, target, decision, events);
+        Condition able = carryOut(autoscaler, before, target, decision);
         boolean hasScaled = able.getReason().equals("SucceededRescale");
         return new Evaluation(
-                AutoscalerStatuses.after(spec, previous(autoscaler), decision, hasScaled, values, now),
+                AutoscalerStatuses.after(spec, before, decision, hasScaled, values, now),
                 Stream.concat(Stream.of(able), Evaluation.conditions(autoscaler, decision).stream())
                         .toList());
     }
 
     /** Scales the target if necessary, and returns the {@code AbleToScale} condition. */
-    private static Condition carryOut(
-            ClusterView cluster,
-            Autoscaler autoscaler,
-            ScaleTarget target,
-            AutoscalerDecision decision,
-            Events events) {
+    private Condition carryOut(
+            Autoscaler autoscaler, Autoscaler.Status before, ScaleTarget target, AutoscalerDecision decision) {
         String change = "New size: %d; reason: %s".formatted(decision.replicas(), decision.reason());
         if (autoscaler.getSpec().recommendOnly()) {
-            if (decision.isChange() && !Objects.equals(previous(autoscaler).desiredReplicas(), decision.replicas())) {
-                events.normal(autoscaler, "RecommendedRescale", change);
+            if (decision.isChange() && !Objects.equals(before.desiredReplicas(), decision.replicas())) {
+                cluster.events().normal(autoscaler, "RecommendedRescale", change);
             }
             return condition(ABLE_TO_SCALE, true, "RecommendOnly", "the desired replica count is only reported");
         }
@@ -112,19 +131,12 @@ record AutoscalerEvaluator(ClusterViews clusters, TriggerReader triggers, HpaSet
         } catch (KubernetesClientException e) {
             return condition(ABLE_TO_SCALE, false, "FailedUpdateScale", change + "; error: " + e.getMessage());
         }
-        events.normal(autoscaler, "SuccessfulRescale", change);
+        cluster.events().normal(autoscaler, "SuccessfulRescale", change);
         return condition(ABLE_TO_SCALE, true, "SucceededRescale", change);
     }
 
-    /** Keeps only the history: the other values would be outdated, and the timers must restart. */
-    private static Evaluation unable(Autoscaler autoscaler, String reason, String message) {
-        Autoscaler.Status before = previous(autoscaler);
+    private static Evaluation unable(Autoscaler.Status before, String reason, String message) {
         return new Evaluation(
-                new Autoscaler.Status(null, null, before.lastScaleTime(), null, null, null, null, before.history()),
-                List.of(condition(ABLE_TO_SCALE, false, reason, message)));
-    }
-
-    private static Autoscaler.Status previous(Autoscaler autoscaler) {
-        return Objects.requireNonNullElse(autoscaler.getStatus(), NONE);
+                AutoscalerStatuses.undecided(before), List.of(condition(ABLE_TO_SCALE, false, reason, message)));
     }
 }

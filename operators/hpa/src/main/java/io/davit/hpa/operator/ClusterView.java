@@ -9,11 +9,11 @@ import io.davit.hpa.metrics.MetricsApis;
 import io.davit.hpa.metrics.RestMapper;
 import io.davit.hpa.scale.PodIndex;
 import io.davit.hpa.scale.ScaleTarget;
+import io.davit.operator.Events;
 import io.davit.operator.cache.Cache;
 import io.davit.operator.cache.Key;
 import io.davit.operator.client.ClusterClient;
 import io.davit.operator.controller.Cluster;
-import io.davit.operator.runtime.api.Unreadable;
 import io.fabric8.kubernetes.api.model.autoscaling.v2.HorizontalPodAutoscaler;
 import java.util.List;
 import java.util.Optional;
@@ -24,6 +24,7 @@ final class ClusterView {
     private static final String BY_TARGET = "scale-target";
 
     private final ClusterClient api;
+    private final Events events;
     private final Metrics metrics;
     private final PodIndex pods;
     private final Cache<HorizontalPodAutoscaler> hpas;
@@ -31,13 +32,14 @@ final class ClusterView {
 
     ClusterView(Cluster cluster) {
         this.api = cluster.api();
+        this.events = cluster.events();
         this.metrics = new MetricsApis(api, new RestMapper(api), cluster::now);
         this.pods = new PodIndex(cluster);
         this.hpas = cluster.indexed(HorizontalPodAutoscaler.class, BY_TARGET, hpa -> List.of(TargetOwnership.key(hpa)));
-        this.autoscalers = cluster.indexed(
-                Autoscaler.class,
+        this.autoscalers = cluster.watch(Autoscaler.class);
+        autoscalers.addIndex(
                 BY_TARGET,
-                each -> Unreadable.of(each).isPresent() ? List.of() : List.of(TargetOwnership.key(each)));
+                each -> ClusterClient.readError(each).isPresent() ? List.of() : List.of(TargetOwnership.key(each)));
     }
 
     ClusterClient api() {
@@ -48,12 +50,26 @@ final class ClusterView {
         return metrics;
     }
 
+    Events events() {
+        return events;
+    }
+
+    Cache<Autoscaler> autoscalers() {
+        return autoscalers;
+    }
+
+    /** Returns whether the caches lack objects of the Autoscaler's namespace. */
+    boolean isForbidden(Autoscaler autoscaler) {
+        String namespace = autoscaler.getMetadata().getNamespace();
+        return autoscalers.isForbidden(namespace) || hpas.isForbidden(namespace);
+    }
+
+    static boolean isSame(Autoscaler one, Autoscaler other) {
+        return one.getMetadata().getUid().equals(other.getMetadata().getUid());
+    }
+
     Optional<Autoscaler> latest(Autoscaler autoscaler) {
-        return autoscalers
-                .get(Key.of(autoscaler))
-                .filter(found -> found.getMetadata()
-                        .getUid()
-                        .equals(autoscaler.getMetadata().getUid()));
+        return autoscalers.getOrPlaceholder(Key.of(autoscaler)).filter(found -> isSame(found, autoscaler));
     }
 
     Optional<String> rival(Autoscaler autoscaler) {

@@ -3,6 +3,8 @@ package io.davit.hpa.operator;
 import io.davit.crds.autoscaling.Autoscaler;
 import io.davit.hpa.autoscaler.AutoscalerDecision;
 import io.davit.hpa.autoscaler.AutoscalerSpecs;
+import io.davit.operator.Stalled;
+import io.davit.operator.Waiting;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.ConditionBuilder;
 import java.util.ArrayList;
@@ -15,6 +17,9 @@ record Evaluation(Autoscaler.Status status, List<Condition> conditions) {
 
     static final String ABLE_TO_SCALE = "AbleToScale";
     static final String SCALING_ACTIVE = "ScalingActive";
+    static final String FALLBACK = "Fallback";
+    static final String INVALID_SPEC = "InvalidSpec";
+    static final String UNREADABLE = "Unreadable";
     static final String PAUSED = "ScalingPaused";
 
     static Condition condition(String type, boolean status, String reason, String message) {
@@ -50,7 +55,7 @@ record Evaluation(Autoscaler.Status status, List<Condition> conditions) {
                     .forEach(each -> conditions.add(condition(each.type(), each.is(), each.reason(), each.message())));
         }
         if (decision.isFallback()) {
-            conditions.add(condition("Fallback", true, "MetricsFailing", "the fallback applies while metrics fail"));
+            conditions.add(condition(FALLBACK, true, "MetricsFailing", "the fallback applies while metrics fail"));
         }
         return conditions;
     }
@@ -62,5 +67,21 @@ record Evaluation(Autoscaler.Status status, List<Condition> conditions) {
                 .filter(each ->
                         each.getStatus().equals("False") && !each.getReason().equals(PAUSED))
                 .findFirst();
+    }
+
+    /** Returns whether the spec is unusable. */
+    boolean isStalled() {
+        return problem()
+                .map(Condition::getReason)
+                .filter(Set.of(INVALID_SPEC, UNREADABLE)::contains)
+                .isPresent();
+    }
+
+    /** Returns the cause for the {@code Ready} condition. */
+    Optional<RuntimeException> unready() {
+        return problem()
+                .map(problem -> isStalled()
+                        ? new Stalled(problem.getReason(), problem.getMessage())
+                        : new Waiting(problem.getReason(), problem.getMessage()));
     }
 }

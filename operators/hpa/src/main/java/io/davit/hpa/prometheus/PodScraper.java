@@ -5,7 +5,7 @@ import io.davit.hpa.decision.Sample;
 import io.davit.hpa.http.BoundedHttpClient;
 import io.davit.hpa.http.Endpoint;
 import io.davit.model.name.Simulation;
-import io.davit.operator.runtime.match.Selectors;
+import io.davit.operator.client.LabelSelectors;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.autoscaling.v2.MetricIdentifier;
 import io.fabric8.kubernetes.client.readiness.Readiness;
@@ -140,7 +140,8 @@ final class PodScraper {
     private Optional<Sample> sample(String key, String page, MetricIdentifier metric) throws MissingException {
         PrometheusText found = PrometheusText.of(page, metric.getName());
         List<PrometheusText.Value> selected = found.values().stream()
-                .filter(each -> metric.getSelector() == null || Selectors.match(metric.getSelector(), each.labels()))
+                .filter(each ->
+                        metric.getSelector() == null || LabelSelectors.matches(metric.getSelector(), each.labels()))
                 .toList();
         List<PrometheusText.Value> chosen =
                 selected.stream().filter(each -> Double.isFinite(each.number())).toList();

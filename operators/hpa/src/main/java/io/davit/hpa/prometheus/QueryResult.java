@@ -2,7 +2,7 @@ package io.davit.hpa.prometheus;
 
 import io.davit.hpa.decision.Metrics.MissingException;
 import io.davit.hpa.decision.Sample;
-import io.davit.operator.runtime.match.Selectors;
+import io.davit.operator.client.LabelSelectors;
 import io.fabric8.kubernetes.api.model.LabelSelector;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -40,7 +40,7 @@ public final class QueryResult {
             throw new MissingException("no metrics returned from Prometheus");
         }
         List<PrometheusSeries> selected = series.stream()
-                .filter(each -> selector == null || Selectors.match(selector, each.labels()))
+                .filter(each -> selector == null || LabelSelectors.matches(selector, each.labels()))
                 .toList();
         if (selected.isEmpty()) {
             throw new MissingException("the query returned no series that matches the metric's selector");

@@ -113,12 +113,13 @@ public record Recording(ScalingHistory history, Map<String, Load> load) {
     }
 
     /** Parses only the scaling history, which precedes the much longer load. */
-public static ScalingHistory parseHistory(@Nullable String text, Instant now) {
-int load = text == null ? -1 : text.indexOf(",\"load\":");
-return parse(text == null || load < 0 ? text : text.substring(0, load) + ",\"load\":{}}", now).history();
-}
+    public static ScalingHistory parseHistory(@Nullable String text, Instant now) {
+        int load = text == null ? -1 : text.indexOf(",\"load\":");
+        return parse(text == null || load < 0 ? text : text.substring(0, load) + ",\"load\":{}}", now)
+                .history();
+    }
 
-/** Returns a copy with the decision added. */
+    /** Returns a copy with the decision added. */
     public Recording with(DesiredReplicas decision, Instant now) {
         Map<String, Load> all = new HashMap<>();
         for (MetricResult metricResult : decision.answers()) {

@@ -12,8 +12,8 @@ import io.davit.hpa.recording.Load;
 import io.davit.hpa.recording.Load.Point;
 import io.davit.hpa.recording.Recording;
 import io.davit.operator.cache.Key;
+import io.davit.operator.client.ApiResource;
 import io.davit.operator.client.ClusterClient;
-import io.davit.operator.runtime.api.Kind;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.autoscaling.v2.HorizontalPodAutoscaler;
 import io.fabric8.kubernetes.api.model.autoscaling.v2.HorizontalPodAutoscalerSpec;
@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
 /** Replays a load against an HPA or an Autoscaler, with its current spec and with changes. Does not modify the cluster. */
 public final class Replay {
 
-    private static final Kind<HorizontalPodAutoscaler> AUTOSCALERS = Kind.of(HorizontalPodAutoscaler.class);
+    private static final ApiResource AUTOSCALERS = ApiResource.of(HorizontalPodAutoscaler.class);
 
     /** The names of the synthetic loads. */
     public static final Set<String> MADE_UP = Set.of("steps", "spike", "daily");
@@ -112,7 +112,8 @@ public final class Replay {
         Key key = Key.of(autoscaler);
         return api.send(
                 "PATCH",
-                Kind.of(Autoscaler.class).path(key.namespace(), key.name()) + "?dryRun=All&fieldValidation=Strict",
+                ApiResource.of(Autoscaler.class).path(key.namespace(), key.name())
+                        + "?dryRun=All&fieldValidation=Strict",
                 "application/json-patch+json",
                 List.of(Map.of("op", "replace", "path", "/spec", "value", spec)),
                 Autoscaler.class);

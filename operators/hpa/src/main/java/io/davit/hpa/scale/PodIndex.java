@@ -2,8 +2,8 @@ package io.davit.hpa.scale;
 
 import io.davit.operator.cache.Cache;
 import io.davit.operator.cache.SelectorKeys;
+import io.davit.operator.client.LabelSelectors;
 import io.davit.operator.controller.Cluster;
-import io.davit.operator.runtime.match.Selectors;
 import io.fabric8.kubernetes.api.model.LabelSelector;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.util.List;
@@ -22,7 +22,8 @@ public final class PodIndex {
 
     public List<Pod> selected(String namespace, LabelSelector selector) {
         return pods.find(LABELS, SelectorKeys.ofSelector(namespace, selector.getMatchLabels())).stream()
-                .filter(pod -> Selectors.match(selector, pod.getMetadata().getLabels()))
+                .filter(pod ->
+                        LabelSelectors.matches(selector, pod.getMetadata().getLabels()))
                 .toList();
     }
 }

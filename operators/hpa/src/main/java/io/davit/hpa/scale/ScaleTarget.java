@@ -3,7 +3,7 @@ package io.davit.hpa.scale;
 import io.davit.hpa.decision.Workload;
 import io.davit.hpa.metrics.RestMapper;
 import io.davit.operator.client.ClusterClient;
-import io.davit.operator.runtime.match.Selectors;
+import io.davit.operator.client.LabelSelectors;
 import io.fabric8.kubernetes.api.model.LabelSelector;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.autoscaling.v1.Scale;
@@ -83,7 +83,7 @@ public record ScaleTarget(String path, Scale scale) {
         }
         LabelSelector selector;
         try {
-            selector = Selectors.parse(text);
+            selector = LabelSelectors.parse(text);
         } catch (IllegalArgumentException e) {
             return without(Workload.Problem.unreadable(String.valueOf(e.getMessage())));
         }

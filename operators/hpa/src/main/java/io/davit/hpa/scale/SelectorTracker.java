@@ -2,7 +2,7 @@ package io.davit.hpa.scale;
 
 import io.davit.operator.cache.Key;
 import io.davit.operator.cache.SelectorKeys;
-import io.davit.operator.runtime.match.Selectors;
+import io.davit.operator.client.LabelSelectors;
 import io.fabric8.kubernetes.api.model.LabelSelector;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.util.HashMap;
@@ -48,7 +48,7 @@ public final class SelectorTracker {
         for (Pod pod : pods) {
             SelectorKeys.ofObject(pod).stream()
                     .flatMap(key -> places.getOrDefault(key, Set.of()).stream())
-                    .filter(autoscaler -> Selectors.match(
+                    .filter(autoscaler -> LabelSelectors.matches(
                             selectors.get(autoscaler), pod.getMetadata().getLabels()))
                     .forEach(autoscaler -> found.add(autoscaler.toString()));
         }

@@ -16,7 +16,7 @@ import io.davit.hpa.prometheus.Prometheus;
 import io.davit.hpa.prometheus.PrometheusApi;
 import io.davit.hpa.prometheus.QueryResult;
 import io.davit.operator.client.ClusterClient;
-import io.davit.operator.runtime.event.CredentialRedactor;
+import io.davit.operator.client.Messages;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.math.MathContext;
@@ -131,8 +131,7 @@ public final class TriggerReader implements AutoCloseable {
     }
 
     private static String message(String text) {
-        return CredentialRedactor.redact(
-                text.length() <= LONGEST_MESSAGE ? text : text.substring(0, LONGEST_MESSAGE) + "…");
+        return Messages.redact(text.length() <= LONGEST_MESSAGE ? text : text.substring(0, LONGEST_MESSAGE) + "…");
     }
 
     /** The messages do not quote the response, which the Autoscaler's readers may not be allowed to see. */

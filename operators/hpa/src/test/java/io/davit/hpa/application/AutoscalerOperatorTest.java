@@ -17,9 +17,12 @@ import io.davit.await.Await;
 import io.davit.hpa.http.BoundedHttpClient;
 import io.davit.hpa.http.Endpoint;
 import io.davit.hpa.http.EndpointAllowlist;
+import io.davit.hpa.kafka.KafkaBroker;
+import io.davit.hpa.prometheus.Prometheus;
 import io.davit.hpa.trigger.TriggerRequest;
 import io.davit.hpa.trigger.TriggerSource;
 import io.davit.operator.runtime.Operators;
+import io.davit.operator.runtime.schedule.OperatorClock;
 import io.davit.pki.Credential;
 import io.davit.pki.HostNames;
 import io.davit.pki.Keyring;
@@ -28,13 +31,20 @@ import io.davit.registry.request.Caller;
 import io.davit.storage.Store;
 import io.davit.storage.memory.MemoryStore;
 import io.fabric8.kubernetes.api.model.Event;
+import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.SecretBuilder;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.ConfigBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
+import io.fabric8.kubernetes.client.dsl.Resource;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MeterRegistry;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
@@ -45,22 +55,29 @@ import java.security.KeyStore;
 import java.security.cert.X509Certificate;
 import java.time.Clock;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Base64;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.TrustManagerFactory;
 import org.awaitility.core.ThrowingRunnable;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInfo;
+import org.junit.jupiter.api.io.TempDir;
 import org.springframework.context.ApplicationContextInitializer;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.support.GenericApplicationContext;
@@ -74,6 +91,7 @@ class AutoscalerOperatorTest {
     private static final Map<String, String> BODIES = new ConcurrentHashMap<>();
     private static final Map<String, String> REQUESTS = new ConcurrentHashMap<>();
 
+    private static final Map<String, Integer> COUNTS = new ConcurrentHashMap<>();
     private static DavitServer server;
     private static KubernetesClient client;
     private static HttpServer plain;
@@ -134,7 +152,11 @@ class AutoscalerOperatorTest {
                 """.formatted(
                         Files.readString(files.resolve("rbac/cluster.yaml")),
                         Files.readString(files.resolve("rbac/watched.yaml"))));
-        application = HpaApplication.builder()
+        application = startOperator();
+    }
+
+    private static ConfigurableApplicationContext startOperator() {
+        return HpaApplication.builder()
                 .sources(PlainText.class)
                 .initializers((ApplicationContextInitializer<GenericApplicationContext>)
                         context -> context.registerBean(Config.class, () -> config("hpa")))
@@ -144,7 +166,8 @@ class AutoscalerOperatorTest {
                         "--davit.hpa.trigger-timeout=30s",
                         "--davit.hpa.prometheus.url=" + url("/default"),
                         "--davit.hpa.prometheus.headers.X-Scope-OrgID={namespace}",
-                        "--davit.hpa.allowed-endpoints=%s,%s".formatted(url("/allowed"), secureUrl()),
+                        "--davit.hpa.allowed-endpoints=%s,%s,kafka://127.0.0.1:*"
+                                .formatted(url("/allowed"), secureUrl()),
                         "--davit.hpa.allowed-networks=127.0.0.1/32");
     }
 
@@ -196,11 +219,15 @@ class AutoscalerOperatorTest {
 
     private static void respond(HttpExchange exchange) throws IOException {
         String path = exchange.getRequestURI().getPath();
+        COUNTS.merge(path, 1, Integer::sum);
         REQUESTS.put(
                 path,
                 exchange.getRequestHeaders().getFirst("Authorization") + ", "
                         + exchange.getRequestHeaders().getFirst("X-Scope-OrgID"));
-        byte[] body = BODIES.getOrDefault(path, "moved").getBytes(StandardCharsets.UTF_8);
+        String form = new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8);
+        // Like Google's managed Prometheus, this server rejects other parameters.
+        byte[] body = (form.matches("(query=[^&]*&timeout=[^&]*)?") ? BODIES.getOrDefault(path, "moved") : "rejected")
+                .getBytes(StandardCharsets.UTF_8);
         exchange.getResponseHeaders().add("Location", url("/internal"));
         exchange.sendResponseHeaders(BODIES.containsKey(path) ? 200 : 302, body.length);
         try (exchange) {
@@ -436,6 +463,12 @@ class AutoscalerOperatorTest {
 
         autoscale(trigger);
         eventually(() -> assertThat(replicas()).isEqualTo(4));
+
+        autoscaler()
+                .patch(
+                        PatchContext.of(PatchType.JSON_MERGE),
+                        "{\"metadata\": {\"annotations\": {\"davit.io/paused\": \"true\"}}}");
+        awaitNotReady(name, "Paused", "remove the annotation");
     }
 
     @Test
@@ -449,5 +482,178 @@ class AutoscalerOperatorTest {
         client.apps().deployments().withName(name).delete();
         autoscale("schedules: [{start: '0 8 * * *', end: '0 18 * * *', replicas: 1}]");
         awaitNotReady(name, "FailedGetScale", "not found");
+    }
+
+    private String queue(Object length) {
+        BODIES.put("/allowed/" + name, "{\"queue\": {\"length\": " + length + "}}");
+        return http(url("/allowed/" + name), "");
+    }
+
+    private Resource<GenericKubernetesResource> autoscaler() {
+        return client.genericKubernetesResources("davit.io/v1", "Autoscaler").withName(name);
+    }
+
+    private Optional<Double> gauge(String suffix) {
+        return Optional.ofNullable(application
+                        .getBean(MeterRegistry.class)
+                        .find("davit.autoscaler." + suffix)
+                        .tags("namespace", "default", "autoscaler", name)
+                        .gauge())
+                .map(Gauge::value);
+    }
+
+    private void awaitEventOfDeployment(String reason) {
+        String uid =
+                client.apps().deployments().withName(name).get().getMetadata().getUid();
+        eventually(() -> assertThat(client.v1()
+                        .events()
+                        .withField("involvedObject.uid", uid)
+                        .withField("involvedObject.kind", "Deployment")
+                        .list()
+                        .getItems())
+                .extracting(Event::getReason)
+                .containsExactly(reason));
+    }
+
+    @Test
+    void exportsEveryValueButRarelyWritesIt() {
+        autoscale("pollingInterval: 1s, " + queue(21));
+        eventually(() -> assertThat(status(name).toString()).contains("ReadyForNewScale"));
+        Set<String> versions = new HashSet<>();
+        for (int length = 22; length < 30; length++) {
+            double expected = length;
+            queue(length);
+            Await.atMost(Duration.ofSeconds(60))
+                    .untilAsserted(() -> assertThat(gauge("trigger.value")).contains(expected));
+            versions.add(autoscaler().get().getMetadata().getResourceVersion());
+        }
+        assertThat(versions).hasSizeLessThanOrEqualTo(2);
+        assertThat(gauge("desired.replicas")).contains(3.0);
+        eventually(
+                () -> assertThat(status(name).at("/triggers/0/value").asText()).isEqualTo("29"));
+
+        queue("null");
+        eventually(
+                () -> assertThat(List.of(gauge("ready"), gauge("trigger.up"))).containsOnly(Optional.of(0.0)));
+        autoscaler().delete();
+        eventually(() -> assertThat(gauge("ready")).isEmpty());
+    }
+
+    @Test
+    void pollsAtItsInterval() {
+        autoscale("pollingInterval: 10m, " + queue(1.0 / 3600));
+        Instant start = application.getBean(OperatorClock.class).now();
+        eventually(() -> assertThat(COUNTS.get("/allowed/" + name)).isGreaterThan(1));
+
+        assertThat(application.getBean(OperatorClock.class).now()).isAfter(start.plus(Duration.ofMinutes(9)));
+        assertThat(replicas()).as("one job an hour activates it").isEqualTo(1);
+    }
+
+    @Test
+    void warnsWhenDeletedAtZero() {
+        autoscale(queue(0));
+        eventually(() -> assertThat(status(name).has("inactiveSince")).isTrue());
+        assertThat(autoscaler().get().getFinalizers()).isEmpty();
+
+        autoscaler().delete();
+
+        awaitEventOfDeployment("LeftAtZeroReplicas");
+    }
+
+    @Test
+    void restoresReplicasEvenIfDeletedWhileTheOperatorIsDown() {
+        autoscale("replicasOnDeletion: 2, " + queue(0));
+        eventually(() -> assertThat(status(name).has("inactiveSince")).isTrue());
+
+        application.close();
+        autoscaler().delete();
+        application = startOperator();
+
+        eventually(() -> assertThat(autoscaler().get()).isNull());
+        assertThat(replicas()).isEqualTo(2);
+        awaitEventOfDeployment("ReplicasRestored");
+    }
+
+    @Test
+    void canBeDeletedAfterItsTarget() {
+        autoscale("replicasOnDeletion: 2, " + queue(0));
+        eventually(() -> assertThat(autoscaler().get().getFinalizers()).hasSize(1));
+
+        client.apps().deployments().withName(name).delete();
+        autoscaler().delete();
+
+        eventually(() -> assertThat(autoscaler().get()).isNull());
+    }
+
+    @Test
+    void reportsASpecThatItCannotRead() {
+        client.apiextensions()
+                .v1()
+                .customResourceDefinitions()
+                .withName("autoscalers.davit.io")
+                .patch(PatchContext.of(PatchType.JSON), """
+        [{"op": "replace", "value": {"type": "string"},
+          "path": "/spec/versions/0/schema/openAPIV3Schema/properties/spec/properties/pollingInterval"}]""");
+        Await.atMost(Duration.ofSeconds(60))
+                .ignoreExceptions()
+                .untilAsserted(() -> autoscale("pollingInterval: often, " + queue(0)));
+        awaitNotReady(name, "Unreadable", "pollingInterval");
+
+        autoscale(queue(20));
+        eventually(() -> assertThat(replicas()).isEqualTo(2));
+    }
+
+    @Test
+    void scalesOnKafkaLagUpToThePartitionCount(@TempDir Path directory) throws Exception {
+        try (KafkaBroker broker = new KafkaBroker(directory, KEYRING, null)) {
+            broker.fill("orders", 20, 1, 1, 1);
+            secret(
+                    Map.of(
+                            "ca",
+                            Pem.certificates(List.of(KEYRING.authority())),
+                            "user",
+                            KafkaBroker.USER,
+                            "pass",
+                            KafkaBroker.PASSWORD),
+                    "true");
+            autoscale("""
+        cooldownPeriod: 1m, triggers: [{name: lag, target: {averageValue: 10},
+          kafka: {bootstrapServers: ['%s'], consumerGroup: orders, topics: [orders], sasl: SCRAM-SHA-512},
+          secretRef: {name: %s}, secretKeys: {ca.crt: ca, username: user, password: pass}}]""".formatted(broker.sasl, name));
+            eventually(() ->
+                    assertThat(status(name).at("/triggers/0/value").asText()).isEqualTo("60"));
+            assertThat(replicas()).isEqualTo(3);
+
+            broker.commit("orders", 20, 20, 20);
+            eventually(() -> assertThat(replicas()).isZero());
+            autoscaler().delete();
+        }
+    }
+
+    @Test
+    void trustsTheCaOfItsOwnPrometheus(@TempDir Path directory) throws Exception {
+        BODIES.put("/own/api/v1/query", vector(20));
+        Path authority = Files.writeString(directory.resolve("ca.crt"), Pem.certificates(List.of(KEYRING.authority())));
+        HttpsServer secure = HttpsServer.create(
+                new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0, "/", AutoscalerOperatorTest::respond);
+        secure.setHttpsConfigurator(new HttpsConfigurator(serverTls()));
+        secure.start();
+        try {
+            assertThat(prometheus(secure, authority).query("default", "jobs").sum())
+                    .isEqualTo(20);
+            assertThatThrownBy(() -> prometheus(secure, null).query("default", "jobs"))
+                    .hasMessageContaining("TLS failed");
+            assertThatThrownBy(() -> prometheus(secure, directory.resolve("absent")))
+                    .hasMessageContaining("ca-file");
+        } finally {
+            secure.stop(0);
+        }
+    }
+
+    private static Prometheus prometheus(HttpsServer secure, @Nullable Path authority) {
+        String url = "https://127.0.0.1:" + secure.getAddress().getPort() + "/own";
+        return Objects.requireNonNull(
+                new HpaProperties.PrometheusServer(url, Duration.ofSeconds(30), null, null, authority, Map.of())
+                        .client());
     }
 }

@@ -11,6 +11,6 @@ class ChartTest extends ChartContract {
         super(
                 CHART,
                 "1.29",
-                "Scales workloads on Prometheus queries, HTTP endpoints and schedules, and can replace kube-controller-manager's HPA controller.");
+                "Scales workloads on Prometheus queries, Kafka lag, HTTP endpoints and schedules, and can replace kube-controller-manager's HPA controller.");
     }
 }

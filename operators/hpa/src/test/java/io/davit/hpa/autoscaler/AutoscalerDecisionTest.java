@@ -256,6 +256,7 @@ class AutoscalerDecisionTest {
             triggers: [{name: a, url: 'prometheus:9090', target: {value: 1}}]                         | spec.triggers[0].url: must be a URL
             triggers: [{name: a, headers: {Host: other}, target: {value: 1}}]                         | the header 'Host' cannot be set
             triggers: [{name: a, target: {value: 1}}, {name: a, target: {value: 1}}]                  | is also named a
+            triggers: [{name: a, target: {value: '1e100'}}]                                           | the exponent of a quantity
             pollingInterval: 0s                                                                       | spec.pollingInterval: must be between 1s and 1h
             triggers: [{name: a, kafka: {bootstrapServers: [kafka]}, target: {averageValue: 1}}]      | kafka.bootstrapServers[0]: a broker's address
             behavior: {scaleUp: {policies: [{type: Pods}]}}                                           | spec.behavior.scaleUp.policies[0]: needs

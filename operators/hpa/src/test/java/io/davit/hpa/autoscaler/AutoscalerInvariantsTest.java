@@ -23,6 +23,7 @@ import java.util.Random;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -50,10 +51,15 @@ class AutoscalerInvariantsTest {
 
     @ParameterizedTest
     @MethodSource("seeds")
+    void holdUntilTheClocksHaveChanged(int seed) {
+        assertThat(new Scenario(seed).run(35)).as("scale-downs").isGreaterThan(10);
+    }
+
+    @Tag("e2e")
+    @ParameterizedTest
+    @MethodSource("seeds")
     void holdThroughoutAYear(int seed) {
-        Scenario scenario = new Scenario(seed);
-        scenario.run();
-        assertThat(scenario.scaleDowns).isGreaterThan(100);
+        assertThat(new Scenario(seed).run(366)).as("scale-downs").isGreaterThan(100);
     }
 
     /** One evaluation. The workload needed {@code needed} replicas, and had at least {@code fewest}. */
@@ -88,7 +94,7 @@ class AutoscalerInvariantsTest {
         Scenario(int seed) {
             random = new Random(seed * 0x9E3779B97F4A7C15L);
             zone = ZoneId.of(ZONES.get(seed % ZONES.size()));
-            now = LocalDate.of(2026 + seed % 3, 1, 1).atStartOfDay(zone).toInstant();
+            now = LocalDate.of(2026 + seed % 3, 3, 7).atStartOfDay(zone).toInstant();
             LocalTime night = LocalTime.of(2, 15).minusMinutes(30L * (seed < 2 ? 0 : random.nextInt(7)));
             LocalTime day = LocalTime.of(random.nextInt(8, 18), 0);
             opens = seed % 2 == 0 ? night : day;
@@ -120,8 +126,8 @@ class AutoscalerInvariantsTest {
         }
 
         /** Bursts of frequent evaluations alternate with long gaps, but not while the clocks change. */
-        void run() {
-            Instant end = now.plus(Duration.ofDays(366));
+        int run(int days) {
+            Instant end = now.plus(Duration.ofDays(days));
             for (int step = 0; now.isBefore(end); step++) {
                 ZoneOffsetTransition change = zone.getRules().nextTransition(now.minusSeconds(7200));
                 boolean isDense = step % 200 < 130
@@ -129,6 +135,7 @@ class AutoscalerInvariantsTest {
                 now = now.plusSeconds(15L * random.nextInt(1, isDense ? 5 : 960));
                 step();
             }
+            return scaleDowns;
         }
 
         private void step() {
@@ -151,8 +158,9 @@ class AutoscalerInvariantsTest {
             check(before, decision.replicas());
             replicas = decision.replicas();
             // The recorded load affects no decision, and would take most of the time.
-Autoscaler.Status withoutLoad = new Autoscaler.Status(null, null, inMemory.lastScaleTime(), null, null, null, null, null);
-inMemory = AutoscalerStatuses.after(spec, withoutLoad, decision, decision.isChange(), values, now);
+            Autoscaler.Status withoutLoad =
+                    new Autoscaler.Status(null, null, inMemory.lastScaleTime(), null, null, null, null, null);
+            inMemory = AutoscalerStatuses.after(spec, withoutLoad, decision, decision.isChange(), values, now);
             storeOrCrash();
         }
 
@@ -184,7 +192,10 @@ inMemory = AutoscalerStatuses.after(spec, withoutLoad, decision, decision.isChan
             boolean isIdle = !isActive && !fails && !isWoken;
             observations.removeIf(each -> each.at().isBefore(now.minusSeconds(3600)));
             observations.add(new Observation(
-                    now, Math.max(Math.max(measured, isWoken && window > 0 ? before : 0), hasBehavior ? floor : 0), before, isIdle));
+                    now,
+                    Math.max(Math.max(measured, isWoken && window > 0 ? before : 0), hasBehavior ? floor : 0),
+                    before,
+                    isIdle));
 
             require(AutoscalerSpecs.openSchedule(spec, now).isPresent() == isOpen, "a schedule follows the wall clock");
             require(after >= floor && after <= MAX, "the bounds, the schedule and the fallback hold");

@@ -1,0 +1,139 @@
+package io.davit.hpa.operator;
+
+import io.davit.crds.autoscaling.Autoscaler;
+import io.davit.hpa.autoscaler.AutoscalerSpecs;
+import io.davit.hpa.decision.HpaSettings;
+import io.davit.hpa.trigger.TriggerReader;
+import io.davit.operator.cache.Key;
+import io.davit.operator.client.Messages;
+import io.davit.operator.controller.Cluster;
+import io.davit.operator.controller.Controller;
+import io.davit.operator.controller.Controller.Result;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Schedules the evaluations in one cluster. Each runs on its own thread, so a slow endpoint does not hold a worker. */
+final class AutoscalerReconciler implements Controller.Reconciler, AutoCloseable {
+
+    private static final Logger LOG = LoggerFactory.getLogger(AutoscalerReconciler.class);
+
+    /** The longest wait after a failure, whatever the polling interval. */
+    private static final Duration RETRY = Duration.ofSeconds(15);
+
+    /** Staggers the first evaluations, and with them all later ones, to avoid bursts of requests. */
+    private static final Duration STAGGER = Duration.ofMillis(7);
+
+    private final Cluster cluster;
+    private final ClusterView view;
+    private final AutoscalerEvaluator evaluator;
+    private final AutoscalerDeletion deletion;
+    private final Map<Key, Tracked> tracked = new ConcurrentHashMap<>();
+    private final ExecutorService threads = Executors.newThreadPerTaskExecutor(
+            Thread.ofVirtual().name("autoscaler").factory());
+    private Instant lastStart = Instant.EPOCH;
+
+    /** The state of one Autoscaler. It belongs to the evaluation while one is running, and otherwise to the reconciler. */
+    private final class Tracked {
+        final StatusBuffer status = new StatusBuffer(view);
+        final EvaluationMeters meters;
+        Autoscaler autoscaler;
+        Instant due = staggeredStart();
+        volatile boolean isRunning;
+
+        Tracked(Autoscaler autoscaler) {
+            this.autoscaler = autoscaler;
+            this.meters = new EvaluationMeters(cluster.meters(), cluster.meterTags(), Key.of(autoscaler));
+        }
+    }
+
+    AutoscalerReconciler(Cluster cluster, TriggerReader triggers, HpaSettings settings) {
+        this.cluster = cluster;
+        this.view = new ClusterView(cluster);
+        this.deletion = new AutoscalerDeletion(view);
+        this.evaluator = new AutoscalerEvaluator(view, deletion, triggers, settings);
+    }
+
+    private synchronized Instant staggeredStart() {
+        Instant now = cluster.now();
+        lastStart = lastStart.plus(STAGGER).isAfter(now) ? lastStart.plus(STAGGER) : now;
+        return lastStart;
+    }
+
+    @Override
+    public Result reconcile(Key key) {
+        Tracked known = tracked.get(key);
+        if (known != null && known.isRunning) {
+            return Result.done(); // the evaluation enqueues the key when it ends
+        }
+        Autoscaler autoscaler = view.autoscalers().getOrPlaceholder(key).orElse(null);
+        if (known != null && (autoscaler == null || !ClusterView.isSame(known.autoscaler, autoscaler))) {
+            tracked.remove(key);
+            known.meters.close();
+            deletion.warnIfLeftAtZero(known.autoscaler);
+        }
+        if (autoscaler == null) {
+            return Result.done();
+        }
+        Tracked state = tracked.computeIfAbsent(key, unused -> new Tracked(autoscaler));
+        boolean isEdited = isEdited(state.autoscaler, autoscaler);
+        state.autoscaler = autoscaler;
+        if (autoscaler.isMarkedForDeletion()) {
+            deletion.finish(autoscaler);
+            return Result.done();
+        }
+        Instant now = cluster.now();
+        if (isEdited) {
+            state.status.expire();
+        } else if (now.isBefore(state.due)) {
+            return Result.requeueAfter(Duration.between(now, state.due));
+        }
+        state.isRunning = true;
+        threads.execute(() -> evaluate(key, state, now));
+        return Result.done();
+    }
+
+    private static boolean isEdited(Autoscaler before, Autoscaler after) {
+        return !Objects.equals(
+                        before.getMetadata().getGeneration(),
+                        after.getMetadata().getGeneration())
+                || !Objects.equals(
+                        before.getMetadata().getAnnotations(),
+                        after.getMetadata().getAnnotations());
+    }
+
+    private void evaluate(Key key, Tracked state, Instant now) {
+        Autoscaler autoscaler = state.autoscaler;
+        state.due = now.plus(RETRY);
+        try {
+            long began = System.nanoTime();
+            Evaluation evaluation = evaluator.evaluate(autoscaler, state.status.latest(autoscaler), now);
+            state.meters.record(autoscaler, evaluation, Duration.ofNanos(System.nanoTime() - began));
+            state.status.update(autoscaler, evaluation, now);
+            if (!evaluation.isStalled()) {
+                Instant next = AutoscalerSpecs.nextEvaluation(autoscaler.getSpec(), now);
+                state.due = evaluation.problem().isEmpty() || next.isBefore(state.due) ? next : state.due;
+            }
+        } catch (RuntimeException e) {
+            if (cluster.isLeading() && !threads.isShutdown()) {
+                LOG.warn("Failed to update the status of Autoscaler {}: {}", key, Messages.describe(e));
+            }
+        } finally {
+            state.isRunning = false;
+            cluster.enqueue(key);
+        }
+    }
+
+    @Override
+    public void close() {
+        threads.shutdownNow();
+        threads.close();
+        tracked.values().forEach(state -> state.meters.close());
+    }
+}

@@ -1,0 +1,119 @@
+package io.davit.hpa.operator;
+
+import io.davit.crds.autoscaling.Autoscaler;
+import io.davit.crds.autoscaling.Autoscaler.TriggerStatus;
+import io.davit.hpa.autoscaler.AutoscalerStatuses;
+import io.davit.operator.cache.Key;
+import io.fabric8.kubernetes.api.model.Condition;
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.Tags;
+import io.micrometer.core.instrument.Timer;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The metrics of one Autoscaler and its triggers. A gauge is NaN while its value is unknown. */
+final class EvaluationMeters implements AutoCloseable {
+
+    private final MeterRegistry registry;
+    private final Tags tags;
+    private final List<Gauge> registered = new ArrayList<>();
+    private List<String> triggers = List.of();
+    private volatile Autoscaler.Status status = AutoscalerStatuses.NONE;
+    private volatile @Nullable Integer maxReplicas;
+    private volatile boolean isReady;
+    private volatile boolean isFallback;
+
+    EvaluationMeters(MeterRegistry registry, Tags clusterTags, Key key) {
+        this.registry = registry;
+        this.tags = clusterTags.and("namespace", String.valueOf(key.namespace()), "autoscaler", key.name());
+    }
+
+    void record(Autoscaler autoscaler, Evaluation evaluation, Duration duration) {
+        Timer.builder("davit.autoscaler.evaluation.duration")
+                .description("Duration of an Autoscaler evaluation, by the reason of its error")
+                .tag("error", evaluation.problem().map(Condition::getReason).orElse("none"))
+                .register(registry)
+                .record(duration);
+        status = evaluation.status();
+        maxReplicas = evaluation.isStalled() ? null : autoscaler.getSpec().maxReplicas();
+        isReady = evaluation.problem().isEmpty();
+        isFallback =
+                evaluation.conditions().stream().anyMatch(each -> each.getType().equals(Evaluation.FALLBACK));
+        List<String> names = values().map(TriggerStatus::name).toList();
+        if (registered.isEmpty() || !names.equals(triggers)) {
+            close();
+            triggers = names;
+            register();
+        }
+    }
+
+    private void register() {
+        gauge(
+                "davit.autoscaler.current.replicas",
+                "Replicas of an Autoscaler's workload",
+                tags,
+                () -> orNaN(status.currentReplicas()));
+        gauge(
+                "davit.autoscaler.desired.replicas",
+                "Replicas that an Autoscaler has chosen or recommends",
+                tags,
+                () -> orNaN(status.desiredReplicas()));
+        gauge("davit.autoscaler.max.replicas", "The maxReplicas of an Autoscaler", tags, () -> orNaN(maxReplicas));
+        gauge(
+                "davit.autoscaler.ready",
+                "Whether an Autoscaler can read its metrics and scale its workload",
+                tags,
+                () -> isReady ? 1 : 0);
+        gauge(
+                "davit.autoscaler.fallback",
+                "Whether the fallback of an Autoscaler applies",
+                tags,
+                () -> isFallback ? 1 : 0);
+        for (String name : triggers) {
+            Tags ofTrigger = tags.and("trigger", name);
+            gauge(
+                    "davit.autoscaler.trigger.value",
+                    "Last value of a trigger; NaN if it is unavailable",
+                    ofTrigger,
+                    () -> trigger(name)
+                            .map(TriggerStatus::value)
+                            .map(Double::valueOf)
+                            .orElse(Double.NaN));
+            gauge(
+                    "davit.autoscaler.trigger.up",
+                    "Whether the last value of a trigger was available and complete",
+                    ofTrigger,
+                    () -> trigger(name).map(TriggerStatus::message).isEmpty() ? 1 : 0);
+        }
+    }
+
+    private void gauge(String name, String description, Tags labels, Supplier<Number> value) {
+        Gauge gauge =
+                Gauge.builder(name, value).description(description).tags(labels).register(registry);
+        registered.add(gauge);
+    }
+
+    private Stream<TriggerStatus> values() {
+        return Stream.ofNullable(status.triggers()).flatMap(List::stream);
+    }
+
+    private Optional<TriggerStatus> trigger(String name) {
+        return values().filter(each -> each.name().equals(name)).findFirst();
+    }
+
+    private static double orNaN(@Nullable Integer value) {
+        return value == null ? Double.NaN : value;
+    }
+
+    @Override
+    public void close() {
+        registered.forEach(registry::remove);
+        registered.clear();
+    }
+}

@@ -1,0 +1,102 @@
+package io.davit.hpa.operator;
+
+import io.davit.crds.autoscaling.Autoscaler;
+import io.davit.hpa.autoscaler.AutoscalerStatuses;
+import io.fabric8.kubernetes.api.model.Condition;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+
+/** Holds the latest status of one Autoscaler, and writes it only when that matters to a user or to the next leader. */
+final class StatusBuffer {
+
+    /** For a changed message or a lower recommendation. */
+    private static final Duration SOON = Duration.ofMinutes(1);
+
+    /** For values and the recorded load. */
+    private static final Duration EVENTUALLY = Duration.ofMinutes(5);
+
+    private final ClusterView cluster;
+    private Autoscaler.Status latest = AutoscalerStatuses.NONE;
+    private Autoscaler.Status stored = AutoscalerStatuses.NONE;
+    private List<Condition> storedConditions = List.of();
+    private Instant storedAt = Instant.EPOCH;
+
+    StatusBuffer(ClusterView cluster) {
+        this.cluster = cluster;
+    }
+
+    /** Returns the status that the next decision builds on. One that another leader has written takes precedence. */
+    Autoscaler.Status latest(Autoscaler autoscaler) {
+        if (!statusOf(autoscaler).equals(stored)) {
+            stored = statusOf(autoscaler);
+            latest = stored;
+            expire();
+        }
+        return latest;
+    }
+
+    /** Makes the next update write the status. */
+    void expire() {
+        storedAt = Instant.EPOCH;
+    }
+
+    void update(Autoscaler autoscaler, Evaluation evaluation, Instant now) {
+        latest = evaluation.status();
+        if (!isDue(autoscaler, evaluation, now) || cluster.latest(autoscaler).isEmpty()) {
+            return;
+        }
+        expire(); // in case the write fails
+        evaluation
+                .problem()
+                .ifPresent(problem -> cluster.events().warning(autoscaler, problem.getReason(), problem.getMessage()));
+        Optional<Autoscaler> written = cluster.api()
+                .reportStatus(
+                        autoscaler,
+                        latest,
+                        evaluation.conditions(),
+                        evaluation.unready().orElse(null),
+                        AutoscalerController.NAME,
+                        now);
+        written.ifPresent(cluster.autoscalers()::wrote);
+        stored = statusOf(written.orElse(autoscaler));
+        storedConditions = evaluation.conditions();
+        storedAt = now;
+    }
+
+    private boolean isDue(Autoscaler autoscaler, Evaluation evaluation, Instant now) {
+        if (hasElapsed(EVENTUALLY, autoscaler, now)
+                || !summary(evaluation.conditions()).equals(summary(storedConditions))) {
+            return true;
+        }
+        if (evaluation.isStalled()) {
+            return false;
+        }
+        Autoscaler.Spec spec = autoscaler.getSpec();
+        return AutoscalerStatuses.mustStore(spec, stored, latest)
+                || (hasElapsed(SOON, autoscaler, now)
+                        && (!evaluation.conditions().equals(storedConditions)
+                                || AutoscalerStatuses.recommendation(spec, latest)
+                                        != AutoscalerStatuses.recommendation(spec, stored)));
+    }
+
+    /** The periods of each Autoscaler begin at a different time, which spreads the writes. */
+    private boolean hasElapsed(Duration period, Autoscaler autoscaler, Instant now) {
+        long offset = Integer.toUnsignedLong(autoscaler.getMetadata().getUid().hashCode());
+        return (now.getEpochSecond() + offset) / period.toSeconds()
+                != (storedAt.getEpochSecond() + offset) / period.toSeconds();
+    }
+
+    /** Omits the messages, which may differ with each response of a failing server. */
+    private static List<String> summary(List<Condition> conditions) {
+        return conditions.stream()
+                .map(each -> each.getStatus().equals("True") ? each.getType() : each.getType() + "/" + each.getReason())
+                .toList();
+    }
+
+    private static Autoscaler.Status statusOf(Autoscaler autoscaler) {
+        return Objects.requireNonNullElse(autoscaler.getStatus(), AutoscalerStatuses.NONE);
+    }
+}
