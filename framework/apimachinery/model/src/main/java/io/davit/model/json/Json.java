@@ -5,9 +5,11 @@ import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.TreeMap;
 import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
 import tools.jackson.core.StreamReadConstraints;
 import tools.jackson.core.StreamWriteConstraints;
 import tools.jackson.core.TokenStreamFactory;
+import tools.jackson.core.TreeCodec;
 import tools.jackson.core.exc.StreamConstraintsException;
 import tools.jackson.core.json.JsonFactory;
 import tools.jackson.databind.JsonNode;
@@ -47,6 +49,13 @@ public final class Json {
 
     public static JsonMapper mapper() {
         return MAPPER;
+    }
+
+    /** Returns a parser that reads the tree. */
+    public static JsonParser parser(JsonNode tree) {
+        // Only the interface's method has the same descriptor in Jackson 3.0, which Spring Boot 4.0 uses.
+        TreeCodec<JsonNode> codec = MAPPER;
+        return codec.treeAsTokens(tree);
     }
 
     public static ObjectNode object() {

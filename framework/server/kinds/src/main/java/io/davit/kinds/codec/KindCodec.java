@@ -113,7 +113,7 @@ public final class KindCodec {
     }
 
     static @Nullable DecodingError unreadable(JsonNode tree, StructType type) {
-        try (JsonParser parser = Json.mapper().treeAsTokens(tree)) {
+        try (JsonParser parser = Json.parser(tree)) {
             parser.nextToken();
             TypedReader reader = new TypedReader(parser);
             reader.read(type);
@@ -162,7 +162,7 @@ public final class KindCodec {
         if (body != null) {
             BodyKinds.checkTexts(expected, tree, body);
         }
-        try (JsonParser parser = Json.mapper().treeAsTokens(tree)) {
+        try (JsonParser parser = Json.parser(tree)) {
             parser.nextToken();
             TypedReader reader = new TypedReader(parser);
             return finish(read(reader, shown), reader, shown, earlier);

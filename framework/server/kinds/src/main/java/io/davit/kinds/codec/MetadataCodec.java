@@ -35,7 +35,7 @@ public final class MetadataCodec {
      * @throws ApiException a bad request whose message is only the decoding error, if the tree is not valid metadata
      */
     public static Metadata decode(JsonNode tree) {
-        try (JsonParser parser = Json.mapper().treeAsTokens(tree)) {
+        try (JsonParser parser = Json.parser(tree)) {
             parser.nextToken();
             TypedReader reader = new TypedReader(parser, "metadata");
             ObjectNode metadata = reader.read(TYPE);

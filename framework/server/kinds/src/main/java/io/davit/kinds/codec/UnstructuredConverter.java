@@ -102,7 +102,7 @@ final class UnstructuredConverter {
 
     /** Types with custom unmarshaling have their own error messages. */
     private static JsonNode custom(JsonNode value, GoType.Custom type) {
-        try (JsonParser parser = Json.mapper().treeAsTokens(value)) {
+        try (JsonParser parser = Json.parser(value)) {
             parser.nextToken();
             TypedReader reader = new TypedReader(parser);
             reader.check(type);

@@ -45,7 +45,7 @@ final class Jackson3Trees {
     private static final class Writer extends JsonSerializer<JsonNode> {
         @Override
         public void serialize(JsonNode tree, JsonGenerator to, SerializerProvider provider) throws IOException {
-            provider.defaultSerializeValue(JsonMapper.shared().treeToValue(tree, Object.class), to);
+            provider.defaultSerializeValue(JsonMapper.shared().convertValue(tree, Object.class), to);
         }
     }
 }
