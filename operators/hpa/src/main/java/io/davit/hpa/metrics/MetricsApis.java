@@ -22,6 +22,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -54,6 +56,9 @@ public final class MetricsApis implements Metrics {
 
     /** The last error, cached for one period so that not every HPA waits for an unresponsive server. */
     private @Nullable String problem;
+
+    /** Held during I/O, where a monitor would pin a virtual thread on Java 21. */
+    private final Lock lock = new ReentrantLock();
 
     public MetricsApis(ClusterClient api, RestMapper restMapper, Supplier<Instant> clock) {
         this.api = api;
@@ -114,27 +119,33 @@ public final class MetricsApis implements Metrics {
     }
 
     /** Returns the pod metrics, indexed by label. */
-    private synchronized Map<String, List<JsonNode>> used() throws MissingException {
-        if (at.plus(FRESH).isBefore(clock.get())) {
-            try {
-                Map<String, List<JsonNode>> found = new HashMap<>();
-                for (JsonNode pod : items("/apis/metrics.k8s.io/v1beta1/pods", "pods.metrics.k8s.io")) {
-                    String namespace = pod.path("metadata").path("namespace").asText();
-                    SelectorKeys.ofLabels(namespace, labels(pod))
-                            .forEach(key -> found.computeIfAbsent(key, any -> new ArrayList<>())
-                                    .add(pod));
+    private Map<String, List<JsonNode>> used() throws MissingException {
+        lock.lock();
+        try {
+            if (at.plus(FRESH).isBefore(clock.get())) {
+                try {
+                    Map<String, List<JsonNode>> found = new HashMap<>();
+                    for (JsonNode pod : items("/apis/metrics.k8s.io/v1beta1/pods", "pods.metrics.k8s.io")) {
+                        String namespace =
+                                pod.path("metadata").path("namespace").asText();
+                        SelectorKeys.ofLabels(namespace, labels(pod))
+                                .forEach(key -> found.computeIfAbsent(key, any -> new ArrayList<>())
+                                        .add(pod));
+                    }
+                    used = found;
+                    problem = null;
+                } catch (MissingException e) {
+                    problem = "unable to fetch metrics from resource metrics API: " + e.getMessage();
                 }
-                used = found;
-                problem = null;
-            } catch (MissingException e) {
-                problem = "unable to fetch metrics from resource metrics API: " + e.getMessage();
+                at = clock.get();
             }
-            at = clock.get();
+            if (problem != null) {
+                throw new MissingException(problem);
+            }
+            return used;
+        } finally {
+            lock.unlock();
         }
-        if (problem != null) {
-            throw new MissingException(problem);
-        }
-        return used;
     }
 
     @Override

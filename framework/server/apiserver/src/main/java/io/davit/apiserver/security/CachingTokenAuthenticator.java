@@ -6,6 +6,8 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
 /** Caches the results of another authenticator by bearer token. Concurrent requests with the same token wait for one result. */
@@ -22,8 +24,8 @@ public final class CachingTokenAuthenticator implements Authenticator, AutoClose
     private final ResponseCache<Key, Optional<Identity>> results;
 
     /** One lock for each token in flight: Caffeine's own loading would also block other tokens during a slow call. */
-    private final LoadingCache<Key, Object> locks =
-            Caffeine.newBuilder().weakValues().build(unused -> new Object());
+    private final LoadingCache<Key, Lock> locks =
+            Caffeine.newBuilder().weakValues().build(unused -> new ReentrantLock());
 
     public CachingTokenAuthenticator(Authenticator delegate, Duration successTtl, Duration failureTtl, Clock clock) {
         this.delegate = delegate;
@@ -45,12 +47,16 @@ public final class CachingTokenAuthenticator implements Authenticator, AutoClose
         Key key = key(credentials);
         Optional<Identity> result = results.get(key);
         if (result == null) {
-            synchronized (locks.get(key)) {
+            Lock lock = locks.get(key);
+            lock.lock();
+            try {
                 result = results.get(key);
                 if (result == null) {
                     result = Optional.ofNullable(delegate.identify(credentials));
                     results.put(key, result, result.isPresent() ? successTtl : failureTtl);
                 }
+            } finally {
+                lock.unlock();
             }
         }
         return result.orElse(null);

@@ -14,6 +14,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -56,6 +58,9 @@ final class OidcLogin implements Login {
     private @Nullable OAuth2RefreshToken refreshToken;
     private boolean ended;
 
+    /** Held during I/O, where a monitor would pin a virtual thread on Java 21. */
+    private final Lock lock = new ReentrantLock();
+
     OidcLogin(OAuth2LoginAuthenticationToken login, Supplier<TrustedIssuer> issuer, boolean logout, Clock clock) {
         OidcUser user = (OidcUser) Objects.requireNonNull(login.getPrincipal());
         this.registration = login.getClientRegistration();
@@ -69,36 +74,46 @@ final class OidcLogin implements Login {
     }
 
     @Override
-    public synchronized Optional<Visitor> user() {
-        if (ended) {
-            return Optional.empty();
-        }
+    public Optional<Visitor> user() {
+        lock.lock();
         try {
-            TrustedIssuer current = issuer.get();
-            Instant expiry = Objects.requireNonNull(idToken.getExpiresAt());
-            if (refreshToken != null && clock.instant().plus(REFRESH_AHEAD).isAfter(expiry)) {
-                refresh(current, refreshToken);
+            if (ended) {
+                return Optional.empty();
             }
-            String token = idToken.getTokenValue();
-            return Optional.of(new Visitor(current.user(token), token, Instant.MAX));
-        } catch (ApiException | InvalidTokenException e) {
-            LOG.warn("ended a console session subject={} reason={}", Json.quote(subject), e.getMessage());
-            revoke();
-            return Optional.empty();
+            try {
+                TrustedIssuer current = issuer.get();
+                Instant expiry = Objects.requireNonNull(idToken.getExpiresAt());
+                if (refreshToken != null && clock.instant().plus(REFRESH_AHEAD).isAfter(expiry)) {
+                    refresh(current, refreshToken);
+                }
+                String token = idToken.getTokenValue();
+                return Optional.of(new Visitor(current.user(token), token, Instant.MAX));
+            } catch (ApiException | InvalidTokenException e) {
+                LOG.warn("ended a console session subject={} reason={}", Json.quote(subject), e.getMessage());
+                revoke();
+                return Optional.empty();
+            }
+        } finally {
+            lock.unlock();
         }
     }
 
     @Override
-    public synchronized Optional<String> end(String returnUri) {
-        revoke();
-        return Discovery.endpoint(registration, "end_session_endpoint")
-                .filter(unused -> logout)
-                .map(endpoint -> UriComponentsBuilder.fromUriString(endpoint)
-                        .queryParam("id_token_hint", idToken.getTokenValue())
-                        .queryParam("client_id", UriUtils.encode(registration.getClientId(), UTF_8))
-                        .queryParam("post_logout_redirect_uri", UriUtils.encode(returnUri, UTF_8))
-                        .build()
-                        .toUriString());
+    public Optional<String> end(String returnUri) {
+        lock.lock();
+        try {
+            revoke();
+            return Discovery.endpoint(registration, "end_session_endpoint")
+                    .filter(unused -> logout)
+                    .map(endpoint -> UriComponentsBuilder.fromUriString(endpoint)
+                            .queryParam("id_token_hint", idToken.getTokenValue())
+                            .queryParam("client_id", UriUtils.encode(registration.getClientId(), UTF_8))
+                            .queryParam("post_logout_redirect_uri", UriUtils.encode(returnUri, UTF_8))
+                            .build()
+                            .toUriString());
+        } finally {
+            lock.unlock();
+        }
     }
 
     private void refresh(TrustedIssuer current, OAuth2RefreshToken token) {

@@ -23,6 +23,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -81,6 +83,9 @@ public final class MetadataInformers {
         private volatile Discovery discovery = new Discovery(List.of(), Map.of());
         private volatile boolean known;
 
+        /** Held during I/O, where a monitor would pin a virtual thread on Java 21. */
+        private final Lock lock = new ReentrantLock();
+
         /** Enqueues a discovery refresh in the controller that started the watches. */
         private Started(Cluster cluster) {
             this.cluster = cluster;
@@ -102,39 +107,44 @@ public final class MetadataInformers {
         }
 
         /** Refreshes discovery, and returns when to do so again even if no CRD changes. */
-        private synchronized Result refresh() {
-            discovery = Discovery.read(cluster.api()::read);
-            List<ServerResource> wanted = discovery.deletable().stream()
-                    .filter(resource -> !NOT_WATCHED.contains(resource.groupResource()))
-                    .toList();
-            Set<String> before = defined;
-            defined = all(DEFINITIONS).map(ObjectMeta::getName).collect(Collectors.toSet());
-            watches.entrySet().removeIf(watch -> {
-                ServerResource resource = watch.getKey();
-                if (wanted.contains(resource)) {
-                    return false;
+        private Result refresh() {
+            lock.lock();
+            try {
+                discovery = Discovery.read(cluster.api()::read);
+                List<ServerResource> wanted = discovery.deletable().stream()
+                        .filter(resource -> !NOT_WATCHED.contains(resource.groupResource()))
+                        .toList();
+                Set<String> before = defined;
+                defined = all(DEFINITIONS).map(ObjectMeta::getName).collect(Collectors.toSet());
+                watches.entrySet().removeIf(watch -> {
+                    ServerResource resource = watch.getKey();
+                    if (wanted.contains(resource)) {
+                        return false;
+                    }
+                    watch.getValue().close();
+                    if (before.contains(resource.groupResource()) && !defined.contains(resource.groupResource())) {
+                        // Its objects were deleted with the CRD, and the watch may have ended before reporting that.
+                        watch.getValue().known().forEach(object -> gone(resource, object));
+                    }
+                    return true;
+                });
+                List<CompletableFuture<Void>> starting = new ArrayList<>();
+                for (ServerResource resource : wanted) {
+                    if (!watches.containsKey(resource)) {
+                        MetadataInformer watch = watch(resource);
+                        watches.put(resource, watch);
+                        starting.add(watch.start());
+                    }
                 }
-                watch.getValue().close();
-                if (before.contains(resource.groupResource()) && !defined.contains(resource.groupResource())) {
-                    // Its objects were deleted with the CRD, and the watch may have ended before reporting that.
-                    watch.getValue().known().forEach(object -> gone(resource, object));
-                }
-                return true;
-            });
-            List<CompletableFuture<Void>> starting = new ArrayList<>();
-            for (ServerResource resource : wanted) {
-                if (!watches.containsKey(resource)) {
-                    MetadataInformer watch = watch(resource);
-                    watches.put(resource, watch);
-                    starting.add(watch.start());
-                }
+                // A watch that cannot list yet keeps retrying, without blocking the others any longer.
+                CompletableFuture.allOf(starting.toArray(CompletableFuture[]::new))
+                        .completeOnTimeout(null, PATIENCE.toMillis(), TimeUnit.MILLISECONDS)
+                        .join();
+                known = true;
+                return Result.requeueAfter(discovery.failed().isEmpty() ? AGAIN : SOON);
+            } finally {
+                lock.unlock();
             }
-            // A watch that cannot list yet keeps retrying, without blocking the others any longer.
-            CompletableFuture.allOf(starting.toArray(CompletableFuture[]::new))
-                    .completeOnTimeout(null, PATIENCE.toMillis(), TimeUnit.MILLISECONDS)
-                    .join();
-            known = true;
-            return Result.requeueAfter(discovery.failed().isEmpty() ? AGAIN : SOON);
         }
 
         /** Returns all resources as of the last discovery. */
@@ -218,8 +228,13 @@ public final class MetadataInformers {
             }
         }
 
-        private synchronized void stop() {
-            watches.values().forEach(MetadataInformer::close);
+        private void stop() {
+            lock.lock();
+            try {
+                watches.values().forEach(MetadataInformer::close);
+            } finally {
+                lock.unlock();
+            }
         }
     }
 }

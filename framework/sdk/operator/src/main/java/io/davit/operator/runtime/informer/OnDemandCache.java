@@ -11,6 +11,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -97,22 +99,30 @@ final class OnDemandCache<T extends HasMetadata> implements RelatedCache<T> {
 
         private @Nullable T object;
 
+        /** Held during I/O, where a monitor would pin a virtual thread on Java 21. */
+        private final Lock lock = new ReentrantLock();
+
         Entry(Key key) {
             this.key = key;
         }
 
         /** Concurrent reconciliations share one request. It is a list, for which the operator already has the permission. */
-        synchronized Optional<T> read(String watchedVersion) {
-            if (object == null
-                    || !(watchedVersion.equals(readAt)
-                            || watchedVersion.equals(object.getMetadata().getResourceVersion()))) {
-                object = api.list(scope.path(key), scope.kind().type()).items().stream()
-                        .findFirst()
-                        .map(found -> api.observed(found, scope.manager()))
-                        .orElse(null);
-                readAt = watchedVersion;
+        Optional<T> read(String watchedVersion) {
+            lock.lock();
+            try {
+                if (object == null
+                        || !(watchedVersion.equals(readAt)
+                                || watchedVersion.equals(object.getMetadata().getResourceVersion()))) {
+                    object = api.list(scope.path(key), scope.kind().type()).items().stream()
+                            .findFirst()
+                            .map(found -> api.observed(found, scope.manager()))
+                            .orElse(null);
+                    readAt = watchedVersion;
+                }
+                return Optional.ofNullable(object);
+            } finally {
+                lock.unlock();
             }
-            return Optional.ofNullable(object);
         }
     }
 }

@@ -140,7 +140,9 @@ public final class Reflector<T extends HasMetadata> implements Informer<T> {
 
     private void replaceThread(CompletableFuture<Void> synced) {
         Thread previous = thread;
-        Thread next = Thread.ofVirtual().name("watch " + path).unstarted(() -> runAfter(previous, synced));
+        // The response stream blocks inside a monitor, which would pin a virtual thread before Java 24 (JEP 491).
+        Thread.Builder builder = Runtime.version().feature() < 24 ? Thread.ofPlatform().daemon() : Thread.ofVirtual();
+        Thread next = builder.name("watch " + path).unstarted(() -> runAfter(previous, synced));
         thread = next;
         next.start();
     }

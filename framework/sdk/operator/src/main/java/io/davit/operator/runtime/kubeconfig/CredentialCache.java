@@ -5,6 +5,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -24,6 +26,9 @@ final class CredentialCache {
     private final AtomicReference<@Nullable Cached> cached = new AtomicReference<>();
     private volatile KubeconfigUser user;
 
+    /** Held during I/O, where a monitor would pin a virtual thread on Java 21. */
+    private final Lock lock = new ReentrantLock();
+
     /** @param reread returns the user entry as it is now, or empty to keep the known one */
     CredentialCache(
             KubeconfigUser user, KubeconfigCluster cluster, Supplier<Optional<KubeconfigUser>> reread, Clock clock) {
@@ -33,17 +38,22 @@ final class CredentialCache {
         this.clock = clock;
     }
 
-    synchronized UserCredentials get() {
-        Cached known = cached.get();
-        if (known != null && clock.instant().isBefore(known.until())) {
-            return known.credentials();
+    UserCredentials get() {
+        lock.lock();
+        try {
+            Cached known = cached.get();
+            if (known != null && clock.instant().isBefore(known.until())) {
+                return known.credentials();
+            }
+            if (known != null) {
+                user = reread.get().orElse(user);
+            }
+            Cached loaded = load(known);
+            cached.set(loaded);
+            return loaded.credentials();
+        } finally {
+            lock.unlock();
         }
-        if (known != null) {
-            user = reread.get().orElse(user);
-        }
-        Cached loaded = load(known);
-        cached.set(loaded);
-        return loaded.credentials();
     }
 
     private Cached load(@Nullable Cached known) {

@@ -14,6 +14,8 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -43,6 +45,9 @@ public final class KmsProvider implements Provider {
     });
 
     private @Nullable Writing writing;
+
+    /** Held during I/O, where a monitor would pin a virtual thread on Java 21. */
+    private final Lock lock = new ReentrantLock();
 
     /** Creates a provider that connects to the plugin on first use. */
     public KmsProvider(String name, Path socket, Duration timeout) {
@@ -115,21 +120,26 @@ public final class KmsProvider implements Provider {
         return key;
     }
 
-    private synchronized Writing writing() throws GeneralSecurityException {
-        Writing present = writing;
-        long now = System.nanoTime();
-        if (present != null && now - present.since < ASK_AGAIN) {
-            return present;
+    private Writing writing() throws GeneralSecurityException {
+        lock.lock();
+        try {
+            Writing present = writing;
+            long now = System.nanoTime();
+            if (present != null && now - present.since < ASK_AGAIN) {
+                return present;
+            }
+            Writing next;
+            if (present != null && plugin.keyId().equals(present.encrypted.getKeyId())) {
+                next = new Writing(present.key, present.encrypted, now);
+            } else {
+                byte[] key = DataKey.random();
+                next = new Writing(DataKey.of(key, true), plugin.encrypt(key), now);
+                known.put(next.encrypted.getCiphertext(), next.key);
+            }
+            writing = next;
+            return next;
+        } finally {
+            lock.unlock();
         }
-        Writing next;
-        if (present != null && plugin.keyId().equals(present.encrypted.getKeyId())) {
-            next = new Writing(present.key, present.encrypted, now);
-        } else {
-            byte[] key = DataKey.random();
-            next = new Writing(DataKey.of(key, true), plugin.encrypt(key), now);
-            known.put(next.encrypted.getCiphertext(), next.key);
-        }
-        writing = next;
-        return next;
     }
 }
