@@ -28,19 +28,24 @@ public final class Connections {
         return new KubernetesClientBuilder()
                 .withConfig(config)
                 .withKubernetesSerialization(json.serialization())
-                .withHttpClientFactory(new WithRetryAfter(http));
+                .withHttpClientFactory(new WithInterceptors(http));
     }
 
     /** A factory, because callers replace the builder's one consumer with their own. */
-    private record WithRetryAfter(HttpClient.Factory http) implements HttpClient.Factory {
+    private record WithInterceptors(HttpClient.Factory http) implements HttpClient.Factory {
         @Override
         public HttpClient.Builder newBuilder() {
-            return http.newBuilder().addOrReplaceInterceptor(RetryAfter.NAME, new RetryAfter());
+            return intercepted(http.newBuilder());
         }
 
         @Override
         public HttpClient.Builder newBuilder(Config config) {
-            return http.newBuilder(config).addOrReplaceInterceptor(RetryAfter.NAME, new RetryAfter());
+            return intercepted(http.newBuilder(config));
+        }
+
+        private static HttpClient.Builder intercepted(HttpClient.Builder builder) {
+            return builder.addOrReplaceInterceptor(RetryAfter.NAME, new RetryAfter())
+                    .addOrReplaceInterceptor(AsciiWatchEvents.NAME, new AsciiWatchEvents());
         }
     }
 
