@@ -8,6 +8,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
@@ -34,7 +35,16 @@ public record OperatorPlan(
      * @throws InvalidOperatorException listing all errors
      */
     public static OperatorPlan of(Class<?> type) {
-        return new PlanReader(type).read();
+        return new PlanReader(type, null).read();
+    }
+
+    /**
+     * Reads and validates the class, and resolves the property placeholders in its annotations.
+     *
+     * @param placeholders throws an {@link IllegalArgumentException} for an unknown property
+     */
+    public static OperatorPlan of(Class<?> type, UnaryOperator<String> placeholders) {
+        return new PlanReader(type, placeholders).read();
     }
 
     public Stream<Step> steps(Role role) {

@@ -13,6 +13,7 @@ import io.davit.operator.TaskContext;
 import io.davit.operator.TaskState;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.CustomResource;
+import java.lang.annotation.Annotation;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.Parameter;
@@ -25,8 +26,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.springframework.core.ResolvableType;
 
 /** Reads an operator class into an {@link OperatorPlan}, or reports all of its errors. */
@@ -37,7 +40,10 @@ final class PlanReader {
     private final Map<String, Method> sources = new LinkedHashMap<>();
     private final List<String> mistakes = new ArrayList<>();
 
-    PlanReader(Class<?> type) {
+    private final AnnotationPlaceholders placeholders;
+
+    PlanReader(Class<?> type, @Nullable UnaryOperator<String> resolver) {
+        this.placeholders = new AnnotationPlaceholders(resolver, mistakes);
         this.type = type;
         this.methods = annotated(type);
     }
@@ -47,6 +53,9 @@ final class PlanReader {
             throw new InvalidOperatorException(List.of(type.getSimpleName()
                     + ": no method declares a desired state; annotate one with @Desired, @External or @Reported"));
         }
+        Operator settings = OperatorPlan.annotation(type)
+                .map(each -> placeholders.resolve(each, type.getSimpleName()))
+                .orElse(null);
         methods.forEach(this::readable);
         stopIfMistaken();
         Class<? extends HasMetadata> resource = resource();
@@ -59,7 +68,6 @@ final class PlanReader {
         stopIfMistaken();
         List<Step> ordered = StepOrder.of(type, steps, mistakes);
         stopIfMistaken();
-        Operator settings = OperatorPlan.annotation(type).orElse(null);
         return new OperatorPlan(
                 type,
                 name,
@@ -170,7 +178,11 @@ final class PlanReader {
         List<Input> inputs = new ArrayList<>();
         inputs.add(new Input.Resource());
         Stream.of(method.getParameters()).skip(1).forEach(parameter -> inputs.add(input(method, parameter)));
-        return new Step(method, role(method), gives(method), List.copyOf(inputs));
+        List<Annotation> annotations = Stream.of(method.getAnnotations())
+                .filter(each -> each.annotationType().getPackageName().equals(Operator.class.getPackageName()))
+                .map(each -> placeholders.resolve(each, at(method)))
+                .toList();
+        return new Step(method, role(method), gives(method), List.copyOf(inputs), annotations);
     }
 
     private Input input(Method method, Parameter parameter) {

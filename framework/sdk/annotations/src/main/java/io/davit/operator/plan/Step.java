@@ -11,7 +11,6 @@ import java.lang.annotation.Annotation;
 import java.lang.reflect.Method;
 import java.time.Duration;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -20,8 +19,13 @@ import java.util.stream.Stream;
  *
  * @param gives the method's result type
  * @param inputs the source of each argument, starting with the resource
+ * @param annotations the method's Davit annotations, with their placeholders resolved
  */
-public record Step(Method method, Role role, Shape gives, List<Input> inputs) {
+public record Step(Method method, Role role, Shape gives, List<Input> inputs, List<Annotation> annotations) {
+
+    public Step(Method method, Role role, Shape gives, List<Input> inputs) {
+        this(method, role, gives, inputs, List.of(method.getAnnotations()));
+    }
 
     public String name() {
         return method.getName();
@@ -130,6 +134,11 @@ public record Step(Method method, Role role, Shape gives, List<Input> inputs) {
     }
 
     private <A extends Annotation> A annotation(Class<A> type) {
-        return Objects.requireNonNull(method.getAnnotation(type), () -> method + " has no @" + type.getSimpleName());
+        for (Annotation annotation : annotations) {
+            if (type.isInstance(annotation)) {
+                return type.cast(annotation);
+            }
+        }
+        throw new IllegalStateException(method + " has no @" + type.getSimpleName());
     }
 }
