@@ -1,0 +1,136 @@
+package io.davit.operator.runtime.migration;
+
+import io.davit.operator.cache.Key;
+import io.davit.operator.client.ClusterClient;
+import io.davit.operator.controller.Cluster;
+import io.davit.operator.controller.Controller;
+import io.davit.operator.runtime.api.Kind;
+import io.fabric8.kubernetes.api.model.PartialObjectMetadata;
+import io.fabric8.kubernetes.api.model.StatusDetails;
+import io.fabric8.kubernetes.api.model.apiextensions.v1.CustomResourceDefinition;
+import io.fabric8.kubernetes.api.model.apiextensions.v1.CustomResourceDefinitionSpec;
+import io.fabric8.kubernetes.api.model.apiextensions.v1.CustomResourceDefinitionVersion;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Rewrites the objects of a CRD in its storage version, and then removes all other versions from {@code
+ * status.storedVersions}. An interrupted migration starts over.
+ *
+ * @param crds the names of the CRDs
+ * @see <a href="https://kubernetes.io/docs/tasks/extend-kubernetes/custom-resources/custom-resource-definition-versioning/#upgrade-existing-objects-to-a-new-stored-version">Upgrade
+ *     existing objects to a new stored version</a>
+ */
+public record StorageVersionMigrator(Set<String> crds) implements Controller {
+
+    private static final Logger LOG = LoggerFactory.getLogger(StorageVersionMigrator.class);
+    private static final String MERGE_PATCH = "application/merge-patch+json";
+    private static final Duration RESYNC = Duration.ofMinutes(5);
+
+    /** API servers load a changed CRD asynchronously, and write the former version until then. */
+    private static final Duration PROPAGATION = Duration.ofSeconds(15);
+
+    private record Observed(String resourceVersion, Instant since) {}
+
+    @Override
+    public String name() {
+        return "storage-version-migrator";
+    }
+
+    @Override
+    public Reconciler start(Cluster cluster) {
+        Map<String, Observed> observed = new ConcurrentHashMap<>();
+        crds.forEach(name -> cluster.enqueue(new Key(null, name)));
+        return key -> {
+            CustomResourceDefinition crd = cluster.api()
+                    .get(CustomResourceDefinition.class, null, key.name())
+                    .orElse(null);
+            if (crd == null
+                    || crd.getStatus() == null
+                    || crd.getStatus().getStoredVersions().size() < 2) {
+                return Result.requeueAfter(RESYNC);
+            }
+            Observed first = observed.merge(
+                    key.name(),
+                    new Observed(crd.getMetadata().getResourceVersion(), cluster.now()),
+                    (before, now) -> before.resourceVersion().equals(now.resourceVersion()) ? before : now);
+            Duration remaining = Duration.between(cluster.now(), first.since().plus(PROPAGATION));
+            if (remaining.isPositive()) {
+                return Result.requeueAfter(remaining);
+            }
+            migrate(cluster.api(), crd);
+            return Result.requeueAfter(RESYNC);
+        };
+    }
+
+    private static void migrate(ClusterClient api, CustomResourceDefinition crd) {
+        String name = crd.getMetadata().getName();
+        String storage = crd.getSpec().getVersions().stream()
+                .filter(CustomResourceDefinitionVersion::getStorage)
+                .findFirst()
+                .orElseThrow()
+                .getName();
+        int count = rewriteAll(api, servedKind(crd));
+        // The precondition proves that the storage version was the same throughout.
+        api.send(
+                "PATCH",
+                Kind.of(crd).path(null, name) + "/status",
+                MERGE_PATCH,
+                Map.of(
+                        "metadata", Map.of("resourceVersion", crd.getMetadata().getResourceVersion()),
+                        "status", Map.of("storedVersions", List.of(storage))));
+        LOG.info("Migrated {} {} to the storage version {}", count, name, storage);
+    }
+
+    /** An empty patch changes no field, but makes the API server store the object again if its encoding differs. */
+    private static int rewriteAll(ClusterClient api, Kind<PartialObjectMetadata> kind) {
+        // The list completes first, because its continue token could expire during the writes.
+        List<Key> keys =
+                api.list(kind.path(null), kind.type()).stream().map(Key::of).toList();
+        List<String> failures = new ArrayList<>();
+        for (Key key : keys) {
+            try {
+                api.send("PATCH", kind.path(key.namespace(), key.name()), MERGE_PATCH, Map.of());
+            } catch (KubernetesClientException e) {
+                if (e.getStatus() == null) {
+                    throw e;
+                }
+                StatusDetails details = e.getStatus().getDetails();
+                boolean deleted =
+                        e.getCode() == 404 && details != null && key.name().equals(details.getName());
+                if (!deleted) {
+                    failures.add(key + ": " + e.getMessage());
+                }
+            }
+        }
+        if (!failures.isEmpty()) {
+            throw new IllegalStateException("%d of %d %s could not be migrated, such as %s"
+                    .formatted(failures.size(), keys.size(), kind.plural(), failures.getFirst()));
+        }
+        return keys.size();
+    }
+
+    private static Kind<PartialObjectMetadata> servedKind(CustomResourceDefinition crd) {
+        CustomResourceDefinitionSpec spec = crd.getSpec();
+        String version = spec.getVersions().stream()
+                .filter(CustomResourceDefinitionVersion::getServed)
+                .max(Comparator.comparing(CustomResourceDefinitionVersion::getStorage))
+                .orElseThrow(() -> new IllegalStateException(crd.getMetadata().getName() + " serves no version"))
+                .getName();
+        return new Kind<>(
+                PartialObjectMetadata.class,
+                spec.getGroup() + "/" + version,
+                spec.getNames().getKind(),
+                spec.getNames().getPlural(),
+                spec.getScope().equals("Namespaced"));
+    }
+}
