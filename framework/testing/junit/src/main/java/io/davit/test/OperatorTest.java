@@ -24,9 +24,8 @@ import org.springframework.boot.test.context.SpringBootTest;
  * }
  * }</pre>
  *
- * <p>It is a {@link SpringBootTest} without a web server, so beans are injected, overridden and configured as usual.
- * Test methods may also
- * take a {@link TestCluster} and a {@code KubernetesClient}. The operators' CRDs are generated from their classes and
+ * <p>It is a {@link SpringBootTest} with a mock web environment, so beans are injected, overridden and configured as
+ * usual. Test methods may also take a {@link TestCluster} and a {@code KubernetesClient}. The operators' CRDs are generated from their classes and
  * installed.
  *
  * <p>The operators run as a service account with the permissions that their chart grants. A denied request fails the
@@ -45,7 +44,7 @@ import org.springframework.boot.test.context.SpringBootTest;
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)
 @ExtendWith({DockerCondition.class, OperatorTestExtension.class})
-@SpringBootTest(webEnvironment = SpringBootTest.WebEnvironment.NONE)
+@SpringBootTest(properties = OperatorTestWebEnvironment.MARKER + "=true")
 public @interface OperatorTest {
 
     /** The operators to run. Defaults to all of the application's operators. */

@@ -33,8 +33,13 @@ record OperatorTestCustomizer(Class<?> home, List<Class<?>> operators) implement
         SharedCluster cluster = SharedCluster.get();
         PreparedProcess process = PreparedProcess.current();
         String namespace = TestNamespace.nameFor(home);
-        Map<String, Object> properties =
-                new ConcurrentHashMap<>(Map.of(NAMESPACES, namespace, "davit.operator.leader-election.enabled", false));
+        Map<String, Object> properties = new ConcurrentHashMap<>(Map.of(
+                NAMESPACES,
+                namespace,
+                "davit.operator.enabled",
+                true,
+                "davit.operator.leader-election.enabled",
+                false));
         context.getEnvironment().getPropertySources().addFirst(new MapPropertySource("davit-test", properties));
         context.getEnvironment()
                 .getPropertySources()
@@ -51,7 +56,7 @@ record OperatorTestCustomizer(Class<?> home, List<Class<?>> operators) implement
         clusterConfig.setPrimary(true);
         beans.registerBeanDefinition("davitTestConfig", clusterConfig);
         RootBeanDefinition clock = new RootBeanDefinition(OperatorClock.class, cluster::clock);
-        clock.setPrimary(true);
+        clock.setFallback(true);
         beans.registerBeanDefinition("davitTestClock", clock);
         if (process != null) {
             properties.put(TestWebhooks.ENABLED, false); // the context of the test class serves them

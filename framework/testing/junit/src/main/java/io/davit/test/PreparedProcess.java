@@ -11,9 +11,11 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.beans.factory.support.BeanDefinitionRegistry;
+import org.springframework.boot.test.context.ReactiveWebMergedContextConfiguration;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.test.context.MergedContextConfiguration;
 import org.springframework.test.context.SmartContextLoader;
+import org.springframework.test.context.web.WebMergedContextConfiguration;
 
 /**
  * An application context that is prepared in advance. Most of the startup time goes into finding bean definitions,
@@ -105,7 +107,7 @@ final class PreparedProcess implements BeanFactoryPostProcessor {
     }
 
     private static MergedContextConfiguration withProperties(MergedContextConfiguration application) {
-        return new MergedContextConfiguration(
+        MergedContextConfiguration copy = new MergedContextConfiguration(
                 application.getTestClass(),
                 application.getLocations(),
                 application.getClasses(),
@@ -118,5 +120,11 @@ final class PreparedProcess implements BeanFactoryPostProcessor {
                 application.getContextLoader(),
                 null,
                 application.getParent());
+        return switch (application) {
+            case WebMergedContextConfiguration web ->
+                new WebMergedContextConfiguration(copy, web.getResourceBasePath());
+            case ReactiveWebMergedContextConfiguration ignored -> new ReactiveWebMergedContextConfiguration(copy);
+            default -> copy;
+        };
     }
 }

@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.function.Function;
 import java.util.random.RandomGenerator;
+import org.springframework.aop.framework.AopProxyUtils;
 import org.springframework.core.GenericTypeResolver;
 
 /**
@@ -47,7 +48,8 @@ public final class RoundTrip {
 
     @SuppressWarnings({"unchecked", "rawtypes"}) // The interface's type parameters guarantee the types.
     private RoundTrip(Conversion conversion) {
-        Class<?>[] versions = GenericTypeResolver.resolveTypeArguments(conversion.getClass(), Conversion.class);
+        Class<?>[] versions = GenericTypeResolver.resolveTypeArguments(
+                AopProxyUtils.ultimateTargetClass(conversion), Conversion.class);
         if (versions == null) {
             throw new IllegalArgumentException(
                     conversion.getClass().getSimpleName() + " does not declare the type arguments of Conversion");

@@ -4,6 +4,7 @@ import io.davit.apiserver.DavitServer;
 import io.davit.apiserver.DavitServerOptions;
 import io.davit.apiserver.security.StaticToken;
 import io.davit.model.text.YamlTabs;
+import io.davit.operator.plan.SpringBootVersions;
 import io.davit.pki.HostNames;
 import io.davit.pki.Keyring;
 import io.davit.pki.Pem;
@@ -64,6 +65,7 @@ public final class RunningDavit implements AutoCloseable {
     }
 
     static RunningDavit start(Map<String, List<String>> users, List<String> manifests) {
+        SpringBootVersions.check(warning -> {});
         RunningDavit started = new RunningDavit(users, false, Clock.systemUTC(), UnaryOperator.identity());
         manifests.forEach(started::create);
         return started;

@@ -8,6 +8,7 @@ import io.davit.operator.plan.OperatorPlan;
 import io.davit.operator.plan.WebhookPlan;
 import io.davit.operator.runtime.api.KubernetesJson;
 import io.davit.operator.runtime.boot.OperatorAutoConfiguration;
+import io.davit.operator.runtime.boot.OperatorMode;
 import io.davit.operator.runtime.boot.OperatorProperties;
 import io.davit.operator.runtime.boot.StartFailure;
 import io.davit.webhook.Webhooks;
@@ -29,7 +30,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Function;
-import org.springframework.aop.support.AopUtils;
+import org.springframework.aop.framework.AopProxyUtils;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
@@ -42,6 +43,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.core.GenericTypeResolver;
 import org.springframework.core.env.Environment;
+import org.springframework.util.ClassUtils;
 
 /**
  * Auto-configuration that serves and registers webhooks for the {@code @Check} and {@code @Defaults} methods of every
@@ -56,13 +58,14 @@ import org.springframework.core.env.Environment;
 public final class WebhookAutoConfiguration {
 
     @Bean
-    Webhooks webhooks(
+    Webhooks davitWebhooks(
             ListableBeanFactory beans,
             ObjectProvider<ConstraintCheck> constraints,
             ObjectProvider<MeterRegistry> meters,
             ObjectProvider<KubernetesClient> client,
             KubernetesJson json,
             OperatorProperties operators,
+            OperatorMode mode,
             WebhookProperties properties,
             Environment environment) {
         ConversionReviews conversions = new ConversionReviews(json.mapper());
@@ -71,12 +74,13 @@ public final class WebhookAutoConfiguration {
         return new WebhookFactory(
                         properties,
                         operators,
+                        mode,
                         json.mapper(),
                         client::getObject,
                         application,
                         environment.getProperty("HOSTNAME", application))
                 .make(
-                        admission(beans),
+                        admission(beans, environment),
                         List.copyOf(beans.getBeansOfType(ReviewEndpoint.class).values()),
                         conversions,
                         constraints.getIfAvailable(ConstraintCheck::none),
@@ -84,17 +88,19 @@ public final class WebhookAutoConfiguration {
     }
 
     @Bean
-    MeterBinder webhookRegistrationGauge(ObjectProvider<Webhooks> webhooks) {
+    MeterBinder davitWebhookRegistrationGauge(ObjectProvider<Webhooks> webhooks) {
         return meters -> Gauge.builder(
                         "davit.webhook.registered", () -> webhooks.getObject().areAsked() ? 1 : 0)
                 .description("Whether the webhooks are registered with the API server")
                 .register(meters);
     }
 
-    private static List<AdmissionWebhook> admission(ListableBeanFactory beans) {
+    private static List<AdmissionWebhook> admission(ListableBeanFactory beans, Environment environment) {
         List<String> mistakes = new ArrayList<>();
-        Map<OperatorPlan, Object> operators =
-                read(beans.getBeansWithAnnotation(Operator.class), OperatorPlan::of, mistakes);
+        Map<OperatorPlan, Object> operators = read(
+                beans.getBeansWithAnnotation(Operator.class),
+                type -> OperatorPlan.of(type, environment::resolveRequiredPlaceholders),
+                mistakes);
         Map<WebhookPlan, Object> webhooks =
                 read(beans.getBeansWithAnnotation(Webhook.class), WebhookPlan::of, mistakes);
         if (mistakes.isEmpty()) {
@@ -114,7 +120,7 @@ public final class WebhookAutoConfiguration {
         Map<P, Object> plans = new LinkedHashMap<>();
         beans.values().forEach(bean -> {
             try {
-                plans.put(reader.apply(AopUtils.getTargetClass(bean)), bean);
+                plans.put(reader.apply(ClassUtils.getUserClass(AopProxyUtils.ultimateTargetClass(bean))), bean);
             } catch (InvalidOperatorException e) {
                 mistakes.addAll(e.mistakes());
             }
@@ -125,7 +131,8 @@ public final class WebhookAutoConfiguration {
     @SuppressWarnings({"unchecked", "rawtypes"}) // The interface's type parameters guarantee the types.
     private static void add(Conversion bean, ConversionReviews conversions) {
         Class<?>[] versions = Objects.requireNonNull(
-                GenericTypeResolver.resolveTypeArguments(AopUtils.getTargetClass(bean), Conversion.class),
+                GenericTypeResolver.resolveTypeArguments(
+                        ClassUtils.getUserClass(AopProxyUtils.ultimateTargetClass(bean)), Conversion.class),
                 () -> bean.getClass().getName() + " does not declare the type arguments of Conversion");
         conversions.add(
                 bean,
@@ -141,7 +148,7 @@ public final class WebhookAutoConfiguration {
         @Bean
         @ConditionalOnMissingBean
         @ConditionalOnBean(Validator.class)
-        ConstraintCheck webhookConstraints(Validator validator) {
+        ConstraintCheck davitWebhookConstraints(Validator validator) {
             return new JakartaConstraints(validator);
         }
     }

@@ -1,6 +1,7 @@
 package io.davit.webhook.boot;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.davit.operator.runtime.boot.OperatorMode;
 import io.davit.operator.runtime.boot.OperatorProperties;
 import io.davit.operator.runtime.boot.StartFailure;
 import io.davit.pki.HostNames;
@@ -39,6 +40,7 @@ import org.slf4j.LoggerFactory;
 record WebhookFactory(
         WebhookProperties properties,
         OperatorProperties operators,
+        OperatorMode mode,
         ObjectMapper mapper,
         Supplier<KubernetesClient> client,
         String application,
@@ -116,7 +118,7 @@ record WebhookFactory(
                     "Webhooks are not registered: they support only one cluster, but davit.operator.clusters lists several");
             return false;
         }
-        return any;
+        return any && mode == OperatorMode.ENABLED;
     }
 
     private String name() {

@@ -41,7 +41,14 @@ public final class DeclaredWebhooks {
             }
         }
         NamespaceScope scope = NamespaceScope.of(Set.of(), Set.of());
-        return AdmissionWebhook.of(operators, webhooks).stream()
+        List<AdmissionWebhook> declared = AdmissionWebhook.of(operators, webhooks);
+        for (AdmissionWebhook webhook : declared) {
+            if (webhook.selector().contains("${")) {
+                throw new IllegalArgumentException(
+                        "the selector '%s' of a webhook is known only at run time".formatted(webhook.selector()));
+            }
+        }
+        return declared.stream()
                 .flatMap(webhook -> WebhookEntries.of(webhook, scope).stream())
                 .toList();
     }

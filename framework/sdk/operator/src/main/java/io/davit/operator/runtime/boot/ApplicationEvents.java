@@ -27,6 +27,10 @@ record ApplicationEvents(Supplier<Operators> operators, String component, UnaryO
     @Override
     public void record(HasMetadata about, Type type, String reason, String message) {
         Operators running = operators.get();
+        if (running.isEmpty()) {
+            LOG.debug("Dropped the Event {}: no operators run", reason);
+            return;
+        }
         List<OperatorCluster> clusters = running.clusters();
         boolean single = clusters.size() == 1 && running.isStarted();
         clusters.stream()

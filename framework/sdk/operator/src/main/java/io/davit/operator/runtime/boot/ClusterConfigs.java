@@ -23,14 +23,19 @@ final class ClusterConfigs {
         if (kubeconfig != null) {
             return from(kubeconfig, context);
         }
-        boolean named = !environment.getOrDefault("KUBECONFIG", "").isBlank();
-        boolean inPod = environment.containsKey("KUBERNETES_SERVICE_HOST");
-        if (!named && !inPod && !Files.exists(home.resolve(".kube/config"))) {
+        if (!isDiscoverable(environment, home)) {
             throw new StartFailure(
                     "No cluster is configured for the application's operators: no kubeconfig was found, and the application is not running in a pod.",
                     "Set KUBECONFIG or davit.operator.kubeconfig, or add the dependency io.davit:davit-development, which runs an API server inside the application.");
         }
         return discovered(usualFiles(), context);
+    }
+
+    /** Returns whether the application has a default kubeconfig or runs in a pod. */
+    static boolean isDiscoverable(Map<String, String> environment, Path home) {
+        return !environment.getOrDefault("KUBECONFIG", "").isBlank()
+                || environment.containsKey("KUBERNETES_SERVICE_HOST")
+                || Files.exists(home.resolve(".kube/config"));
     }
 
     /** Returns the files that fabric8 would read: those of {@code KUBECONFIG}, or else {@code ~/.kube/config}. */

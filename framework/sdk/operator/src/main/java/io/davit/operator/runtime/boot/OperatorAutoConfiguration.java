@@ -1,5 +1,7 @@
 package io.davit.operator.runtime.boot;
 
+import io.davit.model.error.ApiException;
+import io.davit.model.selector.LabelSelector;
 import io.davit.operator.Events;
 import io.davit.operator.Operator;
 import io.davit.operator.ReconcileTrigger;
@@ -7,6 +9,7 @@ import io.davit.operator.client.ResourceController;
 import io.davit.operator.controller.Controller;
 import io.davit.operator.plan.InvalidOperatorException;
 import io.davit.operator.plan.OperatorPlan;
+import io.davit.operator.plan.Role;
 import io.davit.operator.runtime.Operators;
 import io.davit.operator.runtime.api.KubernetesJson;
 import io.davit.operator.runtime.cluster.OperatorBeans;
@@ -15,6 +18,7 @@ import io.davit.operator.runtime.controller.ResourceControllerAdapter;
 import io.davit.operator.runtime.heap.HeapShrinker;
 import io.davit.operator.runtime.metrics.ApiMetrics;
 import io.davit.operator.runtime.metrics.Telemetry;
+import io.davit.operator.runtime.migration.StorageVersionMigrator;
 import io.davit.operator.runtime.reconcile.ExternalCallInterceptor;
 import io.davit.operator.runtime.schedule.OperatorClock;
 import io.fabric8.kubernetes.client.Config;
@@ -24,6 +28,7 @@ import io.javaoperatorsdk.operator.api.reconciler.Reconciler;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.composite.CompositeMeterRegistry;
 import io.micrometer.observation.ObservationRegistry;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.ArrayList;
@@ -31,7 +36,11 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.aop.framework.AopProxyUtils;
 import org.springframework.aop.support.AopUtils;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
@@ -39,14 +48,17 @@ import org.springframework.boot.actuate.autoconfigure.endpoint.condition.Conditi
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
-import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Fallback;
 import org.springframework.context.annotation.Lazy;
+import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.Environment;
+import org.springframework.core.io.ResourceLoader;
+import org.springframework.util.ClassUtils;
 
 /**
  * Auto-configuration that runs every {@link Operator} bean, every {@link Controller}, and every java-operator-sdk
@@ -56,12 +68,24 @@ import org.springframework.core.env.Environment;
  * into other beans, and {@link Interceptor} beans intercept all operator requests.
  */
 @AutoConfiguration
-@ConditionalOnProperty(prefix = "davit.operator", name = "enabled", matchIfMissing = true)
-@EnableConfigurationProperties(OperatorProperties.class)
+@EnableConfigurationProperties({OperatorProperties.class, StorageMigrationProperties.class})
 public final class OperatorAutoConfiguration {
 
+    private static final Logger LOG = LoggerFactory.getLogger(OperatorAutoConfiguration.class);
+
     @Bean
-    TrainingRun trainingRun(ApplicationContext context) {
+    OperatorMode davitOperatorMode(
+            OperatorProperties properties, ConfigurableEnvironment environment, ConfigurableListableBeanFactory beans) {
+        OperatorMode mode = OperatorMode.of(properties, environment, beans);
+        if (mode == OperatorMode.ISOLATED_TEST) {
+            LOG.info(
+                    "Operators do not run in this test; use @OperatorTest, or set davit.operator.kubeconfig in the test's properties");
+        }
+        return mode;
+    }
+
+    @Bean
+    TrainingRun davitTrainingRun(ApplicationContext context) {
         return new TrainingRun(context);
     }
 
@@ -69,32 +93,37 @@ public final class OperatorAutoConfiguration {
     @Bean
     @Lazy
     @ConditionalOnMissingBean
-    Config kubernetesConfig(OperatorProperties properties, TrainingRun trainingRun) {
+    Config davitKubernetesConfig(OperatorProperties properties, OperatorMode mode, TrainingRun trainingRun) {
+        Path home = Path.of(System.getProperty("user.home"));
+        boolean configured = properties.kubeconfig() != null || ClusterConfigs.isDiscoverable(System.getenv(), home);
+        if (mode == OperatorMode.ISOLATED_TEST || (mode == OperatorMode.DISABLED && !configured)) {
+            return NoCluster.config();
+        }
         return trainingRun
                 .config()
-                .orElseGet(() -> ClusterConfigs.find(
-                        properties.kubeconfig(),
-                        properties.context(),
-                        System.getenv(),
-                        Path.of(System.getProperty("user.home"))));
+                .orElseGet(() ->
+                        ClusterConfigs.find(properties.kubeconfig(), properties.context(), System.getenv(), home));
     }
 
     @Bean
-    KubernetesJson kubernetesJson() {
+    KubernetesJson davitKubernetesJson() {
         return new KubernetesJson();
     }
 
     @Bean
-    ClientFactory kubernetesClientFactory(
+    ClientFactory davitKubernetesClientFactory(
             KubernetesJson json, ObjectProvider<MeterRegistry> meters, ObjectProvider<Interceptor> interceptors) {
         return config -> Connections.to(config, json)
                 .withHttpClientBuilderConsumer(http -> {
+                    if (NoCluster.isSelectedBy(config)) {
+                        http.addOrReplaceInterceptor("no-cluster", new NoCluster());
+                    }
                     meters.ifAvailable(
                             registry -> http.addOrReplaceInterceptor(ApiMetrics.NAME, new ApiMetrics(registry)));
                     interceptors
                             .orderedStream()
-                            .forEach(each ->
-                                    http.addOrReplaceInterceptor(each.getClass().getName(), each));
+                            .forEach(each -> http.addOrReplaceInterceptor(
+                                    AopUtils.getTargetClass(each).getName(), each));
                 })
                 .build();
     }
@@ -102,46 +131,49 @@ public final class OperatorAutoConfiguration {
     @Bean
     @Lazy
     @ConditionalOnMissingBean
-    KubernetesClient kubernetesClient(Config config, ClientFactory clients) {
-        return clients.connect(config);
+    KubernetesClient kubernetesClient(Config config, OperatorMode mode, ClientFactory clients) {
+        return clients.connect(mode == OperatorMode.ISOLATED_TEST ? NoCluster.config() : config);
     }
 
+    /** A fallback, so that the application's own {@link Clock} is injected if it has one. */
     @Bean
-    OperatorClock operatorClock() {
+    @Fallback
+    @ConditionalOnMissingBean
+    OperatorClock davitOperatorClock() {
         return new OperatorClock(Clock.systemUTC());
     }
 
     @Bean
-    ExitOnOutOfMemory exitOnOutOfMemory(OperatorProperties properties, Operators operators) {
+    ExitOnOutOfMemory davitExitOnOutOfMemory(OperatorProperties properties, Operators operators) {
         return new ExitOnOutOfMemory(Objects.requireNonNullElse(
                 properties.exitOnOutOfMemory(), !operators.isEmpty() && ExitOnOutOfMemory.ownsProcess()));
     }
 
     @Bean
-    HeapShrinker heapShrinker(OperatorProperties properties) {
+    HeapShrinker davitHeapShrinker(OperatorProperties properties) {
         return new HeapShrinker(properties.shrinkHeap());
     }
 
     @Bean
-    ReadinessGate operatorsReadiness(ApplicationContext context, ObjectProvider<Operators> operators) {
+    ReadinessGate davitOperatorsReadiness(ApplicationContext context, ObjectProvider<Operators> operators) {
         return new ReadinessGate(context, operators);
     }
 
     @Bean
     @ConditionalOnMissingBean
-    Events operatorEvents(ObjectProvider<Operators> operators, Environment environment) {
+    Events davitOperatorEvents(ObjectProvider<Operators> operators, Environment environment) {
         return new ApplicationEvents(
                 operators::getObject, environment.getProperty("spring.application.name", "operator"));
     }
 
     @Bean
     @ConditionalOnMissingBean
-    ReconcileTrigger operatorReconcileTrigger(ObjectProvider<Operators> operators) {
+    ReconcileTrigger davitOperatorReconcileTrigger(ObjectProvider<Operators> operators) {
         return new OperatorsTrigger(operators::getObject);
     }
 
     @Bean
-    Operators operators(
+    Operators davitOperators(
             ConfigurableListableBeanFactory beans,
             ObjectProvider<Controller> controllers,
             ObjectProvider<ResourceController> resourceControllers,
@@ -155,8 +187,15 @@ public final class OperatorAutoConfiguration {
             KubernetesJson json,
             OperatorClock clock,
             ReadinessGate readiness,
-            Environment environment) {
-        Map<OperatorPlan, Object> operators = read(beans.getBeansWithAnnotation(Operator.class));
+            OperatorMode mode,
+            StorageMigrationProperties migration,
+            ResourceLoader resources,
+            Environment environment)
+            throws IOException {
+        if (mode != OperatorMode.ENABLED) {
+            return new Operators(Map.of(), clock, readiness::operatorsStarted);
+        }
+        Map<OperatorPlan, Object> operators = read(beans.getBeansWithAnnotation(Operator.class), environment);
         ClusterFactory factory = new ClusterFactory(
                 properties,
                 clients,
@@ -167,9 +206,11 @@ public final class OperatorAutoConfiguration {
                         meters.getIfAvailable(CompositeMeterRegistry::new)),
                 new OperatorBeans(
                         operators,
-                        Stream.concat(
+                        Stream.of(
                                         controllers.orderedStream(),
-                                        resourceControllers.orderedStream().map(ResourceControllerAdapter::new))
+                                        resourceControllers.orderedStream().map(ResourceControllerAdapter::new),
+                                        migrator(migration.selectedCrds(resources), properties))
+                                .<Controller>flatMap(each -> each)
                                 .toList(),
                         reconcilers.orderedStream().toList(),
                         new AutowiredDependents(beans),
@@ -178,12 +219,24 @@ public final class OperatorAutoConfiguration {
         return new Operators(factory.clusters(config), clock, readiness::operatorsStarted);
     }
 
-    private static Map<OperatorPlan, Object> read(Map<String, Object> beans) {
+    private static Stream<Controller> migrator(Set<String> crds, OperatorProperties properties) {
+        if (!crds.isEmpty() && !properties.namespaces().isEmpty()) {
+            LOG.info("Stored objects of {} are not migrated, because only some namespaces are watched", crds);
+            return Stream.empty();
+        }
+        return crds.isEmpty() ? Stream.empty() : Stream.of(new StorageVersionMigrator(crds));
+    }
+
+    private static Map<OperatorPlan, Object> read(Map<String, Object> beans, Environment environment) {
         Map<OperatorPlan, Object> operators = new LinkedHashMap<>();
         List<String> mistakes = new ArrayList<>();
         beans.values().forEach(bean -> {
             try {
-                operators.put(OperatorPlan.of(AopUtils.getTargetClass(bean)), bean);
+                OperatorPlan plan = OperatorPlan.of(
+                        ClassUtils.getUserClass(AopProxyUtils.ultimateTargetClass(bean)),
+                        environment::resolveRequiredPlaceholders);
+                checkSelectors(plan, mistakes);
+                operators.put(plan, bean);
             } catch (InvalidOperatorException e) {
                 mistakes.addAll(e.mistakes());
             }
@@ -194,6 +247,20 @@ public final class OperatorAutoConfiguration {
                     "Correct the methods as described in each line.");
         }
         return operators;
+    }
+
+    private static void checkSelectors(OperatorPlan plan, List<String> mistakes) {
+        Stream.concat(
+                        Stream.of(plan.selector()),
+                        plan.steps(Role.RELATED).map(step -> step.related().selector()))
+                .forEach(selector -> {
+                    try {
+                        LabelSelector.parse(selector);
+                    } catch (ApiException e) {
+                        mistakes.add("%s: '%s' is not a label selector: %s"
+                                .formatted(plan.type().getSimpleName(), selector, e.getMessage()));
+                    }
+                });
     }
 
     /** Active if Spring Boot's health support is on the class path. */
@@ -214,7 +281,7 @@ public final class OperatorAutoConfiguration {
 
         @Bean
         @ConditionalOnAvailableEndpoint
-        OperatorsEndpoint operatorsEndpoint(Operators operators) {
+        OperatorsEndpoint davitOperatorsEndpoint(Operators operators) {
             return new OperatorsEndpoint(operators);
         }
     }

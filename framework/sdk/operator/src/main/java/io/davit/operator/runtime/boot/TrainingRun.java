@@ -46,9 +46,7 @@ final class TrainingRun implements SmartInitializingSingleton {
                         .anyMatch(StringUtils::hasLength)) {
             return Optional.empty();
         }
-        Config config = Config.empty();
-        config.setMasterUrl("https://127.0.0.1:0/"); // nothing listens on port 0
-        return Optional.of(config);
+        return Optional.of(NoCluster.config());
     }
 
     @Override

@@ -10,6 +10,7 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.javaoperatorsdk.operator.Operator;
 import io.javaoperatorsdk.operator.api.config.Cloner;
+import io.javaoperatorsdk.operator.api.config.ControllerConfigurationOverrider;
 import io.javaoperatorsdk.operator.api.reconciler.ControllerConfiguration;
 import io.javaoperatorsdk.operator.api.reconciler.Reconciler;
 import io.javaoperatorsdk.operator.processing.retry.GenericRetry;
@@ -25,6 +26,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import org.springframework.aop.framework.AopProxyUtils;
 import org.springframework.core.ResolvableType;
 
 /**
@@ -48,7 +50,8 @@ final class JosdkReconcilers implements AutoCloseable {
         this.metrics = new JosdkMetrics(telemetry);
         this.gate = new Gate(settings.workers());
         Set<Class<?>> primaries = reconcilers.stream()
-                .map(reconciler -> ResolvableType.forClass(Reconciler.class, reconciler.getClass())
+                .map(reconciler -> ResolvableType.forClass(
+                                Reconciler.class, target(reconciler).getClass())
                         .resolveGeneric())
                 .filter(Objects::nonNull)
                 .collect(Collectors.toSet());
@@ -69,20 +72,29 @@ final class JosdkReconcilers implements AutoCloseable {
         reconcilers.forEach(reconciler -> register(reconciler, settings));
     }
 
-    private void register(Reconciler<?> reconciler, Settings settings) {
+    private <P extends HasMetadata> void register(Reconciler<P> reconciler, Settings settings) {
         if (sdk != null) {
-            sdk.register(reconciler, overrider -> {
-                if (!settings.namespaces().isEmpty()) {
-                    overrider.settingNamespaces(settings.namespaces());
-                }
-                if (!hasOwnRetry(reconciler.getClass())) {
-                    overrider.withRetry(new GenericRetry()
-                            .setInitialInterval(settings.retry().initialInterval())
-                            .setMaxInterval(settings.retry().maxInterval().toMillis())
-                            .setIntervalMultiplier(settings.retry().multiplier()));
-                }
-            });
+            var overrider = ControllerConfigurationOverrider.override(
+                    sdk.getConfigurationService().getConfigurationFor(target(reconciler)));
+            if (!settings.namespaces().isEmpty()) {
+                overrider.settingNamespaces(settings.namespaces());
+            }
+            if (!hasOwnRetry(target(reconciler).getClass())) {
+                overrider.withRetry(new GenericRetry()
+                        .setInitialInterval(settings.retry().initialInterval())
+                        .setMaxInterval(settings.retry().maxInterval().toMillis())
+                        .setIntervalMultiplier(settings.retry().multiplier()));
+            }
+            sdk.register(reconciler, overrider.build());
         }
+    }
+
+    /** Unwraps AOP proxies: the controller's name, field manager and settings derive from the reconciler's class. */
+    @SuppressWarnings("unchecked")
+    private static <P extends HasMetadata> Reconciler<P> target(Reconciler<P> bean) {
+        return AopProxyUtils.getSingletonTarget(bean) instanceof Reconciler<?> target
+                ? target((Reconciler<P>) target)
+                : bean;
     }
 
     private static boolean hasOwnRetry(Class<?> reconciler) {

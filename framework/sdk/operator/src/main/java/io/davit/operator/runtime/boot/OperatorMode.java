@@ -1,0 +1,61 @@
+package io.davit.operator.runtime.boot;
+
+import io.fabric8.kubernetes.client.Config;
+import java.util.List;
+import java.util.stream.Stream;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.boot.context.properties.bind.Bindable;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
+import org.springframework.core.annotation.AnnotatedElementUtils;
+import org.springframework.core.env.ConfigurableEnvironment;
+import org.springframework.util.ClassUtils;
+import org.springframework.util.StringUtils;
+
+/** What an application does with its operators and webhooks. Davit's beans can be injected in every mode. */
+public enum OperatorMode {
+    /** They run. */
+    ENABLED,
+    /** They do not run. The client beans use the configured cluster, if there is one. */
+    DISABLED,
+    /** A {@code @SpringBootTest} that selects no cluster: they do not run, and the client beans reject all requests. */
+    ISOLATED_TEST;
+
+    private static final String IN_TEST = "org.springframework.boot.test.context.SpringBootTestContextBootstrapper";
+    private static final String TEST_CONFIGURATION = "org.springframework.boot.test.context.TestConfiguration";
+
+    /** The property sources that only a test sets. Files and variables may be the developer's. */
+    private static final List<String> TEST_SOURCES =
+            List.of("Inlined Test Properties", "Dynamic Test Properties", "test", "davit-test");
+
+    static OperatorMode of(
+            OperatorProperties properties, ConfigurableEnvironment environment, ConfigurableListableBeanFactory beans) {
+        if (environment.getProperty(IN_TEST, Boolean.class, false)
+                && !testSelectsCluster(environment)
+                && !testDefinesConfig(beans)) {
+            return ISOLATED_TEST;
+        }
+        return properties.enabled() ? ENABLED : DISABLED;
+    }
+
+    private static boolean testSelectsCluster(ConfigurableEnvironment environment) {
+        Binder test = new Binder(ConfigurationPropertySources.from(environment.getPropertySources().stream()
+                .filter(source -> TEST_SOURCES.contains(source.getName()))
+                .toList()));
+        return test.bind("davit.operator.enabled", String.class)
+                        .orElseGet(String::new)
+                        .equals("true")
+                || StringUtils.hasText(
+                        test.bind("davit.operator.kubeconfig", String.class).orElse(""))
+                || test.bind("davit.operator.clusters", Bindable.mapOf(String.class, Object.class))
+                        .isBound();
+    }
+
+    private static boolean testDefinesConfig(ConfigurableListableBeanFactory beans) {
+        return Stream.of(beans.getBeanNamesForType(Config.class, true, false))
+                .filter(beans::containsBeanDefinition)
+                .flatMap(name -> Stream.ofNullable(beans.getBeanDefinition(name).getFactoryBeanName()))
+                .flatMap(factory -> Stream.ofNullable(beans.getType(factory)))
+                .anyMatch(type -> AnnotatedElementUtils.isAnnotated(ClassUtils.getUserClass(type), TEST_CONFIGURATION));
+    }
+}

@@ -1,0 +1,72 @@
+package io.davit.operator.runtime;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.fabric8.kubernetes.api.model.apiextensions.v1.CustomResourceDefinition;
+import io.fabric8.kubernetes.client.http.BasicBuilder;
+import io.fabric8.kubernetes.client.http.HttpRequest;
+import io.fabric8.kubernetes.client.http.Interceptor;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.junit.jupiter.api.Test;
+
+class StorageMigrationTest {
+
+    private static final List<String> PATCHED = new CopyOnWriteArrayList<>();
+    private static final AtomicBoolean DENY = new AtomicBoolean(true);
+
+    static class Patches implements Interceptor {
+        @Override
+        public void before(BasicBuilder builder, HttpRequest request, RequestTags tags) {
+            if (request.method().equals("PATCH")) {
+                String name = Path.of(request.uri().getPath()).getFileName().toString();
+                if (name.equals("a") && DENY.get()) {
+                    builder.setHeader("Impersonate-User", "nobody");
+                }
+                PATCHED.add(name);
+            }
+        }
+    }
+
+    @Test
+    void trimsStoredVersionsOnlyAfterEveryObjectWasRewritten() {
+        try (TestServer server = new TestServer()) {
+            server.install(Item.class);
+            for (String name : List.of("a", "b")) {
+                Item item = new Item();
+                item.getMetadata().setName(name);
+                server.client().resource(item).create();
+            }
+            var crd = server.client().resources(CustomResourceDefinition.class).withName("items.example.com");
+            crd.edit(definition -> {
+                var versions = definition.getSpec().getVersions();
+                versions.add(versions.getFirst().edit().withName("v2").build());
+                versions.getFirst().setStorage(false);
+                return definition;
+            });
+            var second = server.client().resources(Item.class).withName("b");
+            String before = second.require().getMetadata().getResourceVersion();
+
+            try (var application =
+                    server.run(List.of(Patches.class), "davit.operator.storage-migration.crds=items.example.com")) {
+                Operators operators = application.getBean(Operators.class);
+                TestServer.await("a retry", () -> {
+                    operators.advance(Duration.ofSeconds(10));
+                    return Collections.frequency(PATCHED, "b") > 1;
+                });
+                assertThat(crd.require().getStatus().getStoredVersions()).containsExactly("v1", "v2");
+                assertThat(second.require().getMetadata().getResourceVersion()).isNotEqualTo(before);
+
+                DENY.set(false);
+                TestServer.await("the migration", () -> {
+                    operators.advance(Duration.ofMinutes(1));
+                    return crd.require().getStatus().getStoredVersions().equals(List.of("v2"));
+                });
+            }
+        }
+    }
+}
