@@ -50,14 +50,24 @@ public final class DavitPlugin implements Plugin<Project> {
             task.jvmArgs("-XX:TieredStopAtLevel=1", "-Dslf4j.internal.verbosity=ERROR");
 
             Map<String, FileCollection> paths = new HashMap<>(Map.of(
-                    "crdSources", davit.getCrdSources(),
-                    "additions", project.files(davit.getChartFiles()),
-                    "manifestValues", project.files(davit.getManifestValues()),
-                    "bundleFiles", project.files(davit.getBundleFiles()),
-                    "rights", project.files(davit.getRights()),
-                    "baseline", project.files(davit.getBaseline()),
-                    "libraries", libraries(project, generator),
-                    "classes", main.getOutput().getClassesDirs()));
+                    "crdSources",
+                    davit.getCrdSources(),
+                    "additions",
+                    project.files(davit.getChartFiles()),
+                    "manifestValues",
+                    project.files(davit.getManifestValues()),
+                    "bundleFiles",
+                    project.files(davit.getBundleFiles()),
+                    "rights",
+                    project.files(davit.getRights()),
+                    "baseline",
+                    project.files(davit.getBaseline()),
+                    "sources",
+                    main.getAllSource().getSourceDirectories(),
+                    "libraries",
+                    libraries(project, generator),
+                    "classes",
+                    main.getOutput().getClassesDirs()));
             paths.forEach((name, files) -> task.getInputs().files(files).withPropertyName(name));
             Provider<Map<String, String>> values = values(project, davit, resources);
             task.getInputs().property("settings", values);

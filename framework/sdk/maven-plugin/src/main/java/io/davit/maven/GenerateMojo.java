@@ -130,6 +130,7 @@ public final class GenerateMojo extends AbstractMojo {
         Map<String, String> settings = new HashMap<>();
         settings.put("classes", classes.getPath());
         settings.put("libraries", classPath.ofGroup(project.getGroupId()));
+        settings.put("sources", String.join(File.pathSeparator, project.getCompileSourceRoots()));
         settings.put("definitions", definitions.getPath());
         settings.put("chart", chart.getPath());
         settings.put("additions", chartFiles.getPath());

@@ -2,30 +2,40 @@ package io.davit.generator.build;
 
 import io.davit.generator.change.BreakingChange;
 import io.davit.generator.change.BreakingChanges;
+import io.davit.generator.change.OperatorBaseline;
 import io.davit.generator.chart.Chart;
 import io.davit.generator.chart.ChartWebhooks;
 import io.davit.generator.crd.CrdGenerator;
+import io.davit.generator.crd.Descriptions;
 import io.davit.generator.crd.SourceCrd;
 import io.davit.generator.rbac.Permission;
 import io.davit.generator.rbac.PermissionsFile;
 import io.davit.generator.rbac.RbacGenerator;
 import io.davit.generator.rbac.RecordedPermissions;
+import io.davit.generator.rbac.StorageMigrationPermissions;
 import io.davit.operator.Operator;
 import io.davit.operator.Webhook;
 import io.davit.operator.plan.InvalidOperatorException;
 import io.davit.operator.plan.OperatorPlan;
+import io.davit.operator.plan.SpringBootVersions;
 import io.davit.operator.plan.WebhookPlan;
 import io.fabric8.kubernetes.api.model.apiextensions.v1.CustomResourceDefinition;
 import io.fabric8.kubernetes.client.CustomResource;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Generates CRDs, a Helm chart, plain manifests and an OLM bundle from an application's classes. */
 public final class Generation {
+
+    private static final String MIGRATED = "multi-version-crds.txt";
 
     private Generation() {}
 
@@ -36,6 +46,7 @@ public final class Generation {
      * <table> <caption>Settings, all optional</caption>
      * <tr><td>{@code classes}</td><td>directories and JARs to scan, as a class path</td></tr>
      * <tr><td>{@code libraries}</td><td>additional ones, scanned for operators but not for kinds</td></tr>
+     * <tr><td>{@code sources}</td><td>source and resource directories, as a class path</td></tr>
      * <tr><td>{@code crdSources}</td><td>files and directories with existing CRDs, as a class path</td></tr>
      * <tr><td>{@code definitions}, {@code chart}</td><td>output directories for the CRDs and the chart</td></tr>
      * <tr><td>{@code additions}</td><td>a directory of additional files for the chart</td></tr>
@@ -55,30 +66,60 @@ public final class Generation {
      * @throws IllegalArgumentException listing all errors in the classes, one per line
      */
     public static List<String> run(Map<String, String> settings, Consumer<String> warnings) {
+        SpringBootVersions.check(warnings);
         ClassLoader loader = Generation.class.getClassLoader();
         GeneratorSettings given = GeneratorSettings.of(settings, loader);
         List<Class<?>> own = ClassFinder.in(given.classes(), loader);
         List<Class<?>> classes = withLibraries(own, given, loader);
         refuseMistakes(classes, loader);
         CrdSources sources = new CrdSources(given.crdSources(), own, warnings);
-        List<CustomResourceDefinition> definitions = CrdGenerator.of(OwnKinds.of(classes), sources::of, warnings);
+        Descriptions descriptions = new Descriptions(given.sources());
+        List<CustomResourceDefinition> definitions =
+                CrdGenerator.of(OwnKinds.of(classes), sources::of, descriptions, warnings);
+        List<Permission> permissions = new ArrayList<>(rights(given, classes, warnings));
+        WebhookClasses webhooks = WebhookClasses.in(classes, loader);
+        boolean isLibrary = permissions.isEmpty() && !webhooks.any();
+        List<CustomResourceDefinition> migrated = definitions.stream()
+                .filter(each -> !isLibrary && each.getSpec().getVersions().size() > 1)
+                .toList();
+        migrated.stream().flatMap(StorageMigrationPermissions::of).forEach(permissions::add);
         Map<String, String> files = CrdFiles.of(definitions, sources);
         if (given.definitions() != null) {
             new TextFileDirectory(given.definitions()).write(files, CrdFiles::isMade);
+            writeResources(given.definitions(), descriptions, migrated);
         }
         List<CustomResourceDefinition> shipped = definitions.stream()
                 .map(each -> sources.named(each.getMetadata().getName())
                         .map(SourceCrd::verbatim)
                         .orElse(each))
                 .toList();
-        chart(given, shipped, rights(given, classes, warnings), WebhookClasses.in(classes, loader))
+        chart(given, shipped, RbacGenerator.merged(permissions), webhooks, warnings)
                 .ifPresent(chart -> {
                     if (given.chart() != null) {
                         ChartFolder.write(given.chart(), chart);
                     }
                     new RenderedFormats(given, chart, warnings).write(() -> WebhookClasses.entries(classes, loader));
                 });
-        return changes(given, definitions, files);
+        return changes(given, classes, definitions, files);
+    }
+
+    /** Writes what the application reads at run time, if the CRDs are written to its class path. */
+    private static void writeResources(
+            Path definitions, Descriptions descriptions, List<CustomResourceDefinition> migrated) {
+        if (!definitions.endsWith("META-INF/fabric8")) {
+            return;
+        }
+        Map<String, String> files = new HashMap<>();
+        descriptions.text().ifPresent(text -> files.put(Descriptions.FILE, text));
+        if (!migrated.isEmpty()) {
+            files.put(
+                    MIGRATED,
+                    migrated.stream()
+                            .map(each -> each.getMetadata().getName() + "\n")
+                            .collect(Collectors.joining()));
+        }
+        new TextFileDirectory(definitions.resolveSibling("davit"))
+                .write(files, (name, text) -> name.equals(MIGRATED) || name.equals(Descriptions.FILE));
     }
 
     private static List<Permission> rights(GeneratorSettings given, List<Class<?>> classes, Consumer<String> warnings) {
@@ -92,7 +133,7 @@ public final class Generation {
                                         permission.resource(),
                                         String.join("; ", permission.reasons()),
                                         given.rights())));
-        return RbacGenerator.merged(found.applyTo(RbacGenerator.each(classes, warnings)));
+        return found.applyTo(RbacGenerator.each(classes, warnings));
     }
 
     private static List<Class<?>> withLibraries(List<Class<?>> own, GeneratorSettings given, ClassLoader loader) {
@@ -130,29 +171,48 @@ public final class Generation {
             GeneratorSettings given,
             List<CustomResourceDefinition> definitions,
             List<Permission> rights,
-            WebhookClasses webhooks) {
+            WebhookClasses webhooks,
+            Consumer<String> warnings) {
         if (rights.isEmpty() && !webhooks.any()) {
             return Optional.empty();
         }
         Map<String, String> chart = webhooks.any()
                 ? ChartWebhooks.of(given.application(), definitions, rights, webhooks.converted())
                 : Chart.of(given.application(), definitions, rights);
+        try {
+            List<Path> roots = Stream.concat(given.classes().stream(), given.sources().stream())
+                    .toList();
+            ManagementEndpoints.of(new ApplicationProperties(roots)).applyTo(chart);
+        } catch (IllegalArgumentException e) {
+            warnings.accept("the chart's probes use the default paths: " + e.getMessage());
+        }
         ChartFolder.customize(chart, given.additions());
         return Optional.of(chart);
     }
 
     private static List<String> changes(
-            GeneratorSettings given, List<CustomResourceDefinition> definitions, Map<String, String> files) {
+            GeneratorSettings given,
+            List<Class<?>> classes,
+            List<CustomResourceDefinition> definitions,
+            Map<String, String> files) {
         if (given.baseline() == null) {
             return List.of();
         }
         TextFileDirectory baseline = new TextFileDirectory(given.baseline());
-        List<CustomResourceDefinition> before = CrdFiles.read(baseline.read());
-        if (given.update()) {
-            baseline.write(files, CrdFiles::isMade);
-        }
-        return BreakingChanges.between(before, definitions).stream()
-                .map(BreakingChange::toString)
+        Map<String, String> before = baseline.read();
+        List<OperatorPlan> operators = classes.stream()
+                .filter(type -> type.isAnnotationPresent(Operator.class))
+                .map(OperatorPlan::of)
                 .toList();
+        List<BreakingChange> changes = new ArrayList<>(BreakingChanges.between(CrdFiles.read(before), definitions));
+        if (before.containsKey(OperatorBaseline.FILE)) {
+            changes.addAll(OperatorBaseline.changesSince(before.get(OperatorBaseline.FILE), operators));
+        }
+        if (given.update()) {
+            Map<String, String> release = new HashMap<>(files);
+            release.put(OperatorBaseline.FILE, OperatorBaseline.text(operators));
+            baseline.write(release, CrdFiles::isMade);
+        }
+        return changes.stream().map(BreakingChange::toString).toList();
     }
 }

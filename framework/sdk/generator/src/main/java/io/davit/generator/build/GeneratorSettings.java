@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param classes class directories and JARs to scan
  * @param libraries additional ones, scanned only for operators; kinds that none of those reconciles do not belong to
  *     the application
+ * @param sources the source and resource directories, for Javadoc and application properties
  * @param crdSources files and directories with existing CRDs, which replace generated ones
  * @param definitions the output directory for CRDs, one file each
  * @param chart the output directory for the Helm chart
@@ -33,6 +34,7 @@ import org.jspecify.annotations.Nullable;
 record GeneratorSettings(
         List<Path> classes,
         List<Path> libraries,
+        List<Path> sources,
         List<Path> crdSources,
         @Nullable Path definitions,
         @Nullable Path chart,
@@ -50,6 +52,7 @@ record GeneratorSettings(
     private static final Set<String> KNOWN = Set.of(
             "classes",
             "libraries",
+            "sources",
             "crdSources",
             "definitions",
             "chart",
@@ -74,6 +77,7 @@ record GeneratorSettings(
         return new GeneratorSettings(
                 paths(given, "classes"),
                 paths(given, "libraries"),
+                paths(given, "sources"),
                 paths(given, "crdSources"),
                 path(given, "definitions"),
                 path(given, "chart"),

@@ -1,7 +1,7 @@
 package io.davit.generator.change;
 
 /**
- * A CRD change that makes stored objects lose data, fail validation, or become inaccessible.
+ * A change since the last release that makes existing objects lose data, fail validation, or become inaccessible or orphaned.
  *
  * @param place the location, such as {@code webpages.example.com v1 spec.host}
  * @param problem the effect of the change

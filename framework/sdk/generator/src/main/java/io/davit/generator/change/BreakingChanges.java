@@ -61,6 +61,15 @@ public final class BreakingChanges {
                     "say @Kind(\"%s\")".formatted(before.getSpec().getNames().getKind()));
         }
         before.getSpec().getVersions().forEach(version -> compare(name, version, after));
+        after.getSpec().getVersions().stream()
+                .filter(version -> Boolean.TRUE.equals(version.getStorage()))
+                .map(CustomResourceDefinitionVersion::getName)
+                .filter(storage -> before.getSpec().getVersions().stream()
+                        .noneMatch(version -> version.getName().equals(storage)))
+                .forEach(storage -> add(
+                        name + " " + storage,
+                        "is new and already the storage version, so a rollback would leave the objects unreadable",
+                        "release it with @Version(storage = false) first"));
     }
 
     private void compare(String name, CustomResourceDefinitionVersion before, CustomResourceDefinition definition) {

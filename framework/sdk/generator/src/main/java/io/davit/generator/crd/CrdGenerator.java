@@ -42,6 +42,15 @@ public final class CrdGenerator {
             Collection<? extends Class<?>> classes,
             Function<Class<?>, Optional<SourceCrd>> sources,
             Consumer<String> warnings) {
-        return new CrdReader(sources, warnings).read(KindClasses.in(classes));
+        return of(classes, sources, new Descriptions(List.of()), warnings);
+    }
+
+    /** Like {@link #of(Collection, Function, Consumer)}, with other descriptions than those on the class path. */
+    public static List<CustomResourceDefinition> of(
+            Collection<? extends Class<?>> classes,
+            Function<Class<?>, Optional<SourceCrd>> sources,
+            Descriptions descriptions,
+            Consumer<String> warnings) {
+        return new CrdReader(sources, descriptions, warnings).read(KindClasses.in(classes));
     }
 }

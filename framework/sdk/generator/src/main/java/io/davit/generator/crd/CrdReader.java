@@ -28,9 +28,9 @@ final class CrdReader {
     private final VersionReader versions;
     private final Function<Class<?>, Optional<SourceCrd>> sources;
 
-    CrdReader(Function<Class<?>, Optional<SourceCrd>> sources, Consumer<String> warnings) {
+    CrdReader(Function<Class<?>, Optional<SourceCrd>> sources, Descriptions descriptions, Consumer<String> warnings) {
         this.sources = sources;
-        versions = new VersionReader(new Diagnostics(mistakes, warnings));
+        versions = new VersionReader(descriptions, new Diagnostics(mistakes, warnings));
     }
 
     List<CustomResourceDefinition> read(List<Class<?>> kinds) {

@@ -33,10 +33,16 @@ final class FieldReader {
     private final DeserializationCheck deserialization;
     private final Diagnostics diagnostics;
     private final DefaultValues defaults;
+    private final Descriptions descriptions;
 
-    FieldReader(SchemaReader schemas, DeserializationCheck deserialization, Diagnostics diagnostics) {
+    FieldReader(
+            SchemaReader schemas,
+            Descriptions descriptions,
+            DeserializationCheck deserialization,
+            Diagnostics diagnostics) {
         this.deserialization = deserialization;
         this.schemas = schemas;
+        this.descriptions = descriptions;
         this.diagnostics = diagnostics;
         this.defaults = new DefaultValues(diagnostics);
     }
@@ -108,6 +114,8 @@ final class FieldReader {
         PropertyMetadata metadata = field.getMetadata();
         if (metadata.getDescription() != null) {
             schema.setDescription(metadata.getDescription());
+        } else {
+            descriptions.of(field).ifPresent(schema::setDescription);
         }
         if (field.getAnnotation(Nullable.class) != null) {
             schema.setNullable(true);

@@ -40,11 +40,11 @@ final class SchemaReader {
     private final FieldReader fields;
     private final ModelClasses models = new ModelClasses(this);
 
-    SchemaReader(Diagnostics diagnostics) {
+    SchemaReader(Descriptions descriptions, Diagnostics diagnostics) {
         this.diagnostics = diagnostics;
         this.deserialization = new DeserializationCheck(json, diagnostics);
         this.subtypes = new Subtypes(this, json.getDeserializationConfig(), diagnostics);
-        this.fields = new FieldReader(this, deserialization, diagnostics);
+        this.fields = new FieldReader(this, descriptions, deserialization, diagnostics);
     }
 
     /** Returns the schema of a type, including the constraints on the elements of its lists and maps. */

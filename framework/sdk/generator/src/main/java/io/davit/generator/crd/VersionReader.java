@@ -21,9 +21,11 @@ import java.util.Optional;
 final class VersionReader {
 
     private final SchemaReader schemas;
+    private final Descriptions descriptions;
 
-    VersionReader(Diagnostics diagnostics) {
-        schemas = new SchemaReader(diagnostics);
+    VersionReader(Descriptions descriptions, Diagnostics diagnostics) {
+        this.descriptions = descriptions;
+        schemas = new SchemaReader(descriptions, diagnostics);
     }
 
     CustomResourceDefinitionVersion read(Class<?> kind) {
@@ -31,6 +33,7 @@ final class VersionReader {
         JavaType type = TypeFactory.defaultInstance().constructType(kind);
         JSONSchemaProps schema = schemas.read(new DeclaredType(type, null), SchemaPath.root(kind, fieldIndex));
         requireSpec(schema);
+        descriptions.of(kind).ifPresent(schema::setDescription);
         describe(kind, schema);
         StatusSchema.complete(schema);
         return new CustomResourceDefinitionVersionBuilder()

@@ -58,7 +58,12 @@ final class DeclaredPermissions {
     }
 
     static Stream<Permission> of(Class<?> type) {
-        return Arrays.stream(type.getAnnotationsByType(RbacRule.class))
+        RbacRule[] rules = type.getAnnotationsByType(RbacRule.class);
+        if (Arrays.toString(rules).contains("${")) {
+            throw new IllegalArgumentException(type.getSimpleName()
+                    + ": @RbacRule cannot have placeholders, because the build generates the roles");
+        }
+        return Arrays.stream(rules)
                 .flatMap(rule -> Arrays.stream(rule.apiGroups())
                         .flatMap(group -> Arrays.stream(rule.resources())
                                 .map(resource -> new Permission(

@@ -3,6 +3,7 @@ package io.davit.generator.build;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 import com.fasterxml.jackson.databind.JsonDeserializer;
 import com.fasterxml.jackson.databind.JsonNode;
@@ -195,6 +196,80 @@ class GenerationTest {
         settings.put("update", "true");
         assertThat(generate()).hasSize(1);
         assertThat(generate()).isEmpty();
+    }
+
+    @Test
+    void reportsANewVersionThatIsAlreadyTheStorageVersion() throws IOException {
+        generate();
+        write("baseline/webpages.yml", read(WEB_PAGES).replace("name: v1\n", "name: v1alpha1\n"));
+
+        assertThat(generate()).anyMatch(change -> change.contains("v1 is new and already the storage version"));
+    }
+
+    @Test
+    void probesFollowTheApplicationsManagementSettings() throws IOException {
+        write("manifestValues", "probes: true");
+        write("classes/application.yaml", """
+                server.servlet.context-path: /shop
+                management:
+                  server: {port: "${PORT:9000}", basePath: /internal/}
+                  endpoints.web: {base-path: /, path-mapping: {health: healthz}}
+                ---
+                spring.config.activate.on-profile: local
+                management.server.port: 9999
+                """);
+        generate();
+        assertThat(read("manifests/operator.yaml"))
+                .contains("containerPort: 9000", "/internal/healthz/readiness")
+                .doesNotContain("/actuator");
+
+        write("classes/application.properties", "server.port=9000");
+        generate();
+        assertThat(read("manifests/operator.yaml")).contains("/shop/healthz/liveness");
+
+        write("classes/application.properties", "management.server.base-path=${UNKNOWN}");
+        generate();
+        assertThat(warnings).singleElement().asString().contains("management.server.base-path is '${UNKNOWN}'");
+    }
+
+    /** A queue of messages. */
+    @Group("example.com")
+    @Version("v1")
+    static class Queue extends CustomResource<Queue.Spec, Queue.Status> {
+        private static final long serialVersionUID = 1;
+
+        /**
+         * @param size The length of the {@link Queue}, which is
+         *     &lt; {@code 100}.
+         * @param owner Overridden.
+         */
+        record Spec(
+                int size,
+                @JsonPropertyDescription("The team.") String owner) {}
+
+        static class Status {
+            /** Whether it is <b>full</b>.<p>Read-only. */
+            private boolean full;
+
+            public boolean isFull() {
+                return full;
+            }
+        }
+    }
+
+    @Test
+    void javadocBecomesDescriptions() throws IOException {
+        add(Queue.class.getName());
+        settings.put("sources", "src/test/java");
+        generate();
+
+        assertThat(tree(read("definitions/queues.example.com-v1.yml")).findValuesAsText("description"))
+                .contains(
+                        "A queue of messages.",
+                        "The length of the Queue, which is < 100.",
+                        "The team.",
+                        "Whether it is full.\n\nRead-only.")
+                .doesNotContain("Overridden.");
     }
 
     @Test

@@ -1,0 +1,89 @@
+package io.davit.generator.build;
+
+import io.davit.generator.yaml.YamlDocuments;
+import java.io.IOException;
+import java.io.StringReader;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Properties;
+import org.jspecify.annotations.Nullable;
+import org.springframework.util.PropertyPlaceholderHelper;
+
+/** The properties in an application's packaged configuration files, as they apply on Kubernetes without a profile. */
+final class ApplicationProperties {
+
+    private static final PropertyPlaceholderHelper PLACEHOLDERS =
+            new PropertyPlaceholderHelper("${", "}", ":", null, true);
+
+    private final Map<String, String> values = new HashMap<>();
+
+    /** @param roots directories of class path resources; the first that has a file is used */
+    ApplicationProperties(List<Path> roots) {
+        for (String name : List.of("application", "config/application")) {
+            for (String extension : List.of(".yaml", ".yml", ".properties")) {
+                roots.stream()
+                        .map(root -> root.resolve(name + extension))
+                        .filter(Files::isRegularFile)
+                        .findFirst()
+                        .ifPresent(this::read);
+            }
+        }
+    }
+
+    /** Returns the value with its placeholders resolved, as far as the files define them. */
+    String get(String name, String fallback) {
+        return PLACEHOLDERS
+                .replacePlaceholders(values.getOrDefault(relaxed(name), fallback), key -> values.get(relaxed(key)))
+                .strip();
+    }
+
+    void set(String name, String value) {
+        values.put(relaxed(name), value);
+    }
+
+    private void read(Path file) {
+        if (!file.toString().endsWith(".properties")) {
+            YamlDocuments.parse(file.toString(), TextFileDirectory.text(file)).forEach(this::add);
+            return;
+        }
+        try {
+            for (String text :
+                    Files.readString(file, StandardCharsets.ISO_8859_1).split("(?m)^[#!]---\\s*$")) {
+                Properties document = new Properties();
+                document.load(new StringReader(text));
+                add(document);
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot read " + file, e);
+        }
+    }
+
+    private void add(Object document) {
+        Map<String, String> flat = new HashMap<>();
+        flatten("", document, flat);
+        if (flat.getOrDefault("spring.config.activate.onprofile", "default").matches("default|![-\\w]+")
+                && flat.getOrDefault("spring.config.activate.oncloudplatform", "kubernetes")
+                        .equalsIgnoreCase("kubernetes")) {
+            values.putAll(flat);
+        }
+    }
+
+    private static void flatten(String name, @Nullable Object value, Map<String, String> flat) {
+        if (value instanceof Map<?, ?> map) {
+            map.forEach((key, nested) -> flatten((name.isEmpty() ? "" : name + ".") + key, nested, flat));
+        } else {
+            flat.put(relaxed(name), Objects.toString(value, ""));
+        }
+    }
+
+    private static String relaxed(String name) {
+        return name.replaceAll("[-_]", "").toLowerCase(Locale.ROOT);
+    }
+}

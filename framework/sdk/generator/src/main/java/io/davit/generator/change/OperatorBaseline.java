@@ -1,0 +1,128 @@
+package io.davit.generator.change;
+
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.davit.generator.yaml.Yaml;
+import io.davit.generator.yaml.YamlDocuments;
+import io.davit.operator.plan.OperatorPlan;
+import io.davit.operator.plan.Role;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.NoSuchElementException;
+import java.util.Optional;
+
+/** The names by which a release's operators recognize their objects, recorded to compare the next release with. */
+public final class OperatorBaseline {
+
+    /** Not named as YAML, so that {@code kubectl apply} skips it among the CRDs. */
+    public static final String FILE = "operators.lock";
+
+    private static final String HEADER =
+            "# The operators of the last release. The build property davit.baseline.update rewrites this file.\n";
+
+    private static final ObjectMapper JSON = new ObjectMapper()
+            .enable(DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES)
+            .setDefaultSetterInfo(JsonSetter.Value.forContentNulls(Nulls.FAIL));
+
+    private record Release(List<Released> operators) {}
+
+    private record Released(String name, String resource, List<Dependent> dependents) {}
+
+    /** @param name the value of {@code @Desired} */
+    private record Dependent(String kind, String resource, String name, boolean keep) {
+
+        boolean isAmong(List<Dependent> others) {
+            return others.stream().anyMatch(other -> other.resource.equals(resource) && other.name.equals(name));
+        }
+
+        String annotation() {
+            return name.isEmpty() ? "@Desired" : "@Desired(\"%s\")".formatted(name);
+        }
+    }
+
+    private OperatorBaseline() {}
+
+    /** Returns the content of the file. */
+    public static String text(List<OperatorPlan> operators) {
+        List<Released> released = operators.stream()
+                .sorted(Comparator.comparing(OperatorPlan::name))
+                .map(plan ->
+                        new Released(plan.name(), HasMetadata.getFullResourceName(plan.resource()), dependents(plan)))
+                .toList();
+        return HEADER + Yaml.of(JSON.<JsonNode>valueToTree(new Release(released)));
+    }
+
+    /** Returns the changes since the release that the text records, if they replace or orphan its objects. */
+    public static List<BreakingChange> changesSince(String text, List<OperatorPlan> operators) {
+        List<BreakingChange> changes = new ArrayList<>();
+        for (Released before : parse(text)) {
+            operators.stream()
+                    .filter(plan -> plan.name().equals(before.name())
+                            && HasMetadata.getFullResourceName(plan.resource()).equals(before.resource()))
+                    .findFirst()
+                    .ifPresentOrElse(
+                            plan -> before.dependents()
+                                    .forEach(dependent ->
+                                            compare(before, dependent, plan).ifPresent(changes::add)),
+                            () -> changes.add(new BreakingChange(
+                                    "the operator " + before.name(),
+                                    "was renamed or removed, so its objects and finalizers are left behind",
+                                    "keep @Operator(name = \"%s\") for %s"
+                                            .formatted(before.name(), before.resource()))));
+        }
+        return changes.stream().distinct().toList();
+    }
+
+    private static Optional<BreakingChange> compare(Released operator, Dependent before, OperatorPlan plan) {
+        String place = operator.name() + " " + before.kind();
+        List<Dependent> ofKind = dependents(plan).stream()
+                .filter(each -> each.resource().equals(before.resource()))
+                .toList();
+        boolean retired =
+                plan.retired().stream().map(HasMetadata::getFullResourceName).anyMatch(before.resource()::equals);
+        if (ofKind.isEmpty() && !retired && !before.keep()) {
+            return Optional.of(new BreakingChange(
+                    place,
+                    "is no longer desired or watched, so the existing objects stay",
+                    "add @Operator(retired = %s.class) to delete them".formatted(before.kind())));
+        }
+        if (before.isAmong(ofKind)) {
+            return Optional.empty();
+        }
+        return ofKind.stream()
+                .filter(after -> !after.isAmong(operator.dependents()))
+                .findFirst()
+                .map(after -> new BreakingChange(
+                        place,
+                        "changes from %s to %s, so objects with the default name are replaced by new ones without their data"
+                                .formatted(before.annotation(), after.annotation()),
+                        "keep %s, or set the former metadata.name in the method".formatted(before.annotation())));
+    }
+
+    private static List<Dependent> dependents(OperatorPlan plan) {
+        return plan.steps(Role.DESIRED)
+                .flatMap(step -> step.kinds().stream()
+                        .map(kind -> new Dependent(
+                                HasMetadata.getKind(kind),
+                                HasMetadata.getFullResourceName(kind),
+                                step.desired().value(),
+                                step.desired().keep())))
+                .sorted(Comparator.comparing(Dependent::resource).thenComparing(Dependent::name))
+                .toList();
+    }
+
+    private static List<Released> parse(String text) {
+        try {
+            return JSON.convertValue(YamlDocuments.parse(FILE, text).getFirst(), Release.class)
+                    .operators();
+        } catch (IllegalArgumentException | NoSuchElementException e) {
+            throw new IllegalArgumentException(
+                    FILE + ": not a record of operators; restore it from the last release, or delete it", e);
+        }
+    }
+}

@@ -1,0 +1,88 @@
+package io.davit.generator.change;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.davit.generator.samples.webpage.WebPage;
+import io.davit.operator.Desired;
+import io.davit.operator.Operator;
+import io.davit.operator.plan.OperatorPlan;
+import io.fabric8.kubernetes.api.model.Secret;
+import io.fabric8.kubernetes.api.model.ServiceAccount;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class OperatorBaselineTest {
+
+    @Operator
+    static class First {
+        @Desired
+        Secret login(WebPage page) {
+            return new Secret();
+        }
+
+        @Desired
+        ServiceAccount account(WebPage page) {
+            return new ServiceAccount();
+        }
+    }
+
+    @Operator
+    static class Harmful {
+        @Desired("login")
+        Secret login(WebPage page) {
+            return new Secret();
+        }
+    }
+
+    @Operator(retired = ServiceAccount.class)
+    static class Safe {
+        @Desired
+        Secret renamedMethod(WebPage page) {
+            return new Secret();
+        }
+    }
+
+    @Operator(name = "pages")
+    static class Renamed extends First {}
+
+    private static List<String> changes(Class<?> next) {
+        String baseline = OperatorBaseline.text(List.of(OperatorPlan.of(First.class)));
+        return OperatorBaseline.changesSince(baseline, List.of(OperatorPlan.of(next))).stream()
+                .map(BreakingChange::toString)
+                .toList();
+    }
+
+    @Test
+    void reportsARenamedDependentAndADroppedKind() {
+        assertThat(changes(Harmful.class))
+                .satisfiesExactly(
+                        change -> assertThat(change).contains("Secret changes from @Desired to @Desired(\"login\")"),
+                        change -> assertThat(change).contains("@Operator(retired = ServiceAccount.class)"));
+    }
+
+    @Test
+    void reportsARenamedOperator() {
+        assertThat(changes(Renamed.class))
+                .singleElement()
+                .asString()
+                .contains("@Operator(name = \"webpages.example.com\")");
+    }
+
+    @Test
+    void acceptsSafeChanges() {
+        assertThat(changes(Safe.class)).isEmpty();
+        assertThat(OperatorBaseline.changesSince(
+                        OperatorBaseline.text(List.of()), List.of(OperatorPlan.of(First.class))))
+                .isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "null", "[", "a: b", "operators: [null]", "operators: [{name: a}]"})
+    void rejectsADamagedFile(String text) {
+        assertThatThrownBy(() -> OperatorBaseline.changesSince(text, List.of()))
+                .hasMessageStartingWith("operators.lock: ");
+    }
+}
