@@ -55,6 +55,7 @@
     <module>framework/sdk/gradle-plugin</module>
     <module>framework/sdk/operator</module>
     <module>framework/sdk/webhook</module>
+    <module>framework/sdk/spring-boot-starter</module>
     <module>crds</module>
     <module>framework/testing/junit</module>
     <module>framework/testing/conformance</module>

@@ -44,7 +44,7 @@
     <re2j.version>1.9</re2j.version>
     <jgit.version>8.0.0.202612020050-r</jgit.version>
     <dnsjava.version>3.7.1</dnsjava.version>
-    <!-- 0.15 differs from Kubernetes in some results; see FactsTest in davit-cel. -->
+    <!-- 0.15 words some errors differently than Kubernetes does. -->
     <cel.version>0.14.0</cel.version>
     <awssdk.version>2.59.7</awssdk.version>
     <azure-storage.version>12.37.2</azure-storage.version>
@@ -274,6 +274,11 @@
       <dependency>
         <groupId>io.davit</groupId>
         <artifactId>davit-development</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.davit</groupId>
+        <artifactId>davit-operator-spring-boot-starter</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -267,6 +267,19 @@
     </dependency>
     <dependency>
       <groupId>io.davit</groupId>
+      <artifactId>davit-operator-spring-boot-starter</artifactId>
+      <version>${project.version}</version>
+      <type>pom</type>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>io.davit</groupId>
       <artifactId>davit-operator-test</artifactId>
       <version>${project.version}</version>
       <type>pom</type>
@@ -403,6 +416,11 @@
                 <artifactItem>
                   <groupId>io.davit</groupId>
                   <artifactId>davit-development</artifactId>
+                  <version>${project.version}</version>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>io.davit</groupId>
+                  <artifactId>davit-operator-spring-boot-starter</artifactId>
                   <version>${project.version}</version>
                 </artifactItem>
                 <artifactItem>

@@ -41,20 +41,17 @@ dependencies {
         implementation(platform(bom))
         developmentOnly(platform(bom))
     }
-    implementation("io.davit:davit-operator")
-    implementation("jakarta.validation:jakarta.validation-api")
+    implementation("io.davit:davit-operator-spring-boot-starter")
 #if kotlin
     // The Kubernetes client uses Jackson 2.
     implementation("com.fasterxml.jackson.module:jackson-module-kotlin")
 #end
 
-    // Health probes and Prometheus metrics, which the chart turns on.
+    // The web server for health probes and metrics. Spring MVC works too.
     implementation("org.springframework.boot:spring-boot-starter-webflux") {
         // Only HTTP/3 needs these 12 MB of native libraries.
         exclude("io.netty", "netty-codec-native-quic")
     }
-    implementation("org.springframework.boot:spring-boot-starter-actuator")
-    implementation("io.micrometer:micrometer-registry-prometheus")
 
     // An embedded API server and live reload. They are excluded from the packaged jar.
     developmentOnly("io.davit:davit-development")

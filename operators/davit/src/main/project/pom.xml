@@ -56,11 +56,7 @@
   <dependencies>
     <dependency>
       <groupId>io.davit</groupId>
-      <artifactId>davit-operator</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>jakarta.validation</groupId>
-      <artifactId>jakarta.validation-api</artifactId>
+      <artifactId>davit-operator-spring-boot-starter</artifactId>
     </dependency>
 #if kotlin
     <!-- The Kubernetes client uses Jackson 2. -->
@@ -70,7 +66,7 @@
     </dependency>
 #end
 
-    <!-- Health probes and Prometheus metrics, which the chart turns on. -->
+    <!-- The web server for health probes and metrics. Spring MVC works too. -->
     <dependency>
       <groupId>org.springframework.boot</groupId>
       <artifactId>spring-boot-starter-webflux</artifactId>
@@ -81,14 +77,6 @@
           <artifactId>netty-codec-native-quic</artifactId>
         </exclusion>
       </exclusions>
-    </dependency>
-    <dependency>
-      <groupId>org.springframework.boot</groupId>
-      <artifactId>spring-boot-starter-actuator</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.micrometer</groupId>
-      <artifactId>micrometer-registry-prometheus</artifactId>
     </dependency>
 
     <!-- For development: an embedded API server and live reload. Optional dependencies are excluded from the packaged jar. -->
@@ -168,82 +156,12 @@
         <groupId>org.springframework.boot</groupId>
         <artifactId>spring-boot-maven-plugin</artifactId>
       </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-jar-plugin</artifactId>
-        <!-- Netty loads native libraries: without this, java -jar warns at each start. -->
-        <configuration>
-          <archive>
-            <manifestEntries>
-              <Enable-Native-Access>ALL-UNNAMED</Enable-Native-Access>
-            </manifestEntries>
-          </archive>
-        </configuration>
-      </plugin>
-      <!-- An alternative to the Dockerfile that needs no container engine, but has no AOT cache:
-           ./mvnw package jib:build -Dimage=NAME pushes it, jib:buildTar saves it as a file. -->
-      <plugin>
-        <groupId>com.google.cloud.tools</groupId>
-        <artifactId>jib-maven-plugin</artifactId>
-        <version>3.5.2</version>
-        <dependencies>
-          <dependency>
-            <groupId>com.google.cloud.tools</groupId>
-            <artifactId>jib-layer-filter-extension-maven</artifactId>
-            <version>0.3.0</version>
-          </dependency>
-        </dependencies>
-        <configuration>
-          <from>
-            <image>eclipse-temurin:25-jre</image>
-          </from>
-          <to>
-            <image>${project.artifactId}:${project.version}</image>
-          </to>
-          <container>
-            <user>1000</user>
-            <entrypoint>java,&#64;/operator/jvm.options,-jar,/operator/${project.build.finalName}.jar</entrypoint>
-          </container>
-          <!-- Use the packaged jar instead of Jib's own layers, which would include the optional dependencies. -->
-          <extraDirectories>
-            <paths>
-              <path>
-                <from>${project.build.directory}</from>
-                <includes>${project.build.finalName}.jar</includes>
-                <into>/operator</into>
-              </path>
-              <path>
-                <from>src/main/image</from>
-                <into>/operator</into>
-              </path>
-            </paths>
-          </extraDirectories>
-          <pluginExtensions>
-            <pluginExtension>
-              <implementation>com.google.cloud.tools.jib.maven.extension.layerfilter.JibLayerFilterExtension</implementation>
-              <configuration implementation="com.google.cloud.tools.jib.maven.extension.layerfilter.Configuration">
-                <filters>
-                  <filter>
-                    <glob>/app/**</glob>
-                  </filter>
-                </filters>
-              </configuration>
-            </pluginExtension>
-          </pluginExtensions>
-        </configuration>
-      </plugin>
       <!-- Generates CustomResourceDefinitions, a Helm chart, plain manifests and an OLM bundle from the classes. -->
       <plugin>
         <groupId>io.davit</groupId>
         <artifactId>davit-maven-plugin</artifactId>
         <version>${davit.version}</version>
-        <executions>
-          <execution>
-            <goals>
-              <goal>generate</goal>
-            </goals>
-          </execution>
-        </executions>
+        <extensions>true</extensions>
       </plugin>
     </plugins>
   </build>

@@ -43,7 +43,7 @@ final class BundledLibraries {
 
     /** What an operator project may depend on directly. */
     private static final List<String> LIBRARIES = List.of(
-            "davit-operator",
+            "davit-operator-spring-boot-starter",
             "davit-webhook",
             "davit-crds",
             "davit-development",

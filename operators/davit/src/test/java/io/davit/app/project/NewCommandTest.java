@@ -46,7 +46,7 @@ class NewCommandTest {
                 .contains(
                         "<groupId>org.acme.shop</groupId>",
                         "<artifactId>shop-pages</artifactId>",
-                        "micrometer-registry-prometheus",
+                        "davit-operator-spring-boot-starter",
                         "<java.version>25</java.version>")
                 .doesNotContain("@");
         try (Stream<Path> files = Files.walk(shop)) {

@@ -6,11 +6,13 @@ import io.fabric8.kubernetes.model.annotation.Group;
 import io.fabric8.kubernetes.model.annotation.Version;
 import jakarta.validation.constraints.NotBlank;
 
-/** The custom resource. Its CustomResourceDefinition is generated from this class. */
+// The CustomResourceDefinition is generated from this class, with its Javadoc as descriptions.
+/** A static page that nginx serves. */
 @Group("example.com")
 @Version("v1")
 public class WebPage extends CustomResource<WebPage.Spec, WebPage.Status> implements Namespaced {
 
+    /** @param html The content of the page. */
     public record Spec(@NotBlank String html) {}
 
     public record Status(String url) {}

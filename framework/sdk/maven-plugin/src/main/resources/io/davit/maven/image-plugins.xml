@@ -1,0 +1,71 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project>
+  <build>
+    <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-jar-plugin</artifactId>
+        <!-- Netty loads native libraries: without this, java -jar warns at each start. -->
+        <configuration>
+          <archive>
+            <manifestEntries>
+              <Enable-Native-Access>ALL-UNNAMED</Enable-Native-Access>
+            </manifestEntries>
+          </archive>
+        </configuration>
+      </plugin>
+      <!-- An alternative to the Dockerfile that needs no container engine, but has no AOT cache:
+           ./mvnw package jib:build -Dimage=NAME pushes it, jib:buildTar saves it as a file. -->
+      <plugin>
+        <groupId>com.google.cloud.tools</groupId>
+        <artifactId>jib-maven-plugin</artifactId>
+        <version>3.5.2</version>
+        <dependencies>
+          <dependency>
+            <groupId>com.google.cloud.tools</groupId>
+            <artifactId>jib-layer-filter-extension-maven</artifactId>
+            <version>0.3.0</version>
+          </dependency>
+        </dependencies>
+        <configuration>
+          <from>
+            <image>eclipse-temurin:25-jre</image>
+          </from>
+          <to>
+            <image>${project.artifactId}:${project.version}</image>
+          </to>
+          <container>
+            <user>1000</user>
+            <entrypoint>java,@/operator/jvm.options,-jar,/operator/${project.build.finalName}.jar</entrypoint>
+          </container>
+          <!-- Use the packaged jar instead of Jib's own layers, which would include the optional dependencies. -->
+          <extraDirectories>
+            <paths>
+              <path>
+                <from>${project.build.directory}</from>
+                <includes>${project.build.finalName}.jar</includes>
+                <into>/operator</into>
+              </path>
+              <path>
+                <from>src/main/image</from>
+                <into>/operator</into>
+              </path>
+            </paths>
+          </extraDirectories>
+          <pluginExtensions>
+            <pluginExtension>
+              <implementation>com.google.cloud.tools.jib.maven.extension.layerfilter.JibLayerFilterExtension</implementation>
+              <configuration implementation="com.google.cloud.tools.jib.maven.extension.layerfilter.Configuration">
+                <filters>
+                  <filter>
+                    <glob>/app/**</glob>
+                  </filter>
+                </filters>
+              </configuration>
+            </pluginExtension>
+          </pluginExtensions>
+        </configuration>
+      </plugin>
+    </plugins>
+  </build>
+</project>
