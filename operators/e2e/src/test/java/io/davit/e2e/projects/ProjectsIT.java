@@ -165,14 +165,14 @@ class ProjectsIT {
         return davit;
     }
 
-    /** The next release of Spring Boot after the one that Davit is built with. */
+    /** ExistingApplicationIT tests the oldest and the newest supported version. */
     @Test
     @Order(5)
     void anotherSpringBootWillDo() throws Exception {
         edit(
                 "pom.xml",
                 "<version>" + System.getProperty("spring-boot.version") + "</version>",
-                "<version>4.2.0</version>");
+                "<version>4.1.2</version>");
         terminal.run("./mvnw test");
     }
 
