@@ -50,7 +50,7 @@ public final class TestServer implements AutoCloseable {
                 .build();
     }
 
-    Config config() {
+    public Config config() {
         return new ConfigBuilder(Config.empty())
                 .withMasterUrl(server.url().toString())
                 .withTrustCerts(true)
@@ -63,7 +63,7 @@ public final class TestServer implements AutoCloseable {
         return client;
     }
 
-    void install(Class<?>... kinds) {
+    public void install(Class<?>... kinds) {
         CrdGenerator.of(List.of(kinds)).forEach(definition -> {
             client.resource(definition).serverSideApply();
             client.resource(definition)
@@ -89,7 +89,7 @@ public final class TestServer implements AutoCloseable {
     static class Application {}
 
     /** Starts an application with these beans. */
-    ConfigurableApplicationContext run(List<Class<?>> beans, String... properties) {
+    public ConfigurableApplicationContext run(List<Class<?>> beans, String... properties) {
         return new SpringApplicationBuilder(Application.class)
                 .web(WebApplicationType.NONE)
                 .properties(properties)

@@ -72,6 +72,11 @@ public final class ApiClient {
         return Objects.requireNonNullElse(requests.client().getNamespace(), "default");
     }
 
+    /** Returns a copy that sends only its reads to the API server. */
+    public ApiClient writingTo(WriteHandler handler) {
+        return new ApiClient(requests.writingTo(handler), json, reachability);
+    }
+
     /** The mode of a server-side apply. */
     public enum Mode {
         WRITE,

@@ -12,6 +12,7 @@ import io.fabric8.kubernetes.client.http.HttpRequest;
 import io.fabric8.kubernetes.client.http.HttpResponse;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -20,12 +21,17 @@ import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /** Sends requests synchronously. Any failure is thrown as a {@link KubernetesClientException}. */
-record RequestSender(KubernetesClient client, HttpClient retriesOnce, ObjectMapper json, Duration timeout) {
+record RequestSender(
+        KubernetesClient client,
+        HttpClient retriesOnce,
+        ObjectMapper json,
+        Duration timeout,
+        @Nullable WriteHandler writes) {
 
     private static final String JSON = "application/json";
 
     RequestSender(KubernetesClient client, ObjectMapper json, Duration timeout) {
-        this(client, retryingOnce(client), json, timeout);
+        this(client, retryingOnce(client), json, timeout, null);
     }
 
     private static HttpClient retryingOnce(KubernetesClient client) {
@@ -37,7 +43,11 @@ record RequestSender(KubernetesClient client, HttpClient retriesOnce, ObjectMapp
     }
 
     RequestSender through(KubernetesClient other) {
-        return new RequestSender(other, json, timeout);
+        return new RequestSender(other, retryingOnce(other), json, timeout, writes);
+    }
+
+    RequestSender writingTo(WriteHandler handler) {
+        return new RequestSender(client, retriesOnce, json, timeout, handler);
     }
 
     byte[] read(String path, String accept) {
@@ -61,6 +71,10 @@ record RequestSender(KubernetesClient client, HttpClient retriesOnce, ObjectMapp
      * @return the raw response body
      */
     byte[] tell(String method, String path, String contentType, @Nullable Object body) {
+        if (writes != null) {
+            return written(method, path, writes.handle(method, path, contentType, json.valueToTree(body)))
+                    .getBytes(StandardCharsets.UTF_8);
+        }
         HttpRequest.Builder request = request(path, JSON).method(method, contentType, written(method, path, body));
         if (contentType.equals(ApiClient.APPLY)) {
             // The client retries each 500 for many seconds, during which an invalid object would hold a worker.

@@ -39,15 +39,21 @@ record ClusterFactory(
             return Map.of();
         }
         Map<String, Supplier<OperatorCluster>> clusters = new TreeMap<>();
-        if (properties.clusters().isEmpty()) {
-            Config only = config.getObject();
-            clusters.put(ONLY, () -> connect(ONLY, only, telemetry));
-        }
-        properties.clusters().forEach((name, cluster) -> {
-            Config named = ClusterConfigs.from(cluster.kubeconfig(), cluster.context());
-            clusters.put(name, () -> connect(name, named, telemetry.of(name)));
-        });
+        configs(config)
+                .forEach((name, each) -> clusters.put(
+                        name,
+                        () -> connect(name, each, properties.clusters().isEmpty() ? telemetry : telemetry.of(name))));
         return clusters;
+    }
+
+    /** Returns the client configuration of each cluster by its name. */
+    Map<String, Config> configs(ObjectProvider<Config> only) {
+        Map<String, Config> configs = new TreeMap<>();
+        properties
+                .clusters()
+                .forEach((name, cluster) ->
+                        configs.put(name, ClusterConfigs.from(cluster.kubeconfig(), cluster.context())));
+        return configs.isEmpty() ? Map.of(ONLY, only.getObject()) : configs;
     }
 
     private OperatorCluster connect(String name, Config config, Telemetry reports) {

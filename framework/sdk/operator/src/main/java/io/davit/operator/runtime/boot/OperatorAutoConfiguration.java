@@ -19,6 +19,7 @@ import io.davit.operator.runtime.heap.HeapShrinker;
 import io.davit.operator.runtime.metrics.ApiMetrics;
 import io.davit.operator.runtime.metrics.Telemetry;
 import io.davit.operator.runtime.migration.StorageVersionMigrator;
+import io.davit.operator.runtime.preview.ReadOnlyInterceptor;
 import io.davit.operator.runtime.reconcile.ExternalCallInterceptor;
 import io.davit.operator.runtime.schedule.OperatorClock;
 import io.fabric8.kubernetes.client.Config;
@@ -43,6 +44,7 @@ import org.slf4j.LoggerFactory;
 import org.springframework.aop.framework.AopProxyUtils;
 import org.springframework.aop.support.AopUtils;
 import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.actuate.autoconfigure.endpoint.condition.ConditionalOnAvailableEndpoint;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
@@ -112,9 +114,15 @@ public final class OperatorAutoConfiguration {
 
     @Bean
     ClientFactory davitKubernetesClientFactory(
-            KubernetesJson json, ObjectProvider<MeterRegistry> meters, ObjectProvider<Interceptor> interceptors) {
+            KubernetesJson json,
+            ObjectProvider<MeterRegistry> meters,
+            ObjectProvider<Interceptor> interceptors,
+            OperatorMode mode) {
         return config -> Connections.to(config, json)
                 .withHttpClientBuilderConsumer(http -> {
+                    if (mode == OperatorMode.PREVIEW) {
+                        http.addOrReplaceInterceptor("read-only", new ReadOnlyInterceptor());
+                    }
                     if (NoCluster.isSelectedBy(config)) {
                         http.addOrReplaceInterceptor("no-cluster", new NoCluster());
                     }
@@ -174,6 +182,34 @@ public final class OperatorAutoConfiguration {
 
     @Bean
     Operators davitOperators(
+            OperatorMode mode,
+            ObjectProvider<ClusterFactory> factory,
+            ObjectProvider<Config> config,
+            OperatorClock clock,
+            ReadinessGate readiness) {
+        return new Operators(
+                mode == OperatorMode.ENABLED ? factory.getObject().clusters(config) : Map.of(),
+                clock,
+                readiness::operatorsStarted);
+    }
+
+    /** Like {@code spring.context.exit}, it halts before the web server, listeners and scheduled tasks start. */
+    @Bean
+    SmartInitializingSingleton davitUpgradePreview(
+            OperatorMode mode, ObjectProvider<ClusterFactory> factory, ObjectProvider<Config> config) {
+        return () -> {
+            if (mode == OperatorMode.PREVIEW) {
+                ClusterFactory clusters = factory.getObject();
+                Runtime.getRuntime()
+                        .halt(new UpgradePreview(clusters)
+                                .run(clusters.configs(config).values(), System.out::println));
+            }
+        };
+    }
+
+    @Bean
+    @Lazy
+    ClusterFactory davitClusterFactory(
             ConfigurableListableBeanFactory beans,
             ObjectProvider<Controller> controllers,
             ObjectProvider<ResourceController> resourceControllers,
@@ -182,21 +218,16 @@ public final class OperatorAutoConfiguration {
             ObjectProvider<ObservationRegistry> observations,
             ObjectProvider<MeterRegistry> meters,
             OperatorProperties properties,
-            ObjectProvider<Config> config,
             ClientFactory clients,
             KubernetesJson json,
             OperatorClock clock,
-            ReadinessGate readiness,
-            OperatorMode mode,
             StorageMigrationProperties migration,
             ResourceLoader resources,
             Environment environment)
             throws IOException {
-        if (mode != OperatorMode.ENABLED) {
-            return new Operators(Map.of(), clock, readiness::operatorsStarted);
-        }
+
         Map<OperatorPlan, Object> operators = read(beans.getBeansWithAnnotation(Operator.class), environment);
-        ClusterFactory factory = new ClusterFactory(
+        return new ClusterFactory(
                 properties,
                 clients,
                 json,
@@ -216,7 +247,6 @@ public final class OperatorAutoConfiguration {
                         new AutowiredDependents(beans),
                         externalCalls.getIfAvailable(() -> ExternalCallInterceptor.NONE)),
                 environment.getProperty("spring.application.name", "operator"));
-        return new Operators(factory.clusters(config), clock, readiness::operatorsStarted);
     }
 
     private static Stream<Controller> migrator(Set<String> crds, OperatorProperties properties) {

@@ -18,6 +18,8 @@ public enum OperatorMode {
     ENABLED,
     /** They do not run. The client beans use the configured cluster, if there is one. */
     DISABLED,
+    /** The application prints what its operators would change, and exits. The client beans are read-only. */
+    PREVIEW,
     /** A {@code @SpringBootTest} that selects no cluster: they do not run, and the client beans reject all requests. */
     ISOLATED_TEST;
 
@@ -34,6 +36,10 @@ public enum OperatorMode {
                 && !testSelectsCluster(environment)
                 && !testDefinesConfig(beans)) {
             return ISOLATED_TEST;
+        }
+        // A flag without a value must not start the operators.
+        if (!environment.getProperty("davit.operator.preview", "false").equalsIgnoreCase("false")) {
+            return PREVIEW;
         }
         return properties.enabled() ? ENABLED : DISABLED;
     }

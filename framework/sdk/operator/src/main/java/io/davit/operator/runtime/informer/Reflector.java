@@ -141,7 +141,8 @@ public final class Reflector<T extends HasMetadata> implements Informer<T> {
     private void replaceThread(CompletableFuture<Void> synced) {
         Thread previous = thread;
         // The response stream blocks inside a monitor, which would pin a virtual thread before Java 24 (JEP 491).
-        Thread.Builder builder = Runtime.version().feature() < 24 ? Thread.ofPlatform().daemon() : Thread.ofVirtual();
+        Thread.Builder builder =
+                Runtime.version().feature() < 24 ? Thread.ofPlatform().daemon() : Thread.ofVirtual();
         Thread next = builder.name("watch " + path).unstarted(() -> runAfter(previous, synced));
         thread = next;
         next.start();

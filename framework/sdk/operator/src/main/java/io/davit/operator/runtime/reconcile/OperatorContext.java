@@ -23,6 +23,8 @@ import io.davit.operator.runtime.workqueue.Backoff;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.micrometer.observation.Observation;
 import io.micrometer.observation.ObservationRegistry;
+import java.util.Collection;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -155,6 +157,13 @@ record OperatorContext<P extends HasMetadata>(
     /** Records a Warning Event. */
     void warn(HasMetadata resource, String reason, String message) {
         events.record(resource, plan.name(), EventRecorder.Type.Warning, reason, message);
+    }
+
+    /** Returns the caches of the kinds that the cluster serves. */
+    Stream<InformerCache<?>> watches() {
+        return Stream.of(List.of(resources), own.watches(), related.watches())
+                .<InformerCache<?>>flatMap(Collection::stream)
+                .filter(cache -> !kinds.isMissing(cache.scope().kind()));
     }
 
     /** Runs a step of a reconciliation in its own observation. */

@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Reconciliation<P extends HasMetadata> {
 
-    private static final String PAUSED = "davit.io/paused";
+    static final String PAUSED = "davit.io/paused";
 
     private final OperatorContext<P> operator;
     private final Key key;
@@ -215,7 +215,7 @@ final class Reconciliation<P extends HasMetadata> {
     private StepResult result(Step step, Object[] arguments, boolean informed) throws Exception {
 
         return switch (step.role()) {
-            case RELATED -> related(step, arguments);
+            case RELATED -> related(operator, key, step, arguments, problems);
             case DESIRED -> new StepResult.Objects(desired.apply(step, state.refresh(resource), arguments, informed));
             case PARTIAL ->
                 new StepResult.Objects(PartialObjects.apply(operator, key, step, arguments, results, actions));
@@ -229,7 +229,8 @@ final class Reconciliation<P extends HasMetadata> {
         };
     }
 
-    private StepResult related(Step step, Object[] arguments) throws Exception {
+    static StepResult related(OperatorContext<?> operator, Key key, Step step, Object[] arguments, Problems problems)
+            throws Exception {
         String method = operator.methods().describe(step);
         return switch (operator.related().find(key, step, operator.methods().callForValue(step, arguments), method)) {
             case RelatedObjects.Found.Objects(var objects) -> new StepResult.Objects(objects);

@@ -19,7 +19,6 @@ import io.davit.operator.runtime.workqueue.ControllerLoop;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -77,12 +76,7 @@ public final class RunningOperator<P extends HasMetadata> implements AutoCloseab
 
     /** Returns the caches that must sync before the first reconciliation. */
     public Stream<InformerCache<?>> watches() {
-        return Stream.of(
-                        List.of(operator.resources()),
-                        operator.own().watches(),
-                        operator.related().watches())
-                .<InformerCache<?>>flatMap(Collection::stream)
-                .filter(cache -> !operator.kinds().isMissing(cache.scope().kind()));
+        return operator.watches();
     }
 
     /** Finds the kinds that the cluster does not serve, so that {@link #watches} omits them. */

@@ -1,0 +1,62 @@
+package io.davit.operator.runtime.boot;
+
+import io.davit.operator.controller.Controller;
+import io.davit.operator.plan.OperatorPlan;
+import io.davit.operator.runtime.api.ApiClient;
+import io.davit.operator.runtime.api.Causes;
+import io.davit.operator.runtime.cluster.MissingKinds;
+import io.davit.operator.runtime.migration.StorageVersionMigrator;
+import io.davit.operator.runtime.preview.Finding;
+import io.davit.operator.runtime.preview.PreviewReport;
+import io.davit.operator.runtime.reconcile.OperatorPreview;
+import io.fabric8.kubernetes.client.Config;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import java.util.Collection;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.springframework.aop.support.AopUtils;
+
+/** Previews all operators of an application in each of its clusters. */
+record UpgradePreview(ClusterFactory factory) {
+
+    /** Prints the report, and returns the exit code. */
+    int run(Collection<Config> clusters, Consumer<String> lines) {
+        PreviewReport report = new PreviewReport(lines);
+        for (Config cluster : clusters) {
+            report.beginCluster(cluster.getMasterUrl());
+            try (KubernetesClient client = factory.clients().connect(cluster)) {
+                factory.beans().operators().forEach((plan, bean) -> run(plan, bean, client, report));
+            }
+        }
+        Stream.concat(
+                        factory.beans().controllers().stream()
+                                .filter(each -> !(each instanceof StorageVersionMigrator))
+                                .map(Controller::name),
+                        factory.beans().reconcilers().stream()
+                                .map(each -> AopUtils.getTargetClass(each).getSimpleName()))
+                .forEach(name -> report.add(
+                        "Controller " + name, List.of(Finding.unknown("only @Operator classes can be previewed"))));
+        return report.finish();
+    }
+
+    private void run(OperatorPlan plan, Object bean, KubernetesClient client, PreviewReport report) {
+        OperatorProperties properties = factory.properties();
+        ApiClient api = new ApiClient(client, factory.json(), properties.requestTimeout());
+        String heading = "Operator " + plan.name();
+        try (OperatorPreview<?> preview =
+                new OperatorPreview<>(plan, bean, api, properties.namespaces(), factory.clock())) {
+            List<String> missing = MissingKinds.of(List.of(plan), client);
+            if (missing.isEmpty()) {
+                preview.run(properties.cacheSyncTimeout(), report);
+            } else {
+                report.add(
+                        heading,
+                        List.of(Finding.unknown(
+                                "the cluster does not serve %s yet".formatted(String.join(", ", missing)))));
+            }
+        } catch (RuntimeException e) {
+            report.add(heading, List.of(Finding.error(Causes.describe(e))));
+        }
+    }
+}

@@ -1,0 +1,167 @@
+package io.davit.operator.runtime.preview;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.davit.operator.Waiting;
+import io.davit.operator.cache.Key;
+import io.davit.operator.runtime.api.ApiClient;
+import io.davit.operator.runtime.api.WriteHandler;
+import io.davit.operator.runtime.preview.Finding.Type;
+import io.fabric8.kubernetes.api.model.Status;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.StringJoiner;
+import java.util.UUID;
+
+/**
+ * Sends an operator's patches as dry runs, and records their effects and its deletions. The responses look like those of
+ * real writes, so that the operator's caches and its later methods see the planned state.
+ */
+public final class DryRunWrites implements WriteHandler {
+
+    private static final JsonNode ABSENT = MissingNode.getInstance();
+
+    /** @param deleted whether the live object is deleted on the way */
+    private record Planned(JsonNode live, JsonNode next, boolean deleted) {}
+
+    private final ApiClient api;
+    private final Map<String, Planned> planned = new LinkedHashMap<>();
+
+    /** Above every real {@code resourceVersion}, so that no watch event supersedes a planned object. */
+    private long revision = Long.MAX_VALUE / 2;
+
+    public DryRunWrites(ApiClient api) {
+        this.api = api;
+    }
+
+    /** Returns the net effects of the writes since the last call. */
+    public List<Finding> drain() {
+        List<Finding> findings = planned.values().stream()
+                .flatMap(each -> finding(each).stream())
+                .toList();
+        planned.clear();
+        return findings;
+    }
+
+    @Override
+    public JsonNode handle(String method, String request, String contentType, JsonNode body) {
+        String path = request.split("\\?", 2)[0];
+        if (path.matches("/api/v1/namespaces/[^/]+/events(/.*)?")) {
+            return body;
+        }
+        if (request.contains("dryRun=All")) {
+            return send(method, request, contentType, body);
+        }
+        Planned before = planned.containsKey(path) ? planned.get(path) : read(path);
+        if (method.equals("DELETE")) {
+            planned.put(path, new Planned(before.live(), ABSENT, true));
+            return body;
+        }
+        if (!(body instanceof ObjectNode patch)) {
+            return before.next(); // JSON patches edit only managed fields
+        }
+        // A replacement has already passed a dry run, and nothing can pass one in a namespace that is only planned.
+        ObjectNode next = before.deleted() || isInPlannedNamespace(patch)
+                ? patch.deepCopy()
+                : dryRun(method, request, contentType, patch.deepCopy(), before);
+        ObjectNode metadata = next.withObjectProperty("metadata");
+        if (!metadata.has("uid")) {
+            metadata.put("uid", UUID.randomUUID().toString());
+        }
+        metadata.put(
+                "resourceVersion",
+                ObjectDiff.between(before.next(), next).isEmpty()
+                        ? before.next().at("/metadata/resourceVersion").asText()
+                        : String.valueOf(++revision));
+        planned.put(path, new Planned(before.live(), next, before.deleted()));
+        return next;
+    }
+
+    private ObjectNode dryRun(String method, String request, String contentType, ObjectNode patch, Planned before) {
+        boolean followsAnotherWrite = !before.next().equals(before.live());
+        if (followsAnotherWrite) {
+            patch.withObjectProperty("metadata").remove(List.of("resourceVersion", "uid"));
+        }
+        try {
+            return send(method, request + (request.contains("?") ? "&" : "?") + "dryRun=All", contentType, patch);
+        } catch (KubernetesClientException e) {
+            if (e.getCode() == 422
+                    && !before.next().path("spec").equals(before.live().path("spec"))) {
+                throw new Waiting(
+                        "DryRun", "further changes to %s depend on the first one".formatted(describe(before.next())));
+            }
+            throw e;
+        }
+    }
+
+    /** Keeps the values that a rejection quotes out of its message. */
+    private ObjectNode send(String method, String request, String contentType, JsonNode body) {
+        try {
+            return api.send(method, request, contentType, body, ObjectNode.class);
+        } catch (KubernetesClientException e) {
+            Status status = e.getStatus();
+            if (status == null) {
+                throw e;
+            }
+            StringJoiner reasons =
+                    new StringJoiner(", ").add(e.getCode() + " " + Objects.toString(status.getReason(), "error"));
+            if (status.getDetails() != null) {
+                status.getDetails()
+                        .getCauses()
+                        .forEach(cause -> reasons.add(cause.getField() + ": " + cause.getReason()));
+            }
+            String object = body.has("kind") ? describe(body) : request;
+            throw new KubernetesClientException(status.edit()
+                    .withCode(e.getCode())
+                    .withMessage("the dry run of %s was rejected: %s".formatted(object, reasons))
+                    .build());
+        }
+    }
+
+    private boolean isInPlannedNamespace(JsonNode object) {
+        Planned namespace = planned.get(
+                "/api/v1/namespaces/" + object.at("/metadata/namespace").asText());
+        return namespace != null && namespace.live().isMissingNode();
+    }
+
+    private Planned read(String path) {
+        try {
+            JsonNode live = api.read(path, "application/json", JsonNode.class);
+            return new Planned(live, live, false);
+        } catch (KubernetesClientException e) {
+            if (e.getCode() != 404) {
+                throw e;
+            }
+            return new Planned(ABSENT, ABSENT, false);
+        }
+    }
+
+    private static Optional<Finding> finding(Planned change) {
+        JsonNode live = change.live();
+        JsonNode next = change.next();
+        if (live.isMissingNode()) {
+            return next.isMissingNode()
+                    ? Optional.empty()
+                    : Optional.of(new Finding(Type.CREATE, describe(next), List.of()));
+        }
+        if (change.deleted()) {
+            return Optional.of(
+                    new Finding(next.isMissingNode() ? Type.DELETE : Type.REPLACE, describe(live), List.of()));
+        }
+        List<String> fields = ObjectDiff.between(live, next);
+        Type type = ObjectDiff.restartsPods(live, next) ? Type.RESTART : Type.CHANGE;
+        return fields.isEmpty() ? Optional.empty() : Optional.of(new Finding(type, describe(live), fields));
+    }
+
+    private static String describe(JsonNode object) {
+        return object.path("kind").asText() + " "
+                + new Key(
+                        object.at("/metadata/namespace").textValue(),
+                        object.at("/metadata/name").asText());
+    }
+}

@@ -1,0 +1,65 @@
+package io.davit.operator.runtime.preview;
+
+import io.davit.operator.runtime.preview.Finding.Type;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.StringJoiner;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.springframework.util.StringUtils;
+
+/** Prints the findings of an upgrade preview as they arrive, and determines its exit code. */
+public final class PreviewReport {
+
+    private final Consumer<String> lines;
+    private final Map<Type, Integer> counts = new EnumMap<>(Type.class);
+    private int resources;
+
+    public PreviewReport(Consumer<String> lines) {
+        this.lines = lines;
+    }
+
+    public void beginCluster(String url) {
+        lines.accept("Upgrade preview for " + url);
+    }
+
+    public void addResource(String resource, List<Finding> findings) {
+        resources++;
+        add(resource, findings);
+    }
+
+    public void add(String heading, List<Finding> findings) {
+        if (!findings.isEmpty()) {
+            lines.accept("");
+            lines.accept(heading);
+        }
+        for (Finding finding : findings) {
+            counts.merge(finding.type(), 1, Integer::sum);
+            lines.accept("  %-8s%s".formatted(finding.type().label(), finding.subject()));
+            finding.fields().forEach(field -> lines.accept(" ".repeat(12) + field));
+        }
+    }
+
+    /** Prints the totals, and returns the exit code of the most serious finding. */
+    public int finish() {
+        StringJoiner totals = new StringJoiner(", ").setEmptyValue("No changes");
+        counts.forEach((type, count) -> totals.add(type.label() + " " + count));
+        lines.accept("");
+        lines.accept("Resources: %d. %s.".formatted(resources, StringUtils.capitalize(totals.toString())));
+        if (has(Type.ERROR)) {
+            return 1;
+        }
+        if (has(Type.DELETE, Type.REPLACE)) {
+            return 3;
+        }
+        if (has(Type.CREATE, Type.CHANGE, Type.RESTART)) {
+            return 2;
+        }
+        return has(Type.UNKNOWN) ? 4 : 0;
+    }
+
+    private boolean has(Type... types) {
+        return Stream.of(types).anyMatch(counts::containsKey);
+    }
+}

@@ -1,0 +1,98 @@
+package io.davit.operator.runtime.reconcile;
+
+import io.davit.operator.Now;
+import io.davit.operator.cache.Key;
+import io.davit.operator.plan.Role;
+import io.davit.operator.plan.Step;
+import io.davit.operator.runtime.api.Kind;
+import io.davit.operator.runtime.preview.Finding;
+import io.davit.operator.runtime.status.Problem.Severity;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * The part of a {@link Reconciliation} that determines dependent objects. It calls no method that has side effects or
+ * depends on one, and writes neither the status nor finalizers.
+ */
+final class PreviewReconciliation<P extends HasMetadata> {
+
+    private final OperatorContext<P> operator;
+    private final P resource;
+    private final Key key;
+    private final Problems problems;
+    private final DesiredObjects<P> desired;
+    private final Map<String, StepResult> results = new HashMap<>();
+    private final List<Finding> findings = new ArrayList<>();
+
+    PreviewReconciliation(OperatorContext<P> operator, P resource) {
+        this.operator = operator;
+        this.resource = resource;
+        this.key = Key.of(resource);
+        this.problems = new Problems(Kind.describe(resource));
+        this.desired = new DesiredObjects<>(operator, key, new ArrayList<>());
+    }
+
+    /** Returns the errors and what remains unknown. The operator's client records the writes. */
+    List<Finding> run() {
+        if (resource.isMarkedForDeletion()) {
+            return List.of(Finding.unknown("the resource is being deleted"));
+        }
+        if (Annotations.isTrue(resource, Reconciliation.PAUSED)) {
+            return List.of(Finding.unknown("reconciliation is paused"));
+        }
+        UnreadableObjects.problem(null, resource).ifPresent(problems::add);
+        P complete = problems.all().isEmpty() ? Specs.withDefaults(operator, resource, problems) : null;
+        desired.claimExisting(resource, problems);
+        if (complete != null && Specs.check(operator, complete, problems)) {
+            ArgumentResolver arguments = new ArgumentResolver(
+                    operator, complete, Now.at(operator.clock().now()), results, this::present);
+            operator.plan().steps().forEach(step -> run(step, arguments));
+            desired.prune(resource, problems);
+        }
+        problems.all()
+                .forEach(problem -> findings.add(
+                        problem.severity() == Severity.WAITING
+                                ? Finding.unknown(problem.toString())
+                                : Finding.error(problem.toString())));
+        return findings;
+    }
+
+    private void run(Step step, ArgumentResolver from) {
+        if (step.role() == Role.EXTERNAL || step.role() == Role.TASK) {
+            findings.add(Finding.unknown(step.name() + ": not called, because it has side effects"));
+        }
+        if (!step.role().hasObjects()) {
+            return;
+        }
+        List<String> unknown =
+                step.takes().filter(name -> !results.containsKey(name)).toList();
+        if (!unknown.isEmpty()) {
+            findings.add(Finding.unknown(step.name() + ": depends on " + String.join(", ", unknown)));
+            return;
+        }
+        try {
+            Object[] arguments = from.of(step);
+            results.put(
+                    step.name(),
+                    switch (step.role()) {
+                        case DESIRED ->
+                            new StepResult.Objects(
+                                    desired.apply(step, resource, arguments, from.areKnown(step, arguments)));
+                        case PARTIAL ->
+                            new StepResult.Objects(
+                                    PartialObjects.apply(operator, key, step, arguments, results, new ArrayList<>()));
+                        default -> Reconciliation.related(operator, key, step, arguments, problems);
+                    });
+        } catch (Exception e) {
+            problems.thrown(step.name(), e);
+        }
+    }
+
+    private List<?> present(String method) {
+        Step step = operator.plan().step(method);
+        return step.role() == Role.DESIRED ? operator.own().of(key, step) : List.of();
+    }
+}
