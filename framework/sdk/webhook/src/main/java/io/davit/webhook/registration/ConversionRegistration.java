@@ -1,13 +1,20 @@
 package io.davit.webhook.registration;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.fabric8.kubernetes.api.model.ManagedFieldsEntry;
 import io.fabric8.kubernetes.api.model.apiextensions.v1.CustomResourceConversion;
 import io.fabric8.kubernetes.api.model.apiextensions.v1.CustomResourceDefinition;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.fabric8.kubernetes.client.dsl.Resource;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
+import java.util.List;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Registers the conversion webhook in CRDs.
@@ -41,11 +48,53 @@ final class ConversionRegistration {
         config.putNull(config.has("url") ? "service" : "url");
         webhook.set("clientConfig", config);
         webhook.putArray("conversionReviewVersions").add("v1");
-        definitions.forEach(name -> client.apiextensions()
-                .v1()
-                .customResourceDefinitions()
-                .withName(name)
-                .patch(PatchContext.of(PatchType.JSON_MERGE), patch.toString()));
+        for (String name : definitions) {
+            Resource<CustomResourceDefinition> crd =
+                    client.resources(CustomResourceDefinition.class).withName(name);
+            if (!hasOneVersion(crd.get())) {
+                disown(crd, crd.patch(PatchContext.of(PatchType.JSON_MERGE), patch.toString()));
+            }
+        }
+    }
+
+    /** After a rollback or the removal of a version, a replica of the other release may still run. */
+    private static boolean hasOneVersion(@Nullable CustomResourceDefinition crd) {
+        return crd != null && crd.getSpec().getVersions().size() == 1;
+    }
+
+    /**
+     * Removes the patch's entry from the managed fields. Server-side apply would keep an owned CA bundle when a chart drops the
+     * conversion, and the API server would reject the resulting CRD.
+     */
+    private void disown(Resource<CustomResourceDefinition> crd, CustomResourceDefinition patched) {
+        List<ManagedFieldsEntry> entries = patched.getMetadata().getManagedFields();
+        ArrayNode patch = mapper.createArrayNode();
+        for (int i = entries.size() - 1; i >= 0; i--) {
+            JsonNode fields = mapper.valueToTree(entries.get(i).getFieldsV1());
+            if ("Update".equals(entries.get(i).getOperation())
+                    && fields.size() == 1
+                    && fields.path("f:spec").size() == 1
+                    && fields.path("f:spec").has("f:conversion")) {
+                String entry = "/metadata/managedFields/" + i;
+                patch.addObject()
+                        .put("op", "test")
+                        .put("path", entry + "/fieldsV1")
+                        .set("value", fields);
+                patch.addObject().put("op", "remove").put("path", entry);
+            }
+        }
+        if (!patch.isEmpty()) {
+            try {
+                crd.patch(PatchContext.of(PatchType.JSON), patch.toString());
+            } catch (KubernetesClientException e) {
+                // The test fails if another replica was first.
+                CustomResourceDefinition current = crd.require();
+                if (current.getMetadata().getManagedFields().equals(entries)) {
+                    throw e;
+                }
+                disown(crd, current);
+            }
+        }
     }
 
     /** Returns whether every CRD uses the conversion webhook with exactly this CA bundle. */
@@ -56,6 +105,9 @@ final class ConversionRegistration {
                     .customResourceDefinitions()
                     .withName(name)
                     .get();
+            if (hasOneVersion(definition)) {
+                return true;
+            }
             CustomResourceConversion conversion =
                     definition == null ? null : definition.getSpec().getConversion();
             return conversion != null
