@@ -20,6 +20,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Semaphore;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -131,6 +132,13 @@ class ExternalCallsTest {
                 "davit.operator.retry.initial-interval=5m");
     }
 
+    @AfterEach
+    void deleteItems() {
+        server.client().resources(Item.class).delete();
+        TestServer.await("the interrupts", () -> !PERMITS.hasQueuedThreads());
+        TestServer.await("quiet", operators()::isQuiet);
+    }
+
     @AfterAll
     static void stop() {
         application.close();
@@ -218,5 +226,17 @@ class ExternalCallsTest {
         TestServer.await("quiet", operators()::isQuiet);
         assertThat(items.get(Item.class, "slow").getMetadata().getResourceVersion())
                 .isEqualTo(version);
+    }
+
+    @Test
+    void aChangeDuringTheFirstCallAfterARestartClearsReady() {
+        PERMITS.release();
+        Item item = items.reconcile("slow", "relabeled", "1");
+        operators().stop();
+        operators().start();
+        TestServer.await("the call", PERMITS::hasQueuedThreads);
+
+        items.patch(item, "{'metadata':{'labels':{'tier':'gold'}}}");
+        items.await(item, "Progressing");
     }
 }

@@ -57,6 +57,7 @@ final class ExternalMethod {
     private @Nullable CallFailure failure;
     private Instant resyncAt = Instant.MIN;
     private boolean triggered;
+    private boolean outdated;
 
     ExternalMethod(OperatorContext<?> operator, Key key, Step step, ExternalResult result) {
         this.operator = operator;
@@ -127,10 +128,11 @@ final class ExternalMethod {
         return result;
     }
 
-    /** Returns whether this replica's first call is running, and has reported nothing yet. */
+    /** Returns whether this replica's first call is running with the current arguments, and has reported nothing yet. */
     boolean isFirstCallRunning() {
         return running != null
                 && called == null
+                && !outdated
                 && !running.call().isEndless()
                 && running.call().value().isEmpty();
     }
@@ -205,6 +207,7 @@ final class ExternalMethod {
 
     private Object whileRunning(Attempt attempt, Inputs inputs, Now now) throws ArgumentResolver.NotYet {
         Call call = attempt.call();
+        outdated = !inputs.equals(attempt.inputs());
         call.enforceTimeout(now);
         if (call.hasTimedOut()) {
             throw timeout();
@@ -218,7 +221,7 @@ final class ExternalMethod {
                 return reported.get();
             }
         }
-        if (inputs.equals(called) && inputs.equals(attempt.inputs())) {
+        if (inputs.equals(called) && !outdated) {
             if (failure == null) {
                 return result.returned();
             }

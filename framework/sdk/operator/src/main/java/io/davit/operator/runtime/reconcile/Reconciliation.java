@@ -46,6 +46,7 @@ final class Reconciliation<P extends HasMetadata> {
     private final List<Condition> conditions = new ArrayList<>();
     private P resource;
     private @Nullable Object status;
+    private boolean statusIsComplete;
 
     /**
      * @param reportsConflicts whether a conflict is reported as the method's failure instead of restarting the
@@ -72,15 +73,18 @@ final class Reconciliation<P extends HasMetadata> {
         } else {
             reconcile();
         }
-        P written = isUndecided()
+        boolean undecided = isUndecided();
+        if (undecided) {
+            problems.all().clear();
+        }
+        P written = undecided && !statusIsComplete
                 ? null
                 : tasks.writeStatus(state.refresh(resource), status, conditions).orElse(null);
         return ReconcileResult.of(written, observed, actions, problems, now);
     }
 
     /**
-     * Returns whether the resource is ready, and waits only for the calls that follow a restart. Its status is left as it
-     * is until they report something.
+     * Returns whether the resource is ready, and waits only for the calls that follow a restart. It stays ready, and a status that depends on these calls is left as it is.
      */
     private boolean isUndecided() {
         List<Problem> firstCalls = operator.plan()
@@ -222,6 +226,7 @@ final class Reconciliation<P extends HasMetadata> {
             case EXTERNAL -> new StepResult.Value(external(step, arguments));
             case REPORTED -> {
                 report(operator.methods().callForValue(step, arguments));
+                statusIsComplete |= informed && status != null && step.gives().type() != Condition.class;
                 yield new StepResult.Value(null);
             }
             case DEFAULTS, CHECK, TASK, READY, CLEANUP ->
