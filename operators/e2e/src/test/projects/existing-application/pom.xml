@@ -56,6 +56,10 @@
   <build>
     <plugins>
       <plugin>
+        <groupId>org.springframework.boot</groupId>
+        <artifactId>spring-boot-maven-plugin</artifactId>
+      </plugin>
+      <plugin>
         <groupId>io.davit</groupId>
         <artifactId>davit-maven-plugin</artifactId>
         <version>${davit.version}</version>

@@ -1,0 +1,159 @@
+package io.davit.e2e.kubernetes;
+
+import static io.davit.e2e.Terminal.quote;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.davit.e2e.Checkout;
+import io.davit.e2e.Guide;
+import io.davit.e2e.Terminal;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Follows "Release a new version" with an application that has Spring MVC, Security and JPA: from API version v1 to v2, with rollbacks. */
+@Tag("e2e")
+class OperatorReleasesIT {
+
+    private static final Path PROJECTS = Path.of("src/test/projects").toAbsolutePath();
+
+    private Node node;
+    private Terminal author;
+    private Guide guide;
+
+    @BeforeEach
+    void start(@TempDir Path cluster, @TempDir Path project) throws Exception {
+        node = new Node(cluster);
+        node.start(System.getProperty("kubernetes.newest"));
+        guide = Guide.page("release-a-new-version.md");
+        author = Checkout.authorsTerminal(project);
+        copy("existing-application");
+        author.run(
+                "rm -r src/test && mkdir src/main/image && echo -XX:TieredStopAtLevel=1 > src/main/image/jvm.options");
+    }
+
+    @AfterEach
+    void stop() throws Exception {
+        node.stop();
+    }
+
+    @Test
+    void replacesAnApiVersionWithReversibleReleases() throws Exception {
+        build(1);
+        upgrade();
+        node.apply(
+                "{apiVersion: example.com/v1, kind: Storefront, metadata: {name: eu, labels: {region: eu}}, spec: {title: Welcome}}");
+        node.awaitCondition("storefront/eu", "Ready");
+        String settings = node.get("configmap/eu").at("/metadata/uid").asString();
+
+        addVersion();
+        assertThat(build(2)).doesNotContain("storefronts.example.com");
+        assertThat(inProject("PATH=%s/bin:$PATH; %s || echo exit code $?"
+                        .formatted(quote(System.getProperty("java.home")), guide.command("operator.preview"))))
+                .contains("create  Secret default/eu", "unknown settings: depends on productCount", "exit code 2");
+        assertThat(node.run("kubectl get secret eu --ignore-not-found")).isEmpty();
+        upgrade();
+        awaitField("v2", "heading");
+        node.run(guide.command("helm rollback"));
+        awaitField("v1", "title");
+        upgrade();
+
+        changeStorageVersion();
+        assertThat(build(3)).doesNotContain("storefronts.example.com");
+        upgrade();
+        awaitStored("v2");
+        node.run(guide.command("helm rollback"));
+        awaitStored("v1");
+        upgrade();
+        awaitStored("v2");
+
+        removeVersion();
+        assertThat(build(4)).contains("v1 is no longer served");
+        upgrade();
+        awaitField("v2", "heading");
+        node.run("kubectl patch storefront eu --type merge -p '{\"spec\": {\"heading\": \"Sale\"}}'");
+        node.run("kubectl wait configmap/eu --for jsonpath='{.data.title}'=Sale --timeout 2m");
+        node.run("kubectl wait storefront/eu --for jsonpath='{.status.observedGeneration}'=2 --timeout 2m");
+        assertThat(node.get("configmap/eu").at("/metadata/uid").asString()).isEqualTo(settings);
+    }
+
+    /** Also adds a dependent that needs the default of a new field. */
+    private void addVersion() throws Exception {
+        copy("second-release");
+        author.run(
+                "sed -i 's|<dependencies>|&<dependency><groupId>io.davit</groupId><artifactId>davit-webhook</artifactId><version>${davit.version}</version></dependency>|' pom.xml");
+        edit(
+                "Storefront",
+                "String title",
+                "String title, @io.fabric8.generator.annotation.Default(\"light\") String theme");
+        edit("Storefronts", "model.ConfigMapBuilder;", "model.*;");
+        edit("Storefronts", "@Desired", """
+                @Desired Secret theme(Storefront storefront) {
+                    return new SecretBuilder().addToStringData("file", storefront.getSpec().theme().concat(".css")).build();
+                }
+                @Desired""");
+    }
+
+    private void changeStorageVersion() throws IOException {
+        edit("Storefront", "\"v1\"", "value = \"v1\", storage = false, deprecated = true");
+        edit("StorefrontV2", ", storage = false", "");
+        edit("StorefrontVersions", "<Storefront, StorefrontV2>", "<StorefrontV2, Storefront>");
+        edit("StorefrontVersions", "V2 fromStored", "V2 toStored");
+        edit("StorefrontVersions", "Storefront toStored", "Storefront fromStored");
+        edit("Storefronts", "(Storefront ", "(StorefrontV2 ");
+        edit("Storefronts", "title()", "heading()");
+        edit("ProductController", "Storefront.", "StorefrontV2.");
+    }
+
+    private void removeVersion() throws IOException {
+        Files.delete(source("Storefront"));
+        Files.delete(source("StorefrontVersions"));
+    }
+
+    /** Builds and imports a release, and returns the build's output. */
+    private String build(int release) throws Exception {
+        author.run("rm -rf target && sed -i 's|^  <version>.*<|  <version>%d.0.0<|' pom.xml".formatted(release));
+        String output = author.run(
+                "MAVEN_OPTS=-XX:TieredStopAtLevel=1 %s -B -ntp package jib:buildTar -Ddavit.baseline.update -Djib.from.image=tar://%s"
+                        .formatted(quote(Checkout.ROOT.resolve("mvnw")), Checkout.artifact("davit-base", "tar")));
+        node.importArchive(quote(author.directory().resolve("target/jib-image.tar")));
+        return output;
+    }
+
+    private void upgrade() throws Exception {
+        inProject(guide.command("helm upgrade"));
+    }
+
+    private void awaitStored(String version) {
+        Node.eventually(
+                () -> assertThat(node.run(guide.command("storedVersions"))).isEqualTo("[\"%s\"]", version));
+    }
+
+    private void awaitField(String version, String field) {
+        Node.eventually(
+                () -> assertThat(node.run("kubectl get --raw /apis/example.com/%s/storefronts".formatted(version)))
+                        .contains("\"%s\":\"Welcome\"".formatted(field)));
+    }
+
+    private String inProject(String command) throws Exception {
+        return node.run("cd " + quote(author.directory()) + "\n" + command);
+    }
+
+    private void copy(String project) throws Exception {
+        author.run("cp -r %s/. .".formatted(quote(PROJECTS.resolve(project))));
+    }
+
+    private void edit(String type, String old, String replacement) throws IOException {
+        String text = Files.readString(source(type));
+        assertThat(text).contains(old);
+        Files.writeString(source(type), text.replace(old, replacement));
+    }
+
+    private Path source(String type) {
+        return author.directory().resolve("src/main/java/com/example/shop/" + type + ".java");
+    }
+}
