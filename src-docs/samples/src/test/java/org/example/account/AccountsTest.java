@@ -3,7 +3,6 @@ package org.example.account;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.davit.operator.Resources;
-import io.davit.operator.runtime.Operators;
 import io.davit.test.OperatorTest;
 import io.davit.test.TestCluster;
 import io.fabric8.kubernetes.api.model.Secret;
@@ -18,6 +17,8 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.beans.factory.annotation.Qualifier;
+import org.springframework.context.Lifecycle;
 import org.springframework.test.context.DynamicPropertyRegistry;
 import org.springframework.test.context.DynamicPropertySource;
 import org.springframework.test.context.TestPropertySource;
@@ -31,7 +32,7 @@ class AccountsTest {
     private static final int STEPS = 5;
     private static final AccountService SERVICE = new AccountService();
 
-    @Autowired private Operators operators;
+    @Autowired @Qualifier("davitOperators") private Lifecycle operators;
 
     @DynamicPropertySource
     static void service(DynamicPropertyRegistry properties) {
