@@ -63,13 +63,13 @@ class AutoscalerBenchmarkIT {
             try (Started operator = cluster.startOperator(
                     "--management.endpoints.web.exposure.include=prometheus --davit.hpa.allowed-networks=127.0.0.1/32 --davit.hpa.allowed-endpoints="
                             + url)) {
-                awaitRounds(WARM_UP_ROUNDS);
+                awaitRounds(operator, WARM_UP_ROUNDS);
                 long writes = statusWrites(cluster);
                 Duration cpu = cpu(operator);
                 long began = System.nanoTime();
                 for (int round = 2; round <= ROUNDS; round += 2) {
                     assertThat(cluster.countSeries("davit_autoscaler_ready")).isEqualTo(COUNT);
-                    awaitRounds(WARM_UP_ROUNDS + round);
+                    awaitRounds(operator, WARM_UP_ROUNDS + round);
                 }
                 System.out.printf(
                         "%d status writes in %d evaluations, after %d during the warm-up; load average %s",
@@ -136,8 +136,11 @@ class AutoscalerBenchmarkIT {
         }
     }
 
-    private void awaitRounds(int rounds) {
+    private void awaitRounds(Started operator, int rounds) {
         Await.atMost(Duration.ofMinutes(5))
+                .failFast(() -> assertThat(operator.process().isAlive())
+                        .as(Files.readString(operator.output()))
+                        .isTrue())
                 .pollInterval(Duration.ofSeconds(1))
                 .until(() -> IntStream.range(0, COUNT)
                         .allMatch(i ->

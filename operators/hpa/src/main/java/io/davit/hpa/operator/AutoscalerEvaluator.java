@@ -88,7 +88,8 @@ record AutoscalerEvaluator(
                 : triggers.read(cluster.api(), autoscaler.getMetadata().getNamespace(), AutoscalerSpecs.triggers(spec));
         ScaleTarget target;
         try {
-            target = ScaleTarget.read(cluster.api(), TargetOwnership.scalePath(autoscaler));
+            target = cluster.scaleRequests(autoscaler)
+                    .call(() -> ScaleTarget.read(cluster.api(), TargetOwnership.scalePath(autoscaler)));
         } catch (KubernetesClientException e) {
             return unable(
                     before,
@@ -105,7 +106,9 @@ record AutoscalerEvaluator(
                         settings,
                         now);
 
-        Condition able = carryOut(autoscaler, before, target, decision);
+        Condition able = decision.isChange()
+                ? cluster.scaleRequests(autoscaler).call(() -> carryOut(autoscaler, before, target, decision))
+                : carryOut(autoscaler, before, target, decision);
         boolean hasScaled = able.getReason().equals("SucceededRescale");
         return new Evaluation(
                 AutoscalerStatuses.after(spec, before, decision, hasScaled, values, now),

@@ -24,6 +24,9 @@ final class ClusterView {
     private static final String BY_TARGET = "scale-target";
 
     private final ClusterClient api;
+    private final RequestLimiter statusWrites = new RequestLimiter();
+    private final RequestLimiter builtInScales = new RequestLimiter();
+    private final RequestLimiter customScales = new RequestLimiter();
     private final Events events;
     private final Metrics metrics;
     private final PodIndex pods;
@@ -48,6 +51,15 @@ final class ClusterView {
 
     Metrics metrics() {
         return metrics;
+    }
+
+    RequestLimiter statusWrites() {
+        return statusWrites;
+    }
+
+    /** Other kinds have their own limit, because they may depend on a conversion webhook or a server that hangs. */
+    RequestLimiter scaleRequests(Autoscaler autoscaler) {
+        return autoscaler.getSpec().scaleTargetRef().apiVersion().equals("apps/v1") ? builtInScales : customScales;
     }
 
     Events events() {

@@ -45,21 +45,23 @@ final class StatusBuffer {
 
     void update(Autoscaler autoscaler, Evaluation evaluation, Instant now) {
         latest = evaluation.status();
-        if (!isDue(autoscaler, evaluation, now) || cluster.latest(autoscaler).isEmpty()) {
+        if (!isDue(autoscaler, evaluation, now)) {
             return;
         }
         expire(); // in case the write fails
         evaluation
                 .problem()
                 .ifPresent(problem -> cluster.events().warning(autoscaler, problem.getReason(), problem.getMessage()));
-        Optional<Autoscaler> written = cluster.api()
-                .reportStatus(
-                        autoscaler,
-                        latest,
-                        evaluation.conditions(),
-                        evaluation.unready().orElse(null),
-                        AutoscalerController.NAME,
-                        now);
+        Optional<Autoscaler> written = cluster.statusWrites()
+                .call(() -> cluster.latest(autoscaler)
+                        .flatMap(stillExists -> cluster.api()
+                                .reportStatus(
+                                        autoscaler,
+                                        latest,
+                                        evaluation.conditions(),
+                                        evaluation.unready().orElse(null),
+                                        AutoscalerController.NAME,
+                                        now)));
         written.ifPresent(cluster.autoscalers()::wrote);
         stored = statusOf(written.orElse(autoscaler));
         storedConditions = evaluation.conditions();
