@@ -20,6 +20,11 @@ import io.fabric8.kubernetes.api.model.rbac.RoleBuilder;
 import io.fabric8.kubernetes.client.http.BasicBuilder;
 import io.fabric8.kubernetes.client.http.HttpRequest;
 import io.fabric8.kubernetes.client.http.Interceptor;
+import io.javaoperatorsdk.operator.api.reconciler.Context;
+import io.javaoperatorsdk.operator.api.reconciler.ControllerConfiguration;
+import io.javaoperatorsdk.operator.api.reconciler.Reconciler;
+import io.javaoperatorsdk.operator.api.reconciler.UpdateControl;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -75,6 +80,18 @@ class ForbiddenNamespaceTest {
                 seen.add(key);
                 return Result.done();
             };
+        }
+    }
+
+    @ControllerConfiguration
+    static class JosdkCollector implements Reconciler<Item> {
+
+        final Set<String> seen = ConcurrentHashMap.newKeySet();
+
+        @Override
+        public UpdateControl<Item> reconcile(Item item, Context<Item> context) {
+            seen.add(item.getMetadata().getName());
+            return UpdateControl.noUpdate();
         }
     }
 
@@ -207,6 +224,27 @@ class ForbiddenNamespaceTest {
 
             assertThat(operators.problem().orElseThrow()).contains("is forbidden in every namespace");
             assertThat(operators.isStarted()).isFalse();
+        }
+    }
+
+    @Test
+    void runsAJavaOperatorSdkReconcilerInTheOtherNamespaces() {
+        grant("default", "*");
+        createOtherItem();
+        items.apply("nobody", "own", "1");
+        try (var application = server.run(
+                List.of(AsOperator.class, JosdkCollector.class), "davit.operator.namespaces=default," + OTHER)) {
+            Operators operators = application.getBean(Operators.class);
+            Set<String> seen = application.getBean(JosdkCollector.class).seen;
+            TestServer.await("reconciled", () -> operators.isStarted() && seen.contains("own"));
+            assertThat(operators.clusters().getFirst().forbiddenNamespaces()).containsExactly(OTHER);
+
+            grant(OTHER, "*");
+
+            TestServer.await("resumed", () -> {
+                operators.advance(Duration.ofMinutes(1));
+                return seen.contains("other");
+            });
         }
     }
 }

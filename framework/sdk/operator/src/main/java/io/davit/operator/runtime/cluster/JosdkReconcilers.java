@@ -36,6 +36,7 @@ import org.springframework.core.ResolvableType;
 final class JosdkReconcilers implements AutoCloseable {
 
     private final Gate gate;
+    private final JosdkNamespaces namespaces;
     private final JosdkMetrics metrics;
     private final @Nullable Operator sdk;
 
@@ -45,7 +46,9 @@ final class JosdkReconcilers implements AutoCloseable {
             EventRecorder events,
             Settings settings,
             Telemetry telemetry,
+            JosdkNamespaces namespaces,
             OperatorBeans beans) {
+        this.namespaces = namespaces;
         Collection<Reconciler<?>> reconcilers = beans.reconcilers();
         this.metrics = new JosdkMetrics(telemetry);
         this.gate = new Gate(settings.workers());
@@ -77,7 +80,7 @@ final class JosdkReconcilers implements AutoCloseable {
             var overrider = ControllerConfigurationOverrider.override(
                     sdk.getConfigurationService().getConfigurationFor(target(reconciler)));
             if (!settings.namespaces().isEmpty()) {
-                overrider.settingNamespaces(settings.namespaces());
+                overrider.settingNamespaces(namespaces.allowed(overrider.build().getResourceClass()));
             }
             if (!hasOwnRetry(target(reconciler).getClass())) {
                 overrider.withRetry(new GenericRetry()
@@ -106,7 +109,12 @@ final class JosdkReconcilers implements AutoCloseable {
     void start() {
         if (sdk != null) {
             sdk.start();
+            sdk.getRegisteredControllers().forEach(namespaces::follow);
         }
+    }
+
+    boolean isForbidden(String namespace) {
+        return namespaces.isForbidden(namespace);
     }
 
     boolean isHealthy() {
@@ -128,6 +136,7 @@ final class JosdkReconcilers implements AutoCloseable {
 
     @Override
     public void close() {
+        namespaces.close();
         gate.open();
         if (sdk != null) {
             sdk.stop();

@@ -84,7 +84,14 @@ public final class OperatorCluster implements AutoCloseable {
         this.informerFactory = sharding == null ? new InformerFactory(api) : new InformerFactory(api, shards::isCached);
         Settings.Retry retry = settings.retry();
         EventRecorder events = new EventRecorder(api, clock);
-        this.plain = new JosdkReconcilers(leading, json, events, settings, telemetry, beans);
+        this.plain = new JosdkReconcilers(
+                leading,
+                json,
+                events,
+                settings,
+                telemetry,
+                new JosdkNamespaces(api, settings.namespaces(), clock),
+                beans);
         SharedRuntime shared = new SharedRuntime(
                 api,
                 asLeader,
@@ -176,7 +183,7 @@ public final class OperatorCluster implements AutoCloseable {
     /** Returns the configured namespaces in which the API server denies a watch. */
     public List<String> forbiddenNamespaces() {
         return settings.namespaces().stream()
-                .filter(informerFactory::isForbidden)
+                .filter(namespace -> informerFactory.isForbidden(namespace) || plain.isForbidden(namespace))
                 .sorted()
                 .toList();
     }
