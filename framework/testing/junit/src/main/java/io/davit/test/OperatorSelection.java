@@ -2,6 +2,8 @@ package io.davit.test;
 
 import io.davit.operator.Operator;
 import io.davit.operator.Webhook;
+import io.davit.operator.client.ResourceController;
+import io.davit.operator.controller.Controller;
 import io.javaoperatorsdk.operator.api.reconciler.Reconciler;
 import java.util.ArrayList;
 import java.util.List;
@@ -11,7 +13,7 @@ import org.springframework.beans.factory.support.BeanDefinitionRegistry;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 
 /**
- * Removes all operator and webhook beans except the selected ones.
+ * Removes all operator and webhook beans except the selected ones. Controller beans are removed only if one is selected.
  *
  * @param chosen empty for all
  */
@@ -24,9 +26,10 @@ record OperatorSelection(List<Class<?>> chosen) implements BeanFactoryPostProces
         }
         List<Class<?>> missing = new ArrayList<>(chosen);
         List<String> others = new ArrayList<>();
+        boolean choosesControllers = chosen.stream().anyMatch(OperatorSelection::isController);
         for (String name : beans.getBeanDefinitionNames()) {
             Class<?> type = beans.getType(name, false);
-            if (type != null && isOperator(type)) {
+            if (type != null && (isOperator(type) || (choosesControllers && isController(type)))) {
                 if (chosen.stream().anyMatch(each -> each.isAssignableFrom(type))) {
                     missing.removeIf(each -> each.isAssignableFrom(type));
                 } else {
@@ -46,6 +49,10 @@ record OperatorSelection(List<Class<?>> chosen) implements BeanFactoryPostProces
         return AnnotatedElementUtils.hasAnnotation(type, Operator.class)
                 || AnnotatedElementUtils.hasAnnotation(type, Webhook.class)
                 || Reconciler.class.isAssignableFrom(type);
+    }
+
+    private static boolean isController(Class<?> type) {
+        return Controller.class.isAssignableFrom(type) || ResourceController.class.isAssignableFrom(type);
     }
 
     private static List<String> simpleNames(List<Class<?>> types) {
