@@ -13,10 +13,8 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /**
  * Marks a test in an {@link OperatorTest} class for fault injection. The test runs repeatedly, each time with a
- * different fault: the
- * operators crash before or after a write, a write conflicts, its response is lost, or a watch is delayed or closed.
- * {@link #include} adds
- * more kinds of faults.
+ * different fault: the operators crash before or after a write or an external call, either of those fails or loses its
+ * response, or a watch is delayed or closed. {@link #include} adds more kinds of faults.
  *
  * <pre>{@code
  * @ExploreFaults
@@ -32,6 +30,9 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
  * differ between two fault-free runs are treated as random: only their count is compared, and those that were equal
  * must stay equal.
  * Timestamps, UIDs, resource versions and Events are ignored.
+ *
+ * <p>A run also fails if it takes a destructive step that the fault-free runs lack, such as replacing a key in a Secret
+ * or recreating a StatefulSet, even if it ends in the same state.
  *
  * <p>The exploration stops at the first fault that changes the result. These tests have the JUnit tag {@code
  * explore-faults}.
@@ -52,8 +53,8 @@ public @interface ExploreFaults {
     OptionalFault[] include() default {};
 
     /**
-     * Whether to inject faults at the operators' writes. If {@code false}, only the included and the named faults are
-     * injected.
+     * Whether to inject faults at the operators' writes and external calls. If {@code false}, only the included and the
+     * named faults are injected.
      */
     boolean atWrites() default true;
 
@@ -62,4 +63,10 @@ public @interface ExploreFaults {
      * status.storedBytes}.
      */
     String[] ignore() default {};
+
+    /**
+     * Kinds, such as {@code Job}, and fields of fakes, such as {@code FakeVault.sessions}, whose content the operators may
+     * destroy and create again after a fault. Their final state is still compared.
+     */
+    String[] disposable() default {};
 }

@@ -1,7 +1,9 @@
 package io.davit.test;
 
+import io.davit.test.ending.DestructiveStep;
 import io.davit.test.ending.Ending;
 import io.davit.test.ending.ExpectedEnding;
+import io.davit.test.ending.RunHistory;
 import io.davit.test.fault.FaultPlan;
 import io.davit.test.fault.PlannedFault;
 import io.davit.test.fault.Write;
@@ -40,22 +42,25 @@ final class FaultExploration {
     private final List<OptionalFault> included;
     private final List<OptionalFault> only;
     private final List<String> ignored;
+    private final List<String> disposable;
     private final boolean triesWrites;
     private final Deque<PlannedFault> faults = new ArrayDeque<>();
     private @Nullable Usual first;
+    private @Nullable Usual second;
     private @Nullable ExpectedEnding expected;
     private @Nullable PlannedFault present;
     private boolean goesOn = true;
     private boolean keepsProcesses;
 
     /** The record of a fault-free run. */
-    private record Usual(List<Write> writes, Ending ending, OptionalFaults optional) {
+    private record Usual(List<Write> writes, Ending ending, RunHistory.Snapshot history, OptionalFaults optional) {
 
         static Usual of(FaultRun run) {
             Ending ending = run.ending();
             return new Usual(
                     run.plan().writes(),
                     ending,
+                    run.history(),
                     new OptionalFaults(run.plan(), !run.dependents().isEmpty()));
         }
     }
@@ -66,6 +71,7 @@ final class FaultExploration {
         this.only = only(System.getProperty(ONLY, ""));
         this.included = List.of(annotation.include());
         this.ignored = List.of(annotation.ignore());
+        this.disposable = List.of(annotation.disposable());
         this.triesWrites = annotation.atWrites() && annotation.value().length == 0;
         if (!annotation.atWrites() && included.isEmpty() && annotation.value().length == 0) {
             throw new IllegalArgumentException("@ExploreFaults(atWrites = false) has no fault to try: set include");
@@ -142,10 +148,12 @@ final class FaultExploration {
             first = Usual.of(run);
             run.advance(LATER);
         } else if (expected == null) {
-            learn(first, Usual.of(run));
+            second = Usual.of(run);
+            learn(first, second);
         } else {
             try {
                 compare(run, expected);
+                rejectDestructiveSteps(run, first, Objects.requireNonNull(second));
             } catch (AssertionError | TestAbortedException e) {
                 if (run.hasInheritedProcess()) {
                     throw repeat(e);
@@ -225,6 +233,18 @@ final class FaultExploration {
         if (!run.plan().isDone()) {
             goesOn = true;
             throw new TestAbortedException("the operators did not reach the fault in this run");
+        }
+    }
+
+    private void rejectDestructiveSteps(FaultRun run, Usual one, Usual other) {
+        List<DestructiveStep> steps = run.history().beyond(one.history(), other.history()).stream()
+                .filter(step -> !step.isExempt(disposable, ignored))
+                .toList();
+        if (!steps.isEmpty()) {
+            throw new AssertionError(
+                    ("When %s, the operators take destructive steps that a run without a fault lacks:%s\n"
+                                    + "If that loses no data, list the kind or the fake's field in @ExploreFaults(disposable).\nThe operators wrote:%s%s")
+                            .formatted(present, lines(steps), lines(run.plan().writes()), again()));
         }
     }
 

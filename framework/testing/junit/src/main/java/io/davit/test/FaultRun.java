@@ -2,11 +2,13 @@ package io.davit.test;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.davit.operator.runtime.explain.Explanation;
+import io.davit.operator.runtime.reconcile.ExternalCallInterceptor;
 import io.davit.test.OperatorProcess.Surroundings;
 import io.davit.test.ending.ClusterObject;
 import io.davit.test.ending.Ending;
 import io.davit.test.ending.Item;
 import io.davit.test.ending.OutsideWorld;
+import io.davit.test.ending.RunHistory;
 import io.davit.test.fault.ApiProxy;
 import io.davit.test.fault.Fault;
 import io.davit.test.fault.FaultPlan;
@@ -41,6 +43,7 @@ final class FaultRun implements RunningOperators, AutoCloseable {
     private final ObjectReadCache objects;
     private final Surroundings surroundings;
     private final Ending before;
+    private final RunRecorder recorder;
     private final boolean inherited;
     private final long deadline;
     private final Queue<Duration> leaps = new ArrayDeque<>(LEAPS);
@@ -63,19 +66,26 @@ final class FaultRun implements RunningOperators, AutoCloseable {
         this.run = application.run(this);
         this.objects = new ObjectReadCache(SharedCluster.get(), run.objects());
         this.deadline = System.nanoTime() + 2 * application.timeout().toNanos();
-        this.surroundings =
-                new Surroundings(namespace, application.config(), application.json(), application.outside());
+        this.surroundings = new Surroundings(
+                namespace,
+                application.config(),
+                application.json(),
+                application.outside(),
+                ExternalCallInterceptor.NONE);
         application.first().restore();
         this.before = outside();
+        this.recorder = new RunRecorder(namespace, this::outside, this::died);
         application.rights().requests().alsoIn(namespace);
         application.cluster().enter(new LiveCluster(run, namespace));
         try {
             if (left != null) {
-                left.proxy().follow(plan, this::died);
+                left.proxy().follow(plan, recorder);
             }
             TestNamespace.create(namespace, run.objects().client());
             if (left == null) {
                 start();
+            } else {
+                left.restoreStateKeys(run.objects().client());
             }
             new Waits(run).untilQuiet(1);
         } catch (RuntimeException | AssertionError e) {
@@ -94,13 +104,21 @@ final class FaultRun implements RunningOperators, AutoCloseable {
     }
 
     /** Keeps the process for the next run, if the cluster can empty a namespace immediately. */
-    void leaveProcess() {
+    synchronized void leaveProcess() {
         leavesProcess = application.isAlone();
+        if (leavesProcess && alive != null) {
+            alive.saveStateKeys(run.objects().client());
+        }
     }
 
     @Override
     public GenericKubernetesResource apply(ObjectRef object, Supplier<GenericKubernetesResource> request) {
-        GenericKubernetesResource applied = change("apply", object, request);
+        GenericKubernetesResource applied = change("apply", object, () -> {
+            GenericKubernetesResource stored = request.get();
+            recorder.applied(
+                    Objects.requireNonNull(run.objects().serialization().convertValue(stored, JsonNode.class)));
+            return stored;
+        });
         plan.applied(applied);
         return applied;
     }
@@ -114,6 +132,7 @@ final class FaultRun implements RunningOperators, AutoCloseable {
         // An apply names the run's namespace even if the kind is cluster-scoped.
         String where = Objects.requireNonNullElse(object.namespace(), namespace).replace(namespace, Write.HOME);
         String name = Objects.toString(object.name(), "").replace(namespace, Write.HOME);
+        recorder.beforeTestStep();
         Fault fault = plan.beforeChange(new Write(verb, "", object.apiVersion(), object.kind(), where, name));
         if (fault == Fault.DOWN_DURING) {
             return whileDown(request);
@@ -128,6 +147,7 @@ final class FaultRun implements RunningOperators, AutoCloseable {
 
     /** Call after the last statement of the test. */
     void finish() {
+        recorder.beforeTestStep();
         if (plan.atEnd() == Fault.RESTORE_AT_END) {
             restoreDependents();
         }
@@ -177,6 +197,10 @@ final class FaultRun implements RunningOperators, AutoCloseable {
     Ending earlyEnding() {
         new Waits(run).untilQuiet(1);
         return now();
+    }
+
+    RunHistory.Snapshot history() {
+        return recorder.history(now());
     }
 
     private Ending now() {
@@ -302,7 +326,7 @@ final class FaultRun implements RunningOperators, AutoCloseable {
     }
 
     private void start() {
-        ApiProxy proxy = new ApiProxy(application.server(), namespace, plan, this::died);
+        ApiProxy proxy = new ApiProxy(application.server(), namespace, plan, recorder);
         OperatorProcess started;
         try {
             started = OperatorProcess.start(application.processes().takeNew(), surroundings, proxy);

@@ -3,9 +3,15 @@ package io.davit.test;
 import io.davit.operator.runtime.Operators;
 import io.davit.operator.runtime.api.KubernetesJson;
 import io.davit.operator.runtime.cluster.OperatorCluster;
+import io.davit.operator.runtime.reconcile.ExternalCallInterceptor;
 import io.davit.test.fault.ApiProxy;
+import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
+import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.ConfigBuilder;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import java.util.ArrayList;
+import java.util.List;
 import org.springframework.beans.factory.support.BeanDefinitionRegistry;
 import org.springframework.beans.factory.support.RootBeanDefinition;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -16,9 +22,14 @@ import org.springframework.context.ConfigurableApplicationContext;
  *
  * @param namespace the namespace that its operators watch
  * @param operators the context's operators
+ * @param stateKeys the Secrets whose keys it has cached, kept while its namespace is replaced
  */
 record OperatorProcess(
-        ConfigurableApplicationContext context, String namespace, ApiProxy proxy, RunningOperators operators)
+        ConfigurableApplicationContext context,
+        String namespace,
+        ApiProxy proxy,
+        RunningOperators operators,
+        List<Secret> stateKeys)
         implements AutoCloseable {
 
     /**
@@ -26,7 +37,12 @@ record OperatorProcess(
      *
      * @param outside the beans that represent external systems and outlive the process
      */
-    record Surroundings(String namespace, Config config, KubernetesJson json, ProvidedBeans outside) {
+    record Surroundings(
+            String namespace,
+            Config config,
+            KubernetesJson json,
+            ProvidedBeans outside,
+            ExternalCallInterceptor calls) {
 
         /** Routes requests through the proxy, with immediate retries. */
         Surroundings through(ApiProxy proxy) {
@@ -41,7 +57,7 @@ record OperatorProcess(
                     .withWatchReconnectInterval(5)
                     .withRequestRetryBackoffInterval(5)
                     .build();
-            return new Surroundings(namespace, config, json, outside);
+            return new Surroundings(namespace, config, json, outside, proxy::call);
         }
 
         /**
@@ -51,6 +67,8 @@ record OperatorProcess(
         void register(BeanDefinitionRegistry beans) {
             beans.registerBeanDefinition(
                     "davitTestOutside", new RootBeanDefinition(ProvidedBeans.class, () -> outside));
+            beans.registerBeanDefinition(
+                    "davitTestCalls", new RootBeanDefinition(ExternalCallInterceptor.class, () -> calls));
             RootBeanDefinition shared = new RootBeanDefinition(KubernetesJson.class, () -> json);
             shared.setPrimary(true);
             beans.registerBeanDefinition("davitTestJson", shared);
@@ -64,13 +82,31 @@ record OperatorProcess(
                 context,
                 found.namespace(),
                 proxy,
-                new ApplicationOperators(context.getBean(Operators.class), SharedCluster.get(), null, false));
+                new ApplicationOperators(context.getBean(Operators.class), SharedCluster.get(), null, false),
+                new ArrayList<>());
     }
 
     /** Returns whether no request or event is in flight between the process and the API server. */
     boolean isIdle() {
         return proxy.isIdle(
                 context.getBean(Operators.class).clusters().stream().flatMapToLong(OperatorCluster::revisions));
+    }
+
+    void saveStateKeys(KubernetesClient client) {
+        stateKeys.clear();
+        client.secrets().inNamespace(namespace).list().getItems().stream()
+                .filter(secret -> secret.getMetadata().getName().endsWith(ApiProxy.STATE_KEY))
+                .forEach(stateKeys::add);
+    }
+
+    void restoreStateKeys(KubernetesClient client) {
+        for (Secret key : stateKeys) {
+            key.setMetadata(new ObjectMetaBuilder()
+                    .withNamespace(namespace)
+                    .withName(key.getMetadata().getName())
+                    .build());
+            client.resource(key).serverSideApply();
+        }
     }
 
     @Override

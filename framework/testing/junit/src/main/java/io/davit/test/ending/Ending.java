@@ -46,7 +46,7 @@ public record Ending(List<Item> items) {
                 .toList());
     }
 
-    private static boolean isWithin(String field, String path) {
+    static boolean isWithin(String field, String path) {
         return field.equals(path) || field.startsWith(path + ".") || field.startsWith(path + "[");
     }
 

@@ -21,6 +21,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class OutsideWorld {
 
+    static final String ENTRY = "entry of ";
+
     private static final int DEPTH = 4;
 
     private OutsideWorld() {}
@@ -41,14 +43,14 @@ public final class OutsideWorld {
             case Map<?, ?> map ->
                 map.entrySet().stream()
                         .map(entry -> new Item(
-                                "entry of " + field,
+                                ENTRY + field,
                                 text(entry.getKey(), DEPTH),
                                 Map.of("", text(entry.getValue(), DEPTH)),
                                 false))
                         .sorted(java.util.Comparator.comparing(Item::name))
                         .forEach(items::add);
             case Collection<?> all ->
-                all.forEach(each -> items.add(new Item("entry of " + field, text(each, DEPTH), Map.of(), false)));
+                all.forEach(each -> items.add(new Item(ENTRY + field, text(each, DEPTH), Map.of(), false)));
             default -> {
                 String text = text(value, DEPTH);
                 if (!text.isEmpty()) {

@@ -3,11 +3,15 @@ package io.davit.test.fault;
 import com.sun.net.httpserver.Headers;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import io.davit.operator.cache.Key;
+import io.davit.operator.runtime.leaderelection.NotLeadingException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.net.ConnectException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.SocketTimeoutException;
 import java.net.URI;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
@@ -23,6 +27,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -38,6 +44,9 @@ import org.jspecify.annotations.Nullable;
  * <p>After the process crashes, its requests are neither forwarded nor answered. The next process gets a new proxy.
  */
 public final class ApiProxy implements AutoCloseable {
+
+    /** The name suffix of the Secret that encrypts an operator's external state. It belongs to the installation, not to a run. */
+    public static final String STATE_KEY = "-state-key";
 
     /** Hop-by-hop headers and credentials, which are not forwarded. */
     private static final Set<String> OF_THE_CONNECTION = Set.of(
@@ -76,8 +85,9 @@ public final class ApiProxy implements AutoCloseable {
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
     private final OpenWatches watches = new OpenWatches(this::touch);
     private final AtomicInteger underway = new AtomicInteger();
+    private final CountDownLatch closed = new CountDownLatch(1);
     private volatile FaultPlan plan;
-    private volatile Runnable onDeath;
+    private volatile RunObserver observer;
     private volatile long last = System.nanoTime();
     private volatile long slowness;
     private volatile boolean holdsBack;
@@ -90,14 +100,13 @@ public final class ApiProxy implements AutoCloseable {
 
     /**
      * @param home the run's namespace
-     * @param onDeath called once, when the plan crashes the process
      */
-    public ApiProxy(ApiServer server, String home, FaultPlan plan, Runnable onDeath) {
+    public ApiProxy(ApiServer server, String home, FaultPlan plan, RunObserver observer) {
         this.server = server;
         this.home = home;
         this.reader = new WriteReader(server.kinds(), home);
         this.plan = plan;
-        this.onDeath = onDeath;
+        this.observer = observer;
         try {
             entrance = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         } catch (IOException e) {
@@ -109,9 +118,9 @@ public final class ApiProxy implements AutoCloseable {
     }
 
     /** Switches to another run in the same namespace. Call only while the operator is idle. */
-    public void follow(FaultPlan plan, Runnable onDeath) {
+    public void follow(FaultPlan plan, RunObserver observer) {
         this.plan = plan;
-        this.onDeath = onDeath;
+        this.observer = observer;
     }
 
     /** Returns the URL that the operator uses as its API server. */
@@ -159,8 +168,49 @@ public final class ApiProxy implements AutoCloseable {
     public void close() {
         dead = true;
         watches.silence();
+        closed.countDown();
         entrance.stop(0);
         threads.shutdownNow();
+    }
+
+    /** Makes an external call of the process, or injects the planned fault at it. A crashed process makes no more calls. */
+    public @Nullable Object call(String method, Key resource, Callable<@Nullable Object> call) throws Exception {
+        haltIfDead();
+        Fault fault = plan.meet(Write.call(method, resource, home));
+        if (fault == Fault.DEATH_BEFORE_CALL) {
+            die();
+            haltIfDead();
+        } else if (fault == Fault.FAILED_CALL) {
+            throw new ConnectException("Connection refused (injected fault)");
+        }
+        RunObserver current = observer;
+        current.callStarted();
+        Object result;
+        try {
+            result = call.call();
+        } finally {
+            current.callEnded();
+            if (fault == Fault.DEATH_AFTER_CALL) {
+                die();
+            }
+        }
+        haltIfDead();
+        if (fault == Fault.LOST_RESULT) {
+            throw new SocketTimeoutException("Read timed out (injected fault)");
+        }
+        return result;
+    }
+
+    /** Blocks a crashed process until it is closed, and then throws the exception that the runtime does not log. */
+    private void haltIfDead() {
+        if (dead) {
+            try {
+                closed.await();
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+            }
+            throw new NotLeadingException();
+        }
     }
 
     private void handle(HttpExchange exchange) throws IOException {
@@ -231,7 +281,9 @@ public final class ApiProxy implements AutoCloseable {
         }
         HttpResponse<byte[]> answer = send(exchange, body, BodyHandlers.ofByteArray());
         if (write != null && answer.statusCode() < 300) {
-            plan.done(reader.made(write, answer.body()));
+            Write made = reader.made(write, answer.body());
+            plan.done(made);
+            observer.wrote(made, answer.body());
         }
         if (fault == Fault.DEATH_AFTER) {
             die();
@@ -361,7 +413,7 @@ public final class ApiProxy implements AutoCloseable {
             dead = true;
         }
         watches.silence();
-        onDeath.run();
+        observer.died();
     }
 
     private <T> HttpResponse<T> send(HttpExchange exchange, byte[] body, BodyHandler<T> handler)

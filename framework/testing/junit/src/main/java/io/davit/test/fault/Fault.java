@@ -1,6 +1,6 @@
 package io.davit.test.fault;
 
-/** The faults that can be injected at an operator's write, at a change by the test, or into a response. */
+/** The faults that can be injected at an operator's write or external call, at a change by the test, or into a response. */
 public enum Fault {
 
     /** The process crashes and restarts before the write is sent. */
@@ -34,7 +34,19 @@ public enum Fault {
     /** A new process sees the change and has no memory of the earlier ones. */
     RESTART_BEFORE("the operator restarts before %s of the test"),
     /** No process sees the change happen. */
-    DOWN_DURING("the operator is down during %s of the test");
+    DOWN_DURING("the operator is down during %s of the test"),
+
+    /** The process crashes and restarts before an external call. */
+    DEATH_BEFORE_CALL("the operator dies before %s"),
+
+    /** The process crashes and restarts after an external call, without storing its result. */
+    DEATH_AFTER_CALL("the operator dies after %s"),
+
+    /** An external call fails and has no effect. */
+    FAILED_CALL("%s fails"),
+
+    /** An external call has its effect, but fails as if it had timed out. */
+    LOST_RESULT("the result of %s is lost");
 
     private final String text;
 
@@ -45,6 +57,11 @@ public enum Fault {
     /** Whether it happens at a write of the operators. */
     boolean isAtWrite() {
         return compareTo(EXPIRED_WATCHES) <= 0;
+    }
+
+    /** Whether it happens at a call of a method that acts outside the cluster. */
+    boolean isAtCall() {
+        return compareTo(DEATH_BEFORE_CALL) >= 0;
     }
 
     /** Whether it lasts as long as the process, which therefore serves no other run. */

@@ -34,7 +34,7 @@ public final class FaultPlan {
         return planned != null;
     }
 
-    /** All requests, in order. */
+    /** All write requests and external calls, in order. */
     public synchronized List<Write> writes() {
         return List.copyOf(writes);
     }
@@ -114,7 +114,10 @@ public final class FaultPlan {
     /** Records the write and returns the fault to inject at it. */
     synchronized @Nullable Fault meet(Write write) {
         writes.add(write);
-        return planned != null && planned.fault().isAtWrite() && planned.write().isLike(write) && ++met == planned.nth()
+        return planned != null
+                        && write.admits(planned.fault())
+                        && planned.write().isLike(write)
+                        && ++met == planned.nth()
                 ? planned.fault()
                 : null;
     }

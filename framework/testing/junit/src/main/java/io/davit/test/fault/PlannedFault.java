@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /**
  * The fault to inject in one run.
@@ -14,16 +13,16 @@ import java.util.stream.Stream;
 public record PlannedFault(Fault fault, Write write, int nth) {
 
     /**
-     * Returns all possible faults at an operator's writes, simplest first.
+     * Returns all possible faults at an operator's writes and external calls, simplest first.
      *
      * @param first the writes of a fault-free run
      * @param second the writes of another one; names that occur in only one of them are random
      */
     public static List<PlannedFault> all(List<Write> first, List<Write> second) {
         Set<PlannedFault> all = new LinkedHashSet<>();
-        for (Fault fault : Stream.of(Fault.values()).filter(Fault::isAtWrite).toList()) {
+        for (Fault fault : Fault.values()) {
             List<Write> before = new ArrayList<>();
-            for (Write made : first) {
+            for (Write made : first.stream().filter(each -> each.admits(fault)).toList()) {
                 Write write = second.contains(made) ? made : made.ofAnyName();
                 before.add(made);
                 all.add(new PlannedFault(fault, write, (int)

@@ -1,9 +1,10 @@
 package io.davit.test.fault;
 
+import io.davit.operator.cache.Key;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An operator's write request, normalized so that two runs of a test in different namespaces produce equal values.
+ * An operator's write request or external call, normalized so that two runs of a test in different namespaces produce equal values.
  *
  * @param verb such as {@code apply} or {@code delete}
  * @param part the subresource, such as {@code status}, or empty for the object itself
@@ -22,6 +23,25 @@ public record Write(
     public static final String HOME = "~";
 
     static final String ANY = "*";
+
+    private static final String CALL = "call";
+
+    /** @param home the run's namespace */
+    static Write call(String method, Key resource, String home) {
+        String namespace = resource.namespace();
+        return new Write(
+                CALL,
+                "",
+                "",
+                method,
+                namespace == null ? null : namespace.replace(home, HOME),
+                resource.name().replace(home, HOME));
+    }
+
+    /** Returns whether the fault can be injected here. */
+    boolean admits(Fault fault) {
+        return verb.equals(CALL) ? fault.isAtCall() : fault.isAtWrite();
+    }
 
     /** Returns this write with a wildcard name, for names that are random. */
     Write ofAnyName() {

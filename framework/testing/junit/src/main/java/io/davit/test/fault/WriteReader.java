@@ -39,6 +39,9 @@ final class WriteReader {
             return null;
         }
         String name = path.name().isEmpty() ? name(body) : path.name();
+        if (method.equals("POST") && kind.equals("Secret") && name.endsWith(ApiProxy.STATE_KEY)) {
+            return null;
+        }
         return new Write(
                 verb(method, contentType),
                 path.part(),

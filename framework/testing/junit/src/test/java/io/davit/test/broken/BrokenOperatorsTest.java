@@ -184,6 +184,92 @@ class BrokenOperatorsTest {
                         "entry of Warehouse.sent: 2 instead of 1 (tea, tea)", "Warehouse.parcels: '2' instead of '1'");
     }
 
+    abstract static class WithWarehouse {
+
+        @TestBean
+        Warehouse warehouse;
+
+        static Warehouse warehouse() {
+            return new Warehouse();
+        }
+    }
+
+    @OperatorTest(SendsTwice.class)
+    static class Calling extends WithWarehouse {
+
+        @ExploreFaults({
+            "the operator dies before 'call SendsTwice.sent tea'",
+            "the operator dies after 'call SendsTwice.sent tea'"
+        })
+        void crashes(TestCluster cluster) {
+            cluster.awaitReady(cluster.apply(ORDER));
+        }
+
+        @ExploreFaults({"'call SendsTwice.sent tea' fails", "the result of 'call SendsTwice.sent tea' is lost"})
+        void fails(TestCluster cluster) {
+            cluster.awaitReady(cluster.apply(ORDER));
+        }
+    }
+
+    @Test
+    void findsAnExternalCallThatIsNotIdempotent() {
+        assertThat(messagesOf(Calling.class).get(Status.FAILED))
+                .allMatch(message -> message.contains("Warehouse.sent: 2 instead of 1"))
+                .map(message -> message.substring(0, message.indexOf(',')))
+                .containsExactlyInAnyOrder(
+                        "When the operator dies after 'call SendsTwice.sent tea'",
+                        "When the result of 'call SendsTwice.sent tea' is lost");
+    }
+
+    @OperatorTest(Reserves.class)
+    static class Reserving extends WithWarehouse {
+
+        @ExploreFaults
+        void reservesAndReleases(TestCluster cluster) {
+            Order order = cluster.awaitReady(cluster.apply(ORDER));
+            cluster.delete(order);
+            cluster.awaitGone(order);
+        }
+    }
+
+    @Test
+    void acceptsIdempotentExternalCalls() {
+        assertThat(messagesOf(Reserving.class)).doesNotContainKey(Status.FAILED);
+    }
+
+    abstract static class Restarting {
+
+        @ExploreFaults(atWrites = false, include = OptionalFault.RESTART_BETWEEN_CHANGES)
+        void changesTheOrder(TestCluster cluster) {
+            cluster.awaitReady(cluster.apply(ORDER));
+            cluster.awaitReady(cluster.apply(ORDER.replace("item: tea", "item: coffee")));
+        }
+    }
+
+    @OperatorTest(RegeneratesKeys.class)
+    static class Regenerating extends Restarting {}
+
+    @Test
+    void findsARegeneratedKey() {
+        assertThat(failureOf(Regenerating.class)).contains("destructive steps", "Secret tea .data.key was replaced");
+    }
+
+    @OperatorTest(RecreatesServers.class)
+    static class Recreating extends Restarting {
+
+        @ExploreFaults(
+                value = "the operator restarts before the 2nd 'apply Order tea' of the test",
+                disposable = "StatefulSet")
+        void acceptsTheLoss(TestCluster cluster) {
+            changesTheOrder(cluster);
+        }
+    }
+
+    @Test
+    void findsARecreatedStatefulSetUnlessItIsDisposable() {
+        assertThat(failureOf(Recreating.class)).contains("StatefulSet tea was deleted and created again");
+    }
+
     @OperatorTest(MissesAnswers.class)
     static class Waiting {
 

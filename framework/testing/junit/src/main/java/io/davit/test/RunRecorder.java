@@ -1,0 +1,115 @@
+package io.davit.test;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.davit.test.ending.ClusterObject;
+import io.davit.test.ending.Ending;
+import io.davit.test.ending.Item;
+import io.davit.test.ending.RunHistory;
+import io.davit.test.fault.RunObserver;
+import io.davit.test.fault.Write;
+import java.io.IOException;
+import java.util.ConcurrentModificationException;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** Feeds a {@link RunHistory} with the writes and the external calls of a run. */
+final class RunRecorder implements RunObserver {
+
+    private static final ObjectMapper JSON = new ObjectMapper();
+
+    /** Kinds that hold no data, and that controllers replace routinely. */
+    private static final Set<String> REPLACEABLE = Set.of("Pod", "EndpointSlice");
+
+    private final RunHistory history = new RunHistory();
+    private final String namespace;
+    private final Supplier<Ending> outside;
+    private final Runnable onDeath;
+    private int runningCalls;
+
+    /** @param outside reads the state of the fakes */
+    RunRecorder(String namespace, Supplier<Ending> outside, Runnable onDeath) {
+        this.namespace = namespace;
+        this.outside = outside;
+        this.onDeath = onDeath;
+    }
+
+    @Override
+    public void died() {
+        onDeath.run();
+    }
+
+    @Override
+    public void wrote(Write write, byte[] response) {
+        readOutside(false);
+        if (!write.part().isEmpty() || REPLACEABLE.contains(write.kind())) {
+            return;
+        }
+        if (write.verb().equals("delete")) {
+            history.deleted(write.kind(), name(write.namespace(), write.name()));
+            return;
+        }
+        JsonNode object;
+        try {
+            object = JSON.readTree(response);
+        } catch (IOException e) {
+            return; // the client has requested another encoding
+        }
+        String prefix = object.at("/metadata/generateName").asText();
+        history.written(item(object), prefix.isEmpty() ? "" : name(write.namespace(), prefix));
+    }
+
+    @Override
+    public synchronized void callStarted() {
+        readOutside(false);
+        runningCalls++;
+    }
+
+    @Override
+    public synchronized void callEnded() {
+        runningCalls--;
+        readOutside(false);
+    }
+
+    void beforeTestStep() {
+        readOutside(true);
+    }
+
+    void applied(JsonNode object) {
+        history.applied(item(object));
+    }
+
+    /** Returns the history up to this final state. */
+    RunHistory.Snapshot history(Ending ending) {
+        readOutside(false);
+        ending.items().forEach(history::exists);
+        return history.snapshot();
+    }
+
+    /** Skips the transient states within a call, which only some runs would see. */
+    private synchronized void readOutside(boolean atTestStep) {
+        try {
+            if (runningCalls == 0) {
+                history.outside(outside.get().items(), atTestStep);
+            }
+        } catch (ConcurrentModificationException e) {
+            // Another thread is changing a fake. The next read sees the result.
+        }
+    }
+
+    private Item item(JsonNode object) {
+        String name = name(
+                object.at("/metadata/namespace").textValue(),
+                object.at("/metadata/name").asText());
+        return Ending.of(List.of(ClusterObject.of(name, object)), namespace)
+                .items()
+                .getFirst();
+    }
+
+    private String name(@Nullable String where, String name) {
+        boolean home = where == null || where.equals(namespace) || where.equals(Write.HOME);
+        return (home ? name : where + "/" + name).replace(namespace, Write.HOME);
+    }
+}
