@@ -1,0 +1,6 @@
+package org.example.reloader;
+
+import org.springframework.boot.autoconfigure.SpringBootApplication;
+
+@SpringBootApplication
+class ReloaderApplication {}
