@@ -44,7 +44,17 @@ public final class RunningOperatorPermissions {
 
     private static boolean isOperator(Class<?> type) {
         return type.isAnnotationPresent(Operator.class)
-                || Reconcilers.resourceOf(type).isPresent();
+                || Reconcilers.resourceOf(type).isPresent()
+                || isControllerComponent(type);
+    }
+
+    /** A controller from a {@code @Bean} method may run without its class being known, so its rules always apply. */
+    private static boolean isControllerComponent(Class<?> type) {
+        return Stream.of(type.getInterfaces())
+                        .anyMatch(each -> each.getName().equals("io.davit.operator.controller.Controller"))
+                && Stream.of(type.getAnnotations())
+                        .anyMatch(each ->
+                                each.annotationType().getName().equals("org.springframework.stereotype.Component"));
     }
 
     private static Stream<Class<?>> classesIn(Path home, ClassLoader loader) {
