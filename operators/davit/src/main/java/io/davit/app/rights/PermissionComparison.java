@@ -39,7 +39,7 @@ public final class PermissionComparison {
         return new PermissionComparison(
                 whose,
                 Files.isDirectory(path)
-                        ? RoleFiles.chart(path, watched)
+                        ? RoleFiles.chart(path, whose.namespace(), watched)
                         : rulesOf(whose, RoleFiles.objects(path), path.toString()));
     }
 
