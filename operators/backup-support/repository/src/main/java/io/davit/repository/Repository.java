@@ -30,6 +30,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -42,6 +43,7 @@ import java.util.function.Predicate;
 public final class Repository implements AutoCloseable {
 
     private static final Duration GRACE = Duration.ofDays(1);
+    private static final String PROBES = "probe/";
 
     private final BlobStore blobStore;
     private final InstantSource clock;
@@ -300,6 +302,43 @@ public final class Repository implements AutoCloseable {
         return new IntegrityCheck(blobStore, catalog).problems();
     }
 
+    /** Records a failed verification for each verified run that needs a lost or truncated pack. */
+    public void invalidateDamagedRuns() {
+        invalidate("");
+    }
+
+    /** Like {@link #invalidateDamagedRuns()}, for one series. */
+    public void invalidateDamagedRuns(String series) {
+        invalidate(names.ofSeries(series));
+    }
+
+    private void invalidate(String prefix) {
+        new IntegrityCheck(blobStore, catalog).lostPacks(prefix).forEach((slot, damage) -> {
+            if (catalog.list(slot.name()).runs().stream().anyMatch(Run::isVerified)) {
+                catalog.add(slot, new Verification(clock.instant(), false, 0, String.valueOf(damage.getMessage())));
+            }
+        });
+    }
+
+    /**
+     * Writes and deletes a test file. No further one is written while an earlier one cannot be deleted.
+     *
+     * @return false if the store denies deletes
+     */
+    public boolean probe() {
+        if (!blobStore.list(PROBES).stream().allMatch(file -> blobStore.deleteIfAllowed(file.name()))) {
+            return false;
+        }
+        String probe = PROBES + UUID.randomUUID();
+        blobStore.create(probe, new byte[1]);
+        return blobStore.deleteIfAllowed(probe);
+    }
+
+    /** Returns whether the store denies deleting the run. Tries its writer's marker, which a committed run does not need. */
+    public boolean isLocked(RunId id) {
+        return !catalog.slots(names.of(id)).stream().allMatch(slot -> blobStore.deleteIfAllowed(slot.mark()));
+    }
+
     /** Returns the total size of the blob store's contents. */
     public long storedBytes() {
         return blobStore.list("").stream().mapToLong(BlobStore.BlobInfo::size).sum();
@@ -308,6 +347,11 @@ public final class Repository implements AutoCloseable {
     /** Adds a key that can open the repository. */
     public void addKey(KeyEncryptionKey key) {
         keys.add(key, derivedKeys);
+    }
+
+    /** Replaces a key. One of the two opens the repository at all times, and an interrupted call can be repeated. */
+    public void rotateKey(KeyEncryptionKey previous, KeyEncryptionKey next) {
+        keys.rotate(previous, next, derivedKeys);
     }
 
     /** Revokes all keys except this one. */

@@ -23,6 +23,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
+import java.util.stream.Stream;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -255,5 +256,24 @@ class DamageTest {
                 Reason.Missing,
                 "no repository");
         assertFails(() -> repository.read(WEDNESDAY), Reason.Missing, "shop/nightly/wednesday");
+    }
+
+    @Test
+    void aRunIsNoLongerVerifiedOnceItsPackIsLost() {
+        Stream.of(MONDAY, TUESDAY).forEach(id -> repository.add(id, new Verification(now, true, 2, "intact")));
+        place.delete(firstPack);
+
+        repository.invalidateDamagedRuns("shop/nightly");
+
+        assertThat(repository.runs())
+                .filteredOn(Run::isVerified)
+                .extracting(Run::id)
+                .containsExactly(TUESDAY);
+        assertThat(repository
+                        .run(MONDAY)
+                        .flatMap(Run::verification)
+                        .orElseThrow()
+                        .message())
+                .contains(firstPack, "is missing");
     }
 }

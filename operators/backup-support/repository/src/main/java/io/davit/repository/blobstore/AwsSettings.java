@@ -38,6 +38,11 @@ public final class AwsSettings {
         return new AwsSettings(System.getenv(), ProfileFile.defaultProfileFile(), profile);
     }
 
+    /** Reads the settings from these variables and the default profile. */
+    public static AwsSettings ofEnvironment(Map<String, String> environment) {
+        return new AwsSettings(environment, ProfileFile.defaultProfileFile(), null);
+    }
+
     public String region() {
         return variable("AWS_REGION")
                 .or(() -> variable("AWS_DEFAULT_REGION"))

@@ -75,7 +75,8 @@ final class AzureClients {
     }
 
     private static HttpClient http(java.net.http.HttpClient.Builder jdk) {
-        return new JdkHttpClientBuilder(jdk)
+        EnvironmentProxy.SYSTEM.authenticator().ifPresent(jdk::authenticator);
+        return new JdkHttpClientBuilder(jdk.proxy(EnvironmentProxy.SYSTEM))
                 .connectionTimeout(Requests.CONNECT_TIMEOUT)
                 .writeTimeout(Requests.READ_TIMEOUT)
                 .responseTimeout(Requests.READ_TIMEOUT)

@@ -1,5 +1,6 @@
 package io.davit.repository.blobstore;
 
+import io.davit.repository.error.RepositoryException;
 import java.util.List;
 
 /**
@@ -31,6 +32,19 @@ public interface BlobStore extends AutoCloseable {
 
     /** Deletes a file if it exists. */
     void delete(String name);
+
+    /** Like {@link #delete}, but returns false if the store denies it, as a bucket with a retention lock does. */
+    default boolean deleteIfAllowed(String name) {
+        try {
+            delete(name);
+            return true;
+        } catch (RepositoryException e) {
+            if (e.reason() != RepositoryException.Reason.Denied) {
+                throw e;
+            }
+            return false;
+        }
+    }
 
     /** Returns the number of concurrent requests that gives the best throughput. */
     default int requests() {

@@ -92,7 +92,8 @@ final class GcsClients {
     }
 
     private static NetHttpTransport.Builder transportBuilder(GcsBucket bucket) {
-        NetHttpTransport.Builder builder = new NetHttpTransport.Builder();
+        NetHttpTransport.Builder builder =
+                new NetHttpTransport.Builder().setConnectionFactory(EnvironmentProxy.SYSTEM::open);
         bucket.caBundle()
                 .ifPresent(bundle -> builder.setSslSocketFactory(
                         CaBundles.withSystemRoots(bundle).getSocketFactory()));
@@ -104,7 +105,7 @@ final class GcsClients {
         if (!url.getProtocol().equals("https")) {
             throw new IOException("the token endpoint redirected to a URL without TLS");
         }
-        return (HttpsURLConnection) url.openConnection();
+        return (HttpsURLConnection) EnvironmentProxy.SYSTEM.open(url);
     }
 
     /** Passes only the fields of a key to the library. Parsers' messages are dropped, because they quote the input. */

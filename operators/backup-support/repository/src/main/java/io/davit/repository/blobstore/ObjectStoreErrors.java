@@ -53,6 +53,9 @@ record ObjectStoreErrors(String store, String verb, String name) {
         if (lower.equals("invalidobjectstate") || lower.equals("blobarchived")) {
             return failure(Reason.Denied, response, "the file is archived: move it to an online storage class");
         }
+        if (lower.startsWith("blobimmutable")) {
+            return failure(Reason.Denied, response, "wait until the immutability policy allows it");
+        }
         if (lower.equals("invalidstorageclass")) {
             return failure(Reason.Denied, response, "use a storage class that the server supports");
         }

@@ -1,13 +1,20 @@
 package io.davit.repository.blobstore;
 
 import io.davit.pki.Authorities;
+import io.davit.pki.ClientTls;
 import io.davit.repository.error.RepositoryException;
 import io.davit.repository.error.RepositoryException.Reason;
 import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.HttpURLConnection;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Supplier;
+import javax.net.ssl.HttpsURLConnection;
+import javax.net.ssl.SSLSocketFactory;
 import javax.net.ssl.TrustManager;
 import org.jspecify.annotations.Nullable;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
@@ -22,6 +29,7 @@ import software.amazon.awssdk.core.checksums.RequestChecksumCalculation;
 import software.amazon.awssdk.core.checksums.ResponseChecksumValidation;
 import software.amazon.awssdk.core.exception.SdkException;
 import software.amazon.awssdk.core.sync.RequestBody;
+import software.amazon.awssdk.http.SdkHttpClient;
 import software.amazon.awssdk.http.urlconnection.UrlConnectionHttpClient;
 import software.amazon.awssdk.regions.Region;
 import software.amazon.awssdk.services.s3.S3Client;
@@ -294,7 +302,10 @@ public final class S3BlobStore implements BlobStore {
                                 .retryStrategy(AwsRetryStrategy.standardRetryStrategy().toBuilder()
                                         .maxAttempts(attempts)
                                         .build()))
-                .httpClientBuilder(http(bucket));
+                .httpClient(
+                        EnvironmentProxy.SYSTEM.hasHttpsProxy()
+                                ? proxied(bucket)
+                                : http(bucket).build());
         bucket.endpoint().ifPresent(builder::endpointOverride);
         builder.forcePathStyle(bucket.pathStyle().orElse(bucket.endpoint().isPresent()));
         return builder.build();
@@ -322,5 +333,25 @@ public final class S3BlobStore implements BlobStore {
             http.tlsTrustManagersProvider(() -> trusted);
         });
         return http;
+    }
+
+    /** The SDK's own proxy support ignores {@code HTTPS_PROXY}, and the domains and CIDRs in {@code NO_PROXY}. */
+    private static SdkHttpClient proxied(S3Bucket bucket) {
+        Optional<SSLSocketFactory> tls = bucket.caBundle()
+                .map(bundle ->
+                        ClientTls.trusting(CaBundles.certificates(bundle), null).getSocketFactory());
+        return UrlConnectionHttpClient.create(uri -> {
+            try {
+                HttpURLConnection connection = EnvironmentProxy.SYSTEM.open(uri.toURL());
+                connection.setConnectTimeout((int) Requests.CONNECT_TIMEOUT.toMillis());
+                connection.setReadTimeout((int) Requests.READ_TIMEOUT.toMillis());
+                if (connection instanceof HttpsURLConnection https) {
+                    tls.ifPresent(https::setSSLSocketFactory);
+                }
+                return connection;
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        });
     }
 }

@@ -9,6 +9,7 @@ import io.davit.repository.error.RepositoryException;
 import io.davit.repository.error.RepositoryException.Reason;
 import java.security.GeneralSecurityException;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.node.ObjectNode;
@@ -22,6 +23,7 @@ public final class KeyFiles {
     static final String FOLDER = Prefixes.KEYS;
     private static final String FIRST = FOLDER + "1";
     private static final String SECOND = FOLDER + "2";
+    private static final int COPIES = 2;
 
     private final BlobStore blobStore;
 
@@ -59,7 +61,7 @@ public final class KeyFiles {
         Optional<GeneralSecurityException> problem = Optional.empty();
         Optional<RepositoryException> damage = Optional.empty();
         for (BlobInfo file : blobStore.list(FOLDER)) {
-            byte[] content = blobStore.read(file.name());
+            byte[] content = content(file);
             try {
                 ObjectNode wrapped = Json.parseObject(content);
                 if (key.made(wrapped)) {
@@ -95,9 +97,12 @@ public final class KeyFiles {
     }
 
     public void add(KeyEncryptionKey key, DerivedKeys derivedKeys) {
-        byte[] file = derivedKeys.wrap(key);
+        store(derivedKeys.wrap(key), COPIES);
+    }
+
+    private void store(byte[] file, long count) {
         int number = blobStore.list(FOLDER).size();
-        for (int copies = 0; copies < 2; copies++) {
+        for (int copies = 0; copies < count; copies++) {
             do {
                 number++;
             } while (!blobStore.create(FOLDER + number, file));
@@ -110,5 +115,39 @@ public final class KeyFiles {
                 .map(BlobInfo::name)
                 .filter(name -> !Arrays.equals(blobStore.read(name), own))
                 .forEach(blobStore::delete);
+    }
+
+    /** Adds the next key unless it is there, reads it back, and only then deletes the files of the previous one. */
+    public void rotate(KeyEncryptionKey previous, KeyEncryptionKey next, DerivedKeys derivedKeys) {
+        if (blobStore.list(FOLDER).stream().noneMatch(file -> opens(next, content(file)))) {
+            add(next, derivedKeys);
+        }
+        byte[] own = read(next).file;
+        List<BlobInfo> files = blobStore.list(FOLDER);
+        List<BlobInfo> others = files.stream()
+                .filter(file -> !Arrays.equals(content(file), own))
+                .toList();
+        store(own, COPIES - (files.size() - others.size()));
+        others.stream().filter(file -> opens(previous, content(file))).forEach(file -> blobStore.delete(file.name()));
+    }
+
+    private static boolean opens(KeyEncryptionKey key, byte[] file) {
+        try {
+            ObjectNode wrapped = Json.parseObject(file);
+            return key.made(wrapped) && key.unwrap(wrapped).length > 0;
+        } catch (GeneralSecurityException | ApiException | JacksonException e) {
+            return false;
+        }
+    }
+
+    private byte[] content(BlobInfo listed) {
+        try {
+            return blobStore.read(listed.name());
+        } catch (RepositoryException e) {
+            throw e.reason() == Reason.Missing
+                    ? new RepositoryException(
+                            Reason.Unavailable, "the key of " + blobStore + " is being rotated; try again", e)
+                    : e;
+        }
     }
 }

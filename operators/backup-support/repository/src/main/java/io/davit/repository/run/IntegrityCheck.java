@@ -32,6 +32,16 @@ public final class IntegrityCheck {
         return problems;
     }
 
+    /** Returns the first lost or truncated pack of each run whose slot name has this prefix. */
+    public Map<RunSlot, RepositoryException> lostPacks(String prefix) {
+        List<RunSlot> slots = catalog.slots(prefix);
+        Map<String, Long> packs = slots.isEmpty() ? Map.of() : sizes(blobStore);
+        return Parallel.map(blobStore.requests(), slots, slot -> Map.entry(slot, problems(slot, packs))).stream()
+                .filter(each -> !each.getValue().isEmpty())
+                .collect(Collectors.toMap(
+                        Map.Entry::getKey, each -> each.getValue().getFirst()));
+    }
+
     private List<RepositoryException> problems(RunSlot slot, Map<String, Long> packs) {
         List<RepositoryException> problems = new ArrayList<>();
         try {

@@ -228,7 +228,7 @@ public final class RunCatalog {
                             + Long.toHexString(ThreadLocalRandom.current().nextLong()),
                     json);
         }
-        before.forEach(blobStore::delete);
+        before.forEach(blobStore::deleteIfAllowed);
     }
 
     private Verification verification(String file) {

@@ -36,7 +36,7 @@ public record RunSlot(String name) {
      * Returns the name of the writer's marker, which exists from before the writer reads the repository until its run
      * is committed or abandoned.
      */
-    String mark() {
+    public String mark() {
         return MARKS + name;
     }
 

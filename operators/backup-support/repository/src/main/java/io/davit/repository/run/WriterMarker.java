@@ -61,7 +61,7 @@ public final class WriterMarker {
     /** Removes the marker once the run is committed or abandoned. */
     public static void remove(BlobStore blobStore, RunSlot slot) {
         for (BlobInfo file : blobStore.list(slot.mark()).reversed()) {
-            blobStore.delete(file.name());
+            blobStore.deleteIfAllowed(file.name());
         }
     }
 }

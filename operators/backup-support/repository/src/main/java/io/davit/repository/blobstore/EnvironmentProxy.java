@@ -1,0 +1,145 @@
+package io.davit.repository.blobstore;
+
+import java.io.IOException;
+import java.math.BigInteger;
+import java.net.Authenticator;
+import java.net.HttpURLConnection;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.PasswordAuthentication;
+import java.net.Proxy;
+import java.net.ProxySelector;
+import java.net.SocketAddress;
+import java.net.URI;
+import java.net.URISyntaxException;
+import java.net.URL;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Selects a proxy from {@code HTTPS_PROXY}, {@code HTTP_PROXY} and {@code NO_PROXY}, as the cloud providers' CLIs do.
+ * Loopback addresses and metadata servers are always reached directly.
+ */
+final class EnvironmentProxy extends ProxySelector {
+
+    static final EnvironmentProxy SYSTEM = new EnvironmentProxy(System.getenv());
+
+    private static final String ALWAYS_DIRECT = "localhost,127.0.0.0/8,::1,169.254.0.0/16,metadata.google.internal";
+
+    private final Map<String, String> environment;
+
+    /** Shared, because only connections with the same authenticator are reused. */
+    private final Authenticator credentials = new ProxyCredentials();
+
+    EnvironmentProxy(Map<String, String> environment) {
+        this.environment = environment;
+    }
+
+    boolean hasHttpsProxy() {
+        return variable("HTTPS_PROXY").isPresent();
+    }
+
+    private Optional<URI> forScheme(String scheme) {
+        String name = scheme.toUpperCase(Locale.ROOT) + "_PROXY";
+        return variable(name).map(value -> {
+            try {
+                URI url = new URI(value.contains("://") ? value : "http://" + value);
+                if ("http".equals(url.getScheme()) && url.getHost() != null) {
+                    return url;
+                }
+            } catch (URISyntaxException e) {
+                // reported below, without the value, which may contain a password
+            }
+            throw new IllegalArgumentException(name + " must be a URL such as http://proxy.example.com:3128");
+        });
+    }
+
+    @Override
+    public List<Proxy> select(URI target) {
+        String direct = ALWAYS_DIRECT + "," + variable("NO_PROXY").orElse("");
+        if (Stream.of(direct.toLowerCase(Locale.ROOT).split("[,\\s]+")).anyMatch(rule -> matches(rule, target))) {
+            return List.of(Proxy.NO_PROXY);
+        }
+        return forScheme(target.getScheme())
+                .map(url -> List.of(new Proxy(
+                        Proxy.Type.HTTP,
+                        InetSocketAddress.createUnresolved(url.getHost(), url.getPort() < 0 ? 80 : url.getPort()))))
+                .orElseGet(() -> ProxySelector.getDefault().select(target));
+    }
+
+    @Override
+    public void connectFailed(URI target, SocketAddress proxy, IOException failure) {
+        // There is no other proxy to try.
+    }
+
+    HttpURLConnection open(URL url) throws IOException {
+        Proxy proxy = select(URI.create(url.getProtocol() + "://" + url.getAuthority()))
+                .getFirst();
+        Optional<Authenticator> authenticator = authenticator();
+        HttpURLConnection connection = (HttpURLConnection) url.openConnection(proxy);
+        authenticator.ifPresent(connection::setAuthenticator);
+        return connection;
+    }
+
+    /** Returns an authenticator if a proxy's URL has credentials. */
+    Optional<Authenticator> authenticator() {
+        if (Stream.of("HTTPS_PROXY", "HTTP_PROXY")
+                .noneMatch(name -> variable(name).orElse("").contains("@"))) {
+            return Optional.empty();
+        }
+        // By default, the JDK does not use Basic authentication for CONNECT.
+        System.getProperties().putIfAbsent("jdk.http.auth.tunneling.disabledSchemes", "");
+        return Optional.of(credentials);
+    }
+
+    private static boolean matches(String rule, URI target) {
+        String host = String.valueOf(target.getHost()).toLowerCase(Locale.ROOT);
+        int port = target.getPort() >= 0 ? target.getPort() : target.getScheme().equals("https") ? 443 : 80;
+        String suffix = "." + rule.replaceFirst("^\\*?\\.", "");
+        return rule.equals("*")
+                || ("." + host).endsWith(suffix)
+                || ("." + host + ":" + port).endsWith(suffix)
+                || isInRange(host, rule);
+    }
+
+    private static boolean isInRange(String host, String cidr) {
+        String[] parts = cidr.split("/", 2);
+        try {
+            byte[] address = InetAddress.ofLiteral(host).getAddress();
+            byte[] network = InetAddress.ofLiteral(parts[0]).getAddress();
+            int hostBits = parts.length == 1 ? 0 : address.length * Byte.SIZE - Integer.parseInt(parts[1]);
+            return address.length == network.length
+                    && new BigInteger(1, address)
+                                    .xor(new BigInteger(1, network))
+                                    .bitLength()
+                            <= hostBits;
+        } catch (IllegalArgumentException e) {
+            return false;
+        }
+    }
+
+    private Optional<String> variable(String name) {
+        return Stream.of(name, name.toLowerCase(Locale.ROOT))
+                .map(each -> environment.getOrDefault(each, "").strip())
+                .filter(value -> !value.isEmpty())
+                .findFirst();
+    }
+
+    private final class ProxyCredentials extends Authenticator {
+        @Override
+        protected @Nullable PasswordAuthentication getPasswordAuthentication() {
+            if (getRequestorType() != RequestorType.PROXY) {
+                return null;
+            }
+            return forScheme(getRequestingURL().getProtocol())
+                    .map(URI::getUserInfo)
+                    .map(user -> user.split(":", 2))
+                    .map(user -> new PasswordAuthentication(user[0], (user.length == 1 ? "" : user[1]).toCharArray()))
+                    .orElse(null);
+        }
+    }
+}

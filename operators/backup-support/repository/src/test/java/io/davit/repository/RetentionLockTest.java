@@ -1,0 +1,63 @@
+package io.davit.repository;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.davit.model.json.Json;
+import io.davit.repository.blobstore.InMemoryBlobStore;
+import io.davit.repository.crypto.KeyEncryptionKey;
+import io.davit.repository.error.RepositoryException;
+import io.davit.repository.run.Run;
+import io.davit.repository.run.RunId;
+import io.davit.repository.run.RunWriter;
+import io.davit.repository.run.Verification;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** A store that denies deletes. */
+class RetentionLockTest {
+
+    private static final RunId RUN = new RunId("shop/nightly", "monday");
+
+    private boolean locked = true;
+
+    private final InMemoryBlobStore store = new InMemoryBlobStore() {
+        @Override
+        public void delete(String name) {
+            if (locked) {
+                throw new RepositoryException(RepositoryException.Reason.Denied, "locked");
+            }
+            super.delete(name);
+        }
+    };
+    private final Repository repository =
+            Repository.open(store, KeyEncryptionKey.of(KeyEncryptionKey.random()), InstantSource.system());
+
+    @Test
+    void checksLeaveOneFileUntilTheLockEnds() {
+        assertThat(List.of(repository.probe(), repository.probe(), repository.probe()))
+                .containsOnly(false);
+        assertThat(store.list("probe/")).hasSize(1);
+
+        locked = false;
+        assertThat(repository.probe()).isTrue();
+        assertThat(store.list("probe/")).isEmpty();
+    }
+
+    @Test
+    void aRunIsRetriedAndVerifiedAgain() {
+        repository.begin(RUN).close();
+        try (RunWriter writer = repository.begin(RUN)) {
+            writer.add("data", new byte[1]);
+            writer.commit(Json.object());
+        }
+        repository.add(RUN, new Verification(Instant.EPOCH, false, 1, "damaged"));
+        repository.add(RUN, new Verification(Instant.EPOCH.plusSeconds(1), true, 1, "intact"));
+
+        assertThat(repository.isLocked(RUN)).isTrue();
+        locked = false;
+        assertThat(repository.isLocked(RUN)).isFalse();
+        assertThat(repository.runs()).singleElement().matches(Run::isVerified);
+    }
+}
