@@ -17,7 +17,8 @@ import picocli.CommandLine.Spec;
             BackupDiffCommand.class,
             BackupVerifyCommand.class,
             BackupRestoreCommand.class,
-            BackupDeleteCommand.class
+            BackupDeleteCommand.class,
+            BackupRotateKeyCommand.class
         },
         synopsisSubcommandLabel = "COMMAND")
 public final class BackupCommand implements Runnable {
@@ -28,6 +29,7 @@ public final class BackupCommand implements Runnable {
     @Override
     public void run() {
         throw new ParameterException(
-                spec.commandLine(), "missing subcommand: now, list, describe, diff, verify, restore or delete");
+                spec.commandLine(),
+                "missing subcommand: now, list, describe, diff, verify, restore, delete or rotate-key");
     }
 }

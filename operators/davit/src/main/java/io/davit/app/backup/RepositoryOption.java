@@ -49,7 +49,7 @@ public final class RepositoryOption {
         return Repository.openExisting(place(), key, InstantSource.system());
     }
 
-    private KeyEncryptionKey key() {
+    KeyEncryptionKey key() {
         if (kms == null) {
             return passwordFile != null
                     ? password(passwordFile)
@@ -72,7 +72,7 @@ public final class RepositoryOption {
         return new FileBlobStore(directory);
     }
 
-    private static KeyEncryptionKey password(Path file) {
+    static KeyEncryptionKey password(Path file) {
         try {
             return KeyEncryptionKey.ofPassword(
                     TextFiles.read("the password file", file).strip());
@@ -81,7 +81,7 @@ public final class RepositoryOption {
         }
     }
 
-    private static KeyEncryptionKey key(Path file) {
+    static KeyEncryptionKey key(Path file) {
         try {
             byte[] bytes = Files.readAllBytes(file);
             return KeyEncryptionKey.of(bytes.length == KeyEncryptionKey.LENGTH ? bytes : decoded(file));

@@ -232,6 +232,20 @@ class ReleasedRepositoryTest {
     }
 
     @Test
+    void rotatesTheKey() throws IOException {
+        Path next = Files.write(temp.resolve("next.key"), KeyEncryptionKey.random());
+
+        assertThat(local("backup", "rotate-key", "--new-key-file", next.toString()))
+                .as("%s", said)
+                .isZero();
+
+        assertThat(local("backup", "list")).isOne();
+        Files.write(temp.resolve("backup.key"), Files.readAllBytes(next));
+        assertThat(local("backup", "list")).isZero();
+        assertThat(said.toString()).contains("nightly-1");
+    }
+
+    @Test
     void rejectsTwoKindsOfKey() {
         assertThat(local("backup", "list", "--kms-endpoint", "unix://" + temp.resolve("kms.sock")))
                 .isOne();
