@@ -103,7 +103,8 @@ podLabels: {}
 podAnnotations: {}
 volumes: []
 volumeMounts: []
-nodeSelector: {}
+nodeSelector:
+  kubernetes.io/os: linux
 tolerations: []
 affinity: {}
 # A constraint without a labelSelector selects the operator's pods.
@@ -144,3 +145,10 @@ dataMover:
     limits:
       cpu: 500m
       memory: 256Mi
+  podLabels: {}
+  podAnnotations: {}
+  # Not applied to a pod that must run on the node where its volume is mounted.
+  nodeSelector: {}
+  nodeAffinity: {}
+  tolerations: []
+  priorityClassName: ""

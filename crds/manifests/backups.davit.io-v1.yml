@@ -17,7 +17,7 @@ spec:
     - jsonPath: '.status.conditions[?(@.type=="Ready")].status'
       name: Ready
       type: string
-    - description: The number of most recent verified runs to keep. If neither retention nor gfs is set, all runs are kept.
+    - description: The number of most recent verified runs to keep. Without retention, retentionDays and gfs, all runs are kept.
       jsonPath: .spec.retention
       name: RETENTION
       priority: 0
@@ -48,6 +48,12 @@ spec:
           spec:
             description: The desired state.
             properties:
+              activeDeadlineSeconds:
+                description: How long a run may take, including retries and the wait for other runs, before it fails. Defaults to 86400, one day.
+                format: int32
+                maximum: 2147483647
+                minimum: 1
+                type: integer
               concurrencyPolicy:
                 default: Forbid
                 description: 'How to treat a run that is due while another is in progress: Allow runs them concurrently, Forbid skips the new run, and Replace cancels the old one.'
@@ -105,7 +111,7 @@ spec:
                           minItems: 1
                           type: array
                         container:
-                          description: The container in each pod. Defaults to the first container.
+                          description: The container in each pod. Defaults to the one that kubectl exec uses.
                           type: string
                         name:
                           description: The name of the hook in messages.
@@ -170,7 +176,7 @@ spec:
                           minItems: 1
                           type: array
                         container:
-                          description: The container in each pod. Defaults to the first container.
+                          description: The container in each pod. Defaults to the one that kubectl exec uses.
                           type: string
                         name:
                           description: The name of the hook in messages.
@@ -232,7 +238,13 @@ spec:
                     type: string
                 type: object
               retention:
-                description: The number of most recent verified runs to keep. If neither retention nor gfs is set, all runs are kept.
+                description: The number of most recent verified runs to keep. Without retention, retentionDays and gfs, all runs are kept.
+                format: int32
+                maximum: 2147483647
+                minimum: 1
+                type: integer
+              retentionDays:
+                description: The number of days for which every run is kept. Older runs expire unless retention or gfs keeps them. The newest verified run never expires.
                 format: int32
                 maximum: 2147483647
                 minimum: 1
@@ -240,6 +252,38 @@ spec:
               schedule:
                 description: 'The schedule in cron format, such as "0 3 * * *". If omitted, create BackupRuns manually.'
                 type: string
+              snapshots:
+                description: The classes and timeouts of CSI volume snapshots.
+                properties:
+                  classNames:
+                    description: The VolumeSnapshotClasses to use, one for each CSI driver. Other drivers use their default class.
+                    items:
+                      pattern: '\S'
+                      type: string
+                    maxItems: 20
+                    type: array
+                  cloneTimeoutSeconds:
+                    default: 1800
+                    description: How long SnapshotCopy waits until the clone of a snapshot is mounted.
+                    format: int32
+                    maximum: 2147483647
+                    minimum: 1
+                    type: integer
+                  creationTimeoutSeconds:
+                    default: 600
+                    description: How long to wait until a snapshot is taken. The post hooks run only after that.
+                    format: int32
+                    maximum: 2147483647
+                    minimum: 1
+                    type: integer
+                  readyTimeoutSeconds:
+                    default: 14400
+                    description: How long to wait until a snapshot that was taken is ready to use.
+                    format: int32
+                    maximum: 2147483647
+                    minimum: 1
+                    type: integer
+                type: object
               source:
                 description: The namespace whose objects to back up. Shorthand for an entry in sources with that namespace.
                 type: string
@@ -255,7 +299,7 @@ spec:
                       description: Backs up the output of a command that runs in a container, such as a database dump.
                       properties:
                         container:
-                          description: The container in the selected pod. Defaults to the first container.
+                          description: The container in the selected pod. Defaults to the one that kubectl exec uses.
                           type: string
                         dump:
                           description: 'The command that writes the data to standard output, such as [pg_dump, -Fc, shop].'

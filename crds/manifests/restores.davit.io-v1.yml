@@ -36,11 +36,17 @@ spec:
     name: v1
     schema:
       openAPIV3Schema:
-        description: Restores a backup. A Restore runs once; create another one to restore again.
+        description: Restores a backup. A Restore runs once; to restore again, create one with another name.
         properties:
           spec:
             description: The desired state.
             properties:
+              activeDeadlineSeconds:
+                description: How long the restore may take, including retries, before it fails. Defaults to no deadline.
+                format: int32
+                maximum: 2147483647
+                minimum: 1
+                type: integer
               backup:
                 description: The name of the Backup to restore from, or namespace/name for a Backup of another namespace. The Backup object does not have to exist.
                 type: string
@@ -90,7 +96,7 @@ spec:
                           minItems: 1
                           type: array
                         container:
-                          description: The container in each pod. Defaults to the first container.
+                          description: The container in each pod. Defaults to the one that kubectl exec uses.
                           type: string
                         name:
                           description: The name of the hook in messages.

@@ -128,7 +128,7 @@
         <configuration>
           <systemPropertyVariables>
             <davit.version>${project.version}</davit.version>
-            <davit.test.nodes>1</davit.test.nodes>
+            <davit.test.nodes>2</davit.test.nodes>
             <davit.test.timeout>60s</davit.test.timeout>
           </systemPropertyVariables>
         </configuration>

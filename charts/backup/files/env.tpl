@@ -21,6 +21,8 @@
 - name: DAVIT_BACKUP_DATAMOVER_IMAGEPULLSECRETS
   value: {{ join "," . | quote }}
 {{- end }}
+- name: DAVIT_BACKUP_DATAMOVER_PODTEMPLATE
+  value: {{ omit $mover "image" "resources" | toJson | quote }}
 {{- range $kind, $quantities := $mover.resources }}
 {{- $pairs := list }}
 {{- range $name, $quantity := $quantities }}

@@ -95,6 +95,12 @@ spec:
                     required:
                     - endpoint
                     type: object
+                  previousSecretRef:
+                    description: A Secret in this namespace with the key to rotate away from. Once the location is Ready, that key no longer opens it, and this field can be removed.
+                    properties:
+                      name:
+                        type: string
+                    type: object
                   secretRef:
                     description: A Secret in this namespace that contains either key (32 random bytes) or password (at least 12 characters). Mutually exclusive with kms.
                     properties:
@@ -187,7 +193,7 @@ spec:
                     description: The prefix of all object keys in the bucket, such as clusters/west.
                     type: string
                   region:
-                    description: The region of the bucket. Defaults to us-east-1.
+                    description: 'The region of the bucket. Defaults to the operator''s AWS_REGION, or to us-east-1.'
                     type: string
                   secretRef:
                     description: 'A Secret in this namespace with the keys accessKeyId, secretAccessKey and optionally sessionToken. Defaults to the credentials in the operator''s environment.'
@@ -267,6 +273,9 @@ spec:
                 x-kubernetes-list-map-keys:
                 - type
                 x-kubernetes-list-type: map
+              deletesDenied:
+                description: True if the storage denies deleting new files, as with a retention lock. Expired runs are kept until it allows their deletion.
+                type: boolean
               observedGeneration:
                 description: The metadata.generation that this status reflects.
                 format: int64

@@ -28,3 +28,10 @@ dataMover:
     limits:
       cpu: 500m
       memory: 256Mi
+  podLabels: {}
+  podAnnotations: {}
+  # Not applied to a pod that must run on the node where its volume is mounted.
+  nodeSelector: {}
+  nodeAffinity: {}
+  tolerations: []
+  priorityClassName: ""

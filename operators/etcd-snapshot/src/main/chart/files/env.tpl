@@ -23,6 +23,8 @@
 - name: DAVIT_ETCDSNAPSHOT_DATAMOVER_IMAGEPULLSECRETS
   value: {{ join "," . | quote }}
 {{- end }}
+- name: DAVIT_ETCDSNAPSHOT_DATAMOVER_PODTEMPLATE
+  value: {{ omit $mover "image" "resources" | toJson | quote }}
 {{- range $kind, $quantities := $mover.resources }}
 {{- $pairs := list }}
 {{- range $name, $quantity := $quantities }}

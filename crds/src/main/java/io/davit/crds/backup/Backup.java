@@ -75,8 +75,8 @@ public class Backup extends CustomResource<Backup.Spec, Backup.Status> implement
 
             @PrinterColumn
             @Positive
-            @JsonPropertyDescription("The number of most recent verified runs to keep. If neither retention nor gfs is"
-                    + " set, all runs are kept.")
+            @JsonPropertyDescription("The number of most recent verified runs to keep. Without retention, retentionDays"
+                    + " and gfs, all runs are kept.")
             @Nullable
             Integer retention,
 
@@ -97,7 +97,55 @@ public class Backup extends CustomResource<Backup.Spec, Backup.Status> implement
 
             @JsonPropertyDescription("Commands that run in pods before and after the application data is captured.")
             @Nullable
-            Hooks hooks) {
+            Hooks hooks,
+
+            @Positive
+            @JsonPropertyDescription(
+                    "The number of days for which every run is kept. Older runs expire unless retention"
+                            + " or gfs keeps them. The newest verified run never expires.")
+            @Nullable
+            Integer retentionDays,
+
+            @Positive
+            @JsonPropertyDescription("How long a run may take, including retries and the wait for other runs, before it"
+                    + " fails. Defaults to 86400, one day.")
+            @Nullable
+            Integer activeDeadlineSeconds,
+
+            @JsonPropertyDescription("The classes and timeouts of CSI volume snapshots.") @Nullable
+            Snapshots snapshots) {
+
+        /** Creates a spec without expiry by age, with the default deadline and snapshot settings. */
+        public Spec(
+                @Nullable String source,
+                @Nullable List<Source> sources,
+                @Nullable String schedule,
+                @Nullable String timeZone,
+                boolean suspend,
+                ConcurrencyPolicy concurrencyPolicy,
+                @Nullable Long startingDeadlineSeconds,
+                @Nullable Integer retention,
+                @Nullable Gfs gfs,
+                @Nullable LocalObjectReference locationRef,
+                @Nullable Takeover takeover,
+                @Nullable Hooks hooks) {
+            this(
+                    source,
+                    sources,
+                    schedule,
+                    timeZone,
+                    suspend,
+                    concurrencyPolicy,
+                    startingDeadlineSeconds,
+                    retention,
+                    gfs,
+                    locationRef,
+                    takeover,
+                    hooks,
+                    null,
+                    null,
+                    null);
+        }
 
         /** Creates a spec without hooks. */
         public Spec(
@@ -152,6 +200,33 @@ public class Backup extends CustomResource<Backup.Spec, Backup.Status> implement
                     locationRef,
                     null);
         }
+    }
+
+    public record Snapshots(
+            @Size(max = 20)
+            @JsonPropertyDescription(
+                    "The VolumeSnapshotClasses to use, one for each CSI driver. Other drivers use their"
+                            + " default class.")
+            @Nullable
+            List<@NotBlank String> classNames,
+
+            @Default("600")
+            @Positive
+            @JsonPropertyDescription("How long to wait until a snapshot is taken. The post hooks run only after that.")
+            int creationTimeoutSeconds,
+
+            @Default("14400")
+            @Positive
+            @JsonPropertyDescription("How long to wait until a snapshot that was taken is ready to use.")
+            int readyTimeoutSeconds,
+
+            @Default("1800")
+            @Positive
+            @JsonPropertyDescription("How long SnapshotCopy waits until the clone of a snapshot is mounted.")
+            int cloneTimeoutSeconds) {
+
+        /** The settings of a Backup that specifies none. */
+        public static final Snapshots DEFAULT = new Snapshots(null, 600, 14_400, 1_800);
     }
 
     public record Hooks(
@@ -332,7 +407,8 @@ public class Backup extends CustomResource<Backup.Spec, Backup.Status> implement
                     + " Mutually exclusive with image.")
             io.fabric8.kubernetes.api.model.@Nullable LabelSelector podSelector,
 
-            @JsonPropertyDescription("The container in the selected pod. Defaults to the first container.") @Nullable
+            @JsonPropertyDescription("The container in the selected pod. Defaults to the one that kubectl exec uses.")
+            @Nullable
             String container,
 
             @JsonPropertyDescription("The image of a temporary pod that is created to run the commands. Mutually"

@@ -96,7 +96,9 @@ public class BackupLocation extends CustomResource<BackupLocation.Spec, BackupLo
             @Nullable
             String endpoint,
 
-            @JsonPropertyDescription("The region of the bucket. Defaults to us-east-1.") @Nullable
+            @JsonPropertyDescription(
+                    "The region of the bucket. Defaults to the operator's AWS_REGION, or to us-east-1.")
+            @Nullable
             String region,
 
             @JsonPropertyDescription("A Secret in this namespace with the keys accessKeyId, secretAccessKey and"
@@ -228,7 +230,18 @@ public class BackupLocation extends CustomResource<BackupLocation.Spec, BackupLo
             @JsonPropertyDescription("A key management service, accessed through a Kubernetes KMS v2 plugin. Mutually"
                     + " exclusive with secretRef.")
             @Nullable
-            Kms kms) {}
+            Kms kms,
+
+            @JsonPropertyDescription("A Secret in this namespace with the key to rotate away from. Once the location is"
+                    + " Ready, that key no longer opens it, and this field can be removed.")
+            @Nullable
+            LocalObjectReference previousSecretRef) {
+
+        /** Creates settings without a key rotation. */
+        public Encryption(@Nullable LocalObjectReference secretRef, @Nullable Kms kms) {
+            this(secretRef, kms, null);
+        }
+    }
 
     public record Kms(
             @NotBlank @JsonPropertyDescription("The socket of the KMS plugin, such as unix:///run/kms.sock.")
@@ -239,5 +252,16 @@ public class BackupLocation extends CustomResource<BackupLocation.Spec, BackupLo
             Long storedBytes,
 
             @JsonPropertyDescription("The number of runs in the location, across all Backups.") @Nullable
-            Integer runs) {}
+            Integer runs,
+
+            @JsonPropertyDescription("True if the storage denies deleting new files, as with a retention lock. Expired"
+                    + " runs are kept until it allows their deletion.")
+            @Nullable
+            Boolean deletesDenied) {
+
+        /** Creates the status of a location that allows deletes. */
+        public Status(@Nullable Long storedBytes, @Nullable Integer runs) {
+            this(storedBytes, runs, null);
+        }
+    }
 }

@@ -1,6 +1,7 @@
 package io.davit.crds.backup;
 
 import com.fasterxml.jackson.annotation.JsonClassDescription;
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.fabric8.crd.generator.annotation.PrinterColumn;
 import io.fabric8.generator.annotation.ValidationRule;
@@ -28,6 +29,7 @@ public class BackupRun extends CustomResource<BackupRun.Spec, BackupRun.Status> 
             @JsonPropertyDescription("The time the run was due. Set only for scheduled runs.") @Nullable
             Instant scheduledTime) {}
 
+    @JsonInclude(JsonInclude.Include.NON_EMPTY)
     public record Status(
             @PrinterColumn(name = "Progress")
             @JsonPropertyDescription("A human-readable description of the current step or the result.")

@@ -1,6 +1,7 @@
 package io.davit.crds.backup;
 
 import com.fasterxml.jackson.annotation.JsonClassDescription;
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.fabric8.crd.generator.annotation.PrinterColumn;
 import io.fabric8.generator.annotation.ValidationRule;
@@ -58,6 +59,7 @@ public class BackupRunDeletion extends CustomResource<BackupRunDeletion.Spec, Ba
             @Nullable
             Boolean allowLastVerified) {}
 
+    @JsonInclude(JsonInclude.Include.NON_EMPTY)
     public record Status(
             @JsonPropertyDescription(
                     "The time the run started. Set when the request is accepted, before anything is deleted.")

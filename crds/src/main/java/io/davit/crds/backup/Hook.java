@@ -27,7 +27,7 @@ public record Hook(
         @NotNull @JsonPropertyDescription("Selects the pods. The command runs in each running pod, in name order.")
         LabelSelector podSelector,
 
-        @JsonPropertyDescription("The container in each pod. Defaults to the first container.") @Nullable
+        @JsonPropertyDescription("The container in each pod. Defaults to the one that kubectl exec uses.") @Nullable
         String container,
 
         @NotEmpty

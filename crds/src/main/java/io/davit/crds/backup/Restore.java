@@ -1,6 +1,7 @@
 package io.davit.crds.backup;
 
 import com.fasterxml.jackson.annotation.JsonClassDescription;
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.fabric8.crd.generator.annotation.PrinterColumn;
 import io.fabric8.generator.annotation.Default;
@@ -11,13 +12,14 @@ import io.fabric8.kubernetes.client.CustomResource;
 import io.fabric8.kubernetes.model.annotation.Group;
 import io.fabric8.kubernetes.model.annotation.Version;
 import jakarta.validation.constraints.NotBlank;
+import jakarta.validation.constraints.Positive;
 import jakarta.validation.constraints.Size;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-@JsonClassDescription("Restores a backup. A Restore runs once; create another one to restore again.")
+@JsonClassDescription("Restores a backup. A Restore runs once; to restore again, create one with another name.")
 @Group("davit.io")
 @Version("v1")
 public class Restore extends CustomResource<Restore.Spec, Restore.Status> implements Namespaced {
@@ -109,7 +111,53 @@ public class Restore extends CustomResource<Restore.Spec, Restore.Status> implem
             List<RestorePatch> patches,
 
             @JsonPropertyDescription("Commands that run in pods after the restore.") @Nullable
-            RestoreHooks hooks) {
+            RestoreHooks hooks,
+
+            @Positive
+            @JsonPropertyDescription(
+                    "How long the restore may take, including retries, before it fails. Defaults to no" + " deadline.")
+            @Nullable
+            Integer activeDeadlineSeconds) {
+
+        /** Creates a spec without a deadline. */
+        public Spec(
+                String backup,
+                @Nullable String run,
+                @Nullable LocalObjectReference locationRef,
+                @Nullable List<String> namespaces,
+                @Nullable Map<String, String> namespaceMapping,
+                @Nullable LabelSelector selector,
+                @Nullable List<String> resources,
+                @Nullable List<String> excludedResources,
+                ConflictPolicy conflictPolicy,
+                @Nullable Map<String, ConflictPolicy> conflictPolicies,
+                @Nullable List<String> statusOf,
+                boolean dryRun,
+                @Nullable List<String> objects,
+                @Nullable Map<String, String> storageClassMapping,
+                @Nullable Map<String, String> imageRegistryMapping,
+                @Nullable List<RestorePatch> patches,
+                @Nullable RestoreHooks hooks) {
+            this(
+                    backup,
+                    run,
+                    locationRef,
+                    namespaces,
+                    namespaceMapping,
+                    selector,
+                    resources,
+                    excludedResources,
+                    conflictPolicy,
+                    conflictPolicies,
+                    statusOf,
+                    dryRun,
+                    objects,
+                    storageClassMapping,
+                    imageRegistryMapping,
+                    patches,
+                    hooks,
+                    null);
+        }
 
         /** Creates a spec that restores objects as they were backed up, without hooks. */
         public Spec(
@@ -146,6 +194,7 @@ public class Restore extends CustomResource<Restore.Spec, Restore.Status> implem
         }
     }
 
+    @JsonInclude(JsonInclude.Include.NON_EMPTY)
     public record Status(
             @PrinterColumn(name = "Progress")
             @JsonPropertyDescription("A human-readable description of the current step or the result.")
@@ -411,6 +460,7 @@ public class Restore extends CustomResource<Restore.Spec, Restore.Status> implem
         }
     }
 
+    @JsonInclude(JsonInclude.Include.NON_EMPTY)
     public record Change(
             @JsonPropertyDescription(
                     "The resource, namespace and name of the object, such as deployments.apps/shop/web.")

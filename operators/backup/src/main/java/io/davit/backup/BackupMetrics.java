@@ -14,6 +14,7 @@ import io.micrometer.core.instrument.Timer;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -24,6 +25,7 @@ import org.jspecify.annotations.Nullable;
 /** The metrics of the backup operator. */
 final class BackupMetrics {
 
+    private static final int MAX_COUNTED = 100;
     private static final String NAME = "davit.backup.";
     private static final List<String> RESULTS = List.of("verified", "partial", "different", "failed", "written");
 
@@ -36,6 +38,9 @@ final class BackupMetrics {
     private final MeterRegistry registry;
     private final InstantSource clock;
     private final Map<String, Shown> backups = new ConcurrentHashMap<>();
+
+    /** The runs that ended last. A run is reported again if its status could not be written. */
+    private final LinkedHashSet<String> counted = new LinkedHashSet<>();
 
     BackupMetrics(MeterRegistry registry, InstantSource clock) {
         this.registry = registry;
@@ -113,7 +118,13 @@ final class BackupMetrics {
         return seen.at().plus(GONE).isBefore(clock.instant()) ? Double.NaN : value.applyAsDouble(seen);
     }
 
-    void ended(BackupRun run, BackupRun.Status status) {
+    synchronized void ended(BackupRun run, BackupRun.Status status) {
+        if (!counted.add(run.getMetadata().getUid())) {
+            return;
+        }
+        if (counted.size() > MAX_COUNTED) {
+            counted.removeFirst();
+        }
         Tags tags =
                 tags(run.getMetadata().getNamespace(), run.getSpec().backupRef().getName());
         runs(tags, result(status)).increment();
@@ -152,7 +163,7 @@ final class BackupMetrics {
         if (status.verification() != null && !status.verification().passed()) {
             return "different";
         }
-        return status.missing() != null ? "partial" : status.verification() == null ? "written" : "verified";
+        return RunStatus.isPartial(status) ? "partial" : status.verification() == null ? "written" : "verified";
     }
 
     private static Tags tags(@Nullable String namespace, String backup) {

@@ -87,6 +87,7 @@ public record BackupOperators(
         KeyedLock seriesLock = new KeyedLock();
         StoredRunSynchronizer storedRuns = new StoredRunSynchronizer(api, locations);
         RetentionTask retentionTask = new RetentionTask(api, locations, git, seriesLock, storedRuns, garbage, clock);
+        RestoreHistory history = new RestoreHistory(api, namespace);
         BackupMetrics meters = new BackupMetrics(registry, clock);
         Gauge.builder("davit.backup.operator", () -> 1)
                 .description("Always 1 while the backup operator is running")
@@ -95,10 +96,10 @@ public record BackupOperators(
                 new BackupController(retentionTask, meters),
                 new BackupRunController(
                         new BackupTask(api, locations, git, backupEngine, retentionTask, clock, most), meters),
-                new RestoreController(new RestoreTask(locations, backupEngine, clock)),
+                new RestoreController(new RestoreTask(locations, backupEngine, history, clock), history),
                 new BackupLocationController(locations, git, storedRuns, garbage),
                 new BackupRunDeletionController(
-                        new RunDeletionTask(api, locations, seriesLock, storedRuns, garbage, clock)));
+                        new RunDeletionTask(api, locations, seriesLock, storedRuns, garbage, clock), clock));
     }
 
     /** Returns the annotated operators. */

@@ -1,12 +1,15 @@
 package io.davit.backup;
 
-import io.davit.copies.RestartCounter;
 import io.davit.crds.backup.BackupRun;
 import io.davit.operator.External;
 import io.davit.operator.Operator;
 import io.davit.operator.Progress;
+import io.davit.operator.Ready;
 import io.davit.operator.Reported;
 import io.davit.operator.Stalled;
+import io.davit.operator.Task;
+import io.davit.operator.TaskContext;
+import io.davit.operator.TaskState;
 import io.fabric8.kubernetes.api.model.Condition;
 import java.util.Optional;
 
@@ -22,46 +25,40 @@ public final class BackupRunController {
         this.meters = meters;
     }
 
-    @External(keep = true, every = "1d")
-    BackupRun.Status copy(BackupRun run, Progress<BackupRun.Status> progress) {
-        BackupRun.Status status = backupTask.copy(run, progress::report);
-        if (!RunStatus.hasEnded(run)) {
-            meters.ended(run, status);
-        }
-        return status;
+    @Task
+    BackupRun.Status copy(BackupRun run, TaskContext<BackupRun.Status> task) {
+        return backupTask.copy(run, task);
     }
 
-    /**
-     * Prevents a failed run from becoming {@code Ready}. The condition's message starts with the name of this method.
-     */
-    @External(keep = true, every = "1d")
-    void failed(BackupRun run, BackupRun.Status copy) {
-        if (copy.failure() != null) {
-            throw new Stalled(copy.failure().reason(), copy.failure().message());
+    @Ready
+    boolean completed(BackupRun run, BackupRun.Status copy) {
+        Condition verified = RunStatus.verified(copy);
+        if (verified.getStatus().equals("False")) {
+            throw new Stalled(verified.getReason(), verified.getMessage());
         }
-        if (copy.verification() != null && !copy.verification().passed()) {
-            throw new Stalled("Different", copy.verification().message());
-        }
+        return copy.completionTime() != null;
     }
 
-    /** Adds a note about operator restarts to the message of {@code Ready}. Reports no separate condition. */
-    @Reported
-    Optional<Condition> restarted(BackupRun run, Optional<BackupRun.Status> copy) {
-        Optional<Integer> restarts = copy.filter(status -> status.completionTime() == null && status.failure() == null)
-                .map(BackupRun.Status::restarts);
-        if (restarts.isPresent()) {
-            throw RestartCounter.notice(restarts.get());
-        }
-        return Optional.empty();
+    /** Reloads the status, because the backup may have been verified again. Retention also triggers this. */
+    @External(keep = true, every = "1d", awaited = false)
+    BackupRun.Status recheck(BackupRun run, BackupRun.Status copy, Progress<BackupRun.Status> background) {
+        return backupTask.storedStatus(run).orElse(copy);
     }
 
     @Reported
-    Optional<BackupRun.Status> status(BackupRun run, Optional<BackupRun.Status> copy) {
-        return copy;
+    Optional<BackupRun.Status> status(
+            BackupRun run, TaskState<BackupRun.Status> copy, Optional<BackupRun.Status> recheck) {
+        Optional<BackupRun.Status> status = recheck.or(() -> RunStatus.of(copy));
+        status.filter(each -> RunStatus.hasEnded(each) && !RunStatus.hasEnded(run))
+                .ifPresent(each -> meters.ended(run, each));
+        int restarts = Math.max(
+                copy.failedAttempts(),
+                copy.status().map(BackupRun.Status::restarts).orElse(0));
+        return status.map(each -> each.withRestarts(restarts));
     }
 
     @Reported
-    Condition verified(BackupRun run, Optional<BackupRun.Status> copy) {
-        return RunStatus.verified(copy.orElse(run.getStatus()));
+    Condition verified(BackupRun run, TaskState<BackupRun.Status> copy, Optional<BackupRun.Status> recheck) {
+        return RunStatus.verified(recheck.or(() -> RunStatus.of(copy)).orElse(null));
     }
 }

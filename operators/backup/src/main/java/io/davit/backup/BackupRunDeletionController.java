@@ -1,41 +1,49 @@
 package io.davit.backup;
 
+import io.davit.copies.TaskRetries;
 import io.davit.crds.backup.BackupRunDeletion;
-import io.davit.operator.External;
 import io.davit.operator.Operator;
-import io.davit.operator.Progress;
+import io.davit.operator.Ready;
 import io.davit.operator.Reported;
 import io.davit.operator.Stalled;
+import io.davit.operator.Task;
+import io.davit.operator.TaskContext;
+import io.davit.operator.TaskState;
+import java.time.InstantSource;
 import java.util.Optional;
 
 /** Reconciles BackupRunDeletions. */
 @Operator
 public final class BackupRunDeletionController {
 
-    private final RunDeletionTask task;
+    private final RunDeletionTask deletionTask;
+    private final InstantSource clock;
 
-    BackupRunDeletionController(RunDeletionTask task) {
-        this.task = task;
+    BackupRunDeletionController(RunDeletionTask deletionTask, InstantSource clock) {
+        this.deletionTask = deletionTask;
+        this.clock = clock;
     }
 
-    @External(keep = true, every = "1d")
-    BackupRunDeletion.Status deletion(BackupRunDeletion request, Progress<BackupRunDeletion.Status> progress) {
-        return task.delete(request);
+    @Task
+    BackupRunDeletion.Status deletion(BackupRunDeletion request, TaskContext<BackupRunDeletion.Status> task) {
+        TaskRetries<BackupRunDeletion.Status> retries = new TaskRetries<>(task, clock);
+        return retries.run(request, () -> deletionTask.delete(request, retries::checkpoint));
     }
 
-    /**
-     * Prevents a failed deletion from becoming {@code Ready}. The condition's message starts with the name of this
-     * method.
-     */
-    @External(keep = true, every = "1d")
-    void failed(BackupRunDeletion request, BackupRunDeletion.Status deletion) {
+    @Ready
+    boolean completed(BackupRunDeletion request, BackupRunDeletion.Status deletion) {
         if (deletion.failure() != null) {
             throw new Stalled(deletion.failure().reason(), deletion.failure().message());
         }
+        return deletion.completionTime() != null;
     }
 
     @Reported
-    Optional<BackupRunDeletion.Status> status(BackupRunDeletion request, Optional<BackupRunDeletion.Status> deletion) {
-        return deletion;
+    Optional<BackupRunDeletion.Status> status(BackupRunDeletion request, TaskState<BackupRunDeletion.Status> deletion) {
+        return TaskRetries.failure(deletion)
+                .filter(_ ->
+                        deletion.status().map(BackupRunDeletion.Status::failure).isEmpty())
+                .map(failure -> new BackupRunDeletion.Status(null, null, null, failure))
+                .or(deletion::status);
     }
 }

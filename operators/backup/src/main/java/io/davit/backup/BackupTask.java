@@ -9,14 +9,13 @@ import io.davit.backup.content.MissingResources;
 import io.davit.backup.git.GitLocations;
 import io.davit.backup.progress.TransferMeter;
 import io.davit.copies.FailureCause;
-import io.davit.copies.RestartCounter;
-import io.davit.copies.RetryPolicy;
+import io.davit.copies.TaskRetries;
 import io.davit.copies.location.LocationResolver;
 import io.davit.crds.backup.Backup;
 import io.davit.crds.backup.Backup.ConcurrencyPolicy;
 import io.davit.crds.backup.BackupRun;
-import io.davit.crds.backup.Failure;
 import io.davit.crds.backup.Transfer;
+import io.davit.operator.TaskContext;
 import io.davit.operator.Waiting;
 import io.davit.operator.client.ClusterClient;
 import io.davit.repository.Repository;
@@ -32,8 +31,6 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.Semaphore;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
@@ -48,7 +45,7 @@ import org.slf4j.LoggerFactory;
 final class BackupTask {
 
     private static final Logger LOG = LoggerFactory.getLogger(BackupTask.class);
-    private static final String QUEUED = "waiting for other runs";
+    private static final int DEFAULT_DEADLINE_SECONDS = 86_400;
 
     private final ClusterClient api;
     private final LocationResolver locations;
@@ -56,13 +53,7 @@ final class BackupTask {
     private final BackupEngine backupEngine;
     private final RetentionTask retentionTask;
     private final InstantSource clock;
-    private final Instant began;
-
-    /** Limits concurrent runs, because each verification starts an in-memory API server. */
-    private final Semaphore turns;
-
-    private final int most;
-    private final RestartCounter restarts = new RestartCounter();
+    private final RunQueue queue;
 
     /**
      * @param most the maximum number of concurrent runs
@@ -81,9 +72,7 @@ final class BackupTask {
         this.backupEngine = backupEngine;
         this.retentionTask = retentionTask;
         this.clock = clock;
-        this.began = clock.instant();
-        this.most = most;
-        this.turns = new Semaphore(most, true);
+        this.queue = new RunQueue(most, clock);
     }
 
     /**
@@ -91,57 +80,35 @@ final class BackupTask {
      *
      * @throws Waiting if a retry may succeed
      */
-    BackupRun.Status copy(BackupRun run, Consumer<BackupRun.Status> listener) {
-        BackupRun.Status before = Objects.requireNonNullElse(run.getStatus(), RunStatus.of(QUEUED));
-        if (RunStatus.hasEnded(run)) {
-            return before.failure() == null
-                    ? refreshStatus(run).withRestarts(Objects.requireNonNullElse(before.restarts(), 0))
-                    : before;
-        }
-        int count = restarts.count(run, before.restarts(), QUEUED.equals(before.progress()) ? null : before.progress());
-        Consumer<BackupRun.Status> progress = status -> listener.accept(status.withRestarts(count));
-        BackupRun.Status result = RetryPolicy.of(
-                run,
-                began,
-                clock.instant(),
-                () -> {
-                    // First of all, because an application may still be frozen.
-                    findBackup(run)
-                            .ifPresent(each -> backupEngine.runPendingHooks(
-                                    each, run.getMetadata().getUid()));
-                    if (count > 0) {
-                        progress.accept(before);
-                        backupEngine.deleteLeftoverPods(id(run).toString());
-                    }
-                    if (count >= RestartCounter.LIMIT) {
-                        return giveUp(run, count);
-                    }
-                    Backup backup = backup(run);
-                    endOthers(run, backup);
-                    // Run exclusively after a restart, so that a run that crashes the operator does not fail other
-                    // runs.
-                    return inTurn(run, backup, count > 0 ? most : 1, progress);
-                },
-                failureCause -> RunStatus.failed(
-                        before, new Failure(clock.instant(), failureCause.reason(), failureCause.message())));
-        restarts.forget(run);
-        return result.withRestarts(count);
+    BackupRun.Status copy(BackupRun run, TaskContext<BackupRun.Status> task) {
+        TaskRetries<BackupRun.Status> retries = new TaskRetries<>(task, clock);
+        return retries.run(run, () -> {
+            Backup backup = backup(run);
+            // First of all, because an application may still be frozen.
+            backupEngine.runPendingHooks(backup, run.getMetadata().getUid());
+            task.deadline(task.startTime()
+                    .plusSeconds(Objects.requireNonNullElse(
+                            backup.getSpec().activeDeadlineSeconds(), DEFAULT_DEADLINE_SECONDS)));
+            if (run.getStatus() != null && run.getStatus().progress() != null) {
+                backupEngine.deleteLeftoverPods(id(run).toString());
+            }
+            endOthers(run, backup);
+            // Exclusive after a crash, so that a run that crashes the operator does not fail other runs.
+            try (RunQueue.Turn turn = queue.enqueue(run.getMetadata().getNamespace(), task.attempt() > 1)) {
+                if (!turn.tryStart()) {
+                    task.report(RunStatus.of("waiting for other runs"));
+                    task.queued(turn::awaitStart);
+                }
+                return copyNow(run, backup, turn, status -> {
+                    turn.progressed();
+                    retries.report(status);
+                });
+            }
+        });
     }
 
-    /**
-     * Fails the run, unless its last attempt completed without updating the status. The repository is checked only
-     * once, in case that check is what crashes the operator.
-     */
-    private BackupRun.Status giveUp(BackupRun run, int count) {
-        BackupRun.Status status = count == RestartCounter.LIMIT ? refreshStatus(run) : run.getStatus();
-        if (status.completionTime() == null) {
-            throw RestartCounter.exceeded(count, status.progress());
-        }
-        return status;
-    }
-
-    /** Reloads the status of a completed run from the repository, because it may have been verified again. */
-    private BackupRun.Status refreshStatus(BackupRun run) {
+    /** Returns the status of a completed run according to its location; empty if that cannot tell. */
+    Optional<BackupRun.Status> storedStatus(BackupRun run) {
         try {
             Backup backup = backup(run);
             if (!git.has(backup)) {
@@ -149,8 +116,7 @@ final class BackupTask {
                     return repository
                             .run(id(run), copy -> RunMetadata.isOf(copy, run))
                             .filter(copy -> copy.verification().isPresent())
-                            .map(RunStatus::of)
-                            .orElseGet(run::getStatus);
+                            .map(RunStatus::of);
                 }
             }
         } catch (RuntimeException e) {
@@ -159,7 +125,7 @@ final class BackupTask {
                     run.getMetadata().getName(),
                     e);
         }
-        return run.getStatus();
+        return Optional.empty();
     }
 
     private static RunId id(BackupRun run) {
@@ -170,15 +136,11 @@ final class BackupTask {
     }
 
     private Backup backup(BackupRun run) {
-        return findBackup(run)
-                .orElseThrow(() -> new Waiting("Missing", "Backup %s does not exist".formatted(id(run).series())));
-    }
-
-    private Optional<Backup> findBackup(BackupRun run) {
         return api.get(
-                Backup.class,
-                run.getMetadata().getNamespace(),
-                run.getSpec().backupRef().getName());
+                        Backup.class,
+                        run.getMetadata().getNamespace(),
+                        run.getSpec().backupRef().getName())
+                .orElseThrow(() -> new Waiting("Missing", "Backup %s does not exist".formatted(id(run).series())));
     }
 
     /** Cancels earlier runs in progress if this run is scheduled and the concurrency policy is {@code Replace}. */
@@ -201,20 +163,9 @@ final class BackupTask {
         }
     }
 
-    private BackupRun.Status inTurn(BackupRun run, Backup backup, int permits, Consumer<BackupRun.Status> progress)
-            throws Exception {
-        if (!turns.tryAcquire(permits, 0, TimeUnit.SECONDS)) {
-            progress.accept(RunStatus.of(QUEUED));
-            turns.acquire(permits);
-        }
-        try {
-            return copyNow(run, backup, progress);
-        } finally {
-            turns.release(permits);
-        }
-    }
-
-    private BackupRun.Status copyNow(BackupRun run, Backup backup, Consumer<BackupRun.Status> progress) {
+    private BackupRun.Status copyNow(
+            BackupRun run, Backup backup, RunQueue.Turn turn, Consumer<BackupRun.Status> progress)
+            throws InterruptedException {
         RunId id = id(run);
         Optional<RunWriter> files = git.begin(backup, id);
         if (files.isPresent()) {
@@ -227,6 +178,7 @@ final class BackupTask {
             settleSnapshots(backup, id, Optional.of(copy));
             if (copy.verification().isEmpty()) {
                 progress.accept(RunStatus.of("verifying the backup", copy));
+                turn.awaitVerification();
                 copy = verified(backup, copy, progress);
             }
             tidy(backup, repository);

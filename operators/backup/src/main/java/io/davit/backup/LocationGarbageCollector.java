@@ -3,6 +3,7 @@ package io.davit.backup;
 import io.davit.operator.RbacRule;
 import io.davit.operator.client.ClusterClient;
 import io.davit.repository.Repository;
+import io.davit.repository.error.RepositoryException;
 import io.fabric8.kubernetes.api.model.LocalObjectReference;
 import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
 import io.fabric8.kubernetes.api.model.coordination.v1.LeaseBuilder;
@@ -56,7 +57,14 @@ final class LocationGarbageCollector {
     void collect(String namespace, @Nullable LocalObjectReference location, Repository repository) {
         boolean isDue = location == null ? acquire(home, "davit-backup") : acquire(namespace, lease(location));
         if (isDue) {
-            LOG.info("Garbage-collected a backup location: {}", repository.collectGarbage());
+            try {
+                LOG.info("Garbage-collected a backup location: {}", repository.collectGarbage());
+            } catch (RepositoryException e) {
+                if (e.reason() != RepositoryException.Reason.Denied) {
+                    throw e;
+                }
+                LOG.info("No space is freed while a backup location denies deletes: {}", e.getMessage());
+            }
         }
     }
 

@@ -1,61 +1,72 @@
 package io.davit.backup;
 
-import io.davit.copies.RestartCounter;
+import io.davit.copies.FailureCause;
+import io.davit.copies.TaskRetries;
 import io.davit.crds.backup.Restore;
 import io.davit.operator.External;
 import io.davit.operator.Operator;
-import io.davit.operator.Progress;
+import io.davit.operator.Ready;
 import io.davit.operator.Reported;
+import io.davit.operator.Resources;
 import io.davit.operator.Stalled;
+import io.davit.operator.Task;
+import io.davit.operator.TaskContext;
+import io.davit.operator.TaskState;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.ConditionBuilder;
+import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Reconciles Restores. */
 @Operator
 public final class RestoreController {
 
+    private static final Logger LOG = LoggerFactory.getLogger(RestoreController.class);
+
     private final RestoreTask restoreTask;
 
-    RestoreController(RestoreTask restoreTask) {
+    private final RestoreHistory history;
+
+    RestoreController(RestoreTask restoreTask, RestoreHistory history) {
+        this.history = history;
         this.restoreTask = restoreTask;
     }
 
-    @External(keep = true, every = "1d")
-    Restore.Status restore(Restore restore, Progress<Restore.Status> progress) {
-        return restoreTask.restore(restore, progress::report);
+    @Task
+    Restore.Status restore(Restore restore, TaskContext<Restore.Status> task) {
+        return restoreTask.restore(restore, task);
     }
 
-    /**
-     * Prevents a Restore with failures from becoming {@code Ready}. The condition's message starts with the name of
-     * this method.
-     */
-    @External(keep = true, every = "1d")
-    void failed(Restore resource, Restore.Status restore) {
+    @Ready
+    boolean completed(Restore resource, Restore.Status restore) {
         if (restore.failure() != null) {
             throw new Stalled(restore.failure().reason(), restore.failure().message());
         }
-        if (restore.failed() != null && restore.failed() > 0) {
+        if (restore.completionTime() != null && restore.failed() != null && restore.failed() > 0) {
             throw new Stalled("Incomplete", RestoreTask.failures(restore));
         }
+        return restore.completionTime() != null;
     }
 
-    /** Adds a note about operator restarts to the message of {@code Ready}. Reports no separate condition. */
-    @Reported
-    Optional<Condition> restarted(Restore resource, Optional<Restore.Status> restore) {
-        Optional<Integer> restarts = restore.filter(
-                        status -> status.completionTime() == null && status.failure() == null)
-                .map(Restore.Status::restarts);
-        if (restarts.isPresent()) {
-            throw RestartCounter.notice(restarts.get());
+    /** Records a Restore that an earlier release has run. A failure to do so does not change its result. */
+    @External(keep = true, every = "1d", awaited = false)
+    void history(Restore resource) {
+        try {
+            if (resource.getStatus() != null && resource.getStatus().completionTime() != null) {
+                history.record(resource);
+            }
+        } catch (KubernetesClientException e) {
+            LOG.warn("Could not record {}: {}", Resources.describe(resource), FailureCause.describe(e));
         }
-        return Optional.empty();
     }
 
     /** Reports a condition only if there are warnings. */
     @Reported
     Optional<Condition> warning(Restore resource, Optional<Restore.Status> restore) {
         return restore.map(Restore.Status::warnings)
+                .filter(warnings -> !warnings.isEmpty())
                 .map(warnings -> new ConditionBuilder()
                         .withType("Warning")
                         .withStatus("True")
@@ -66,7 +77,12 @@ public final class RestoreController {
     }
 
     @Reported
-    Optional<Restore.Status> status(Restore resource, Optional<Restore.Status> restore) {
-        return restore;
+    Optional<Restore.Status> status(Restore resource, TaskState<Restore.Status> restore) {
+        return restore.status()
+                .filter(RestoreTask::hasEnded)
+                .or(() -> TaskRetries.failure(restore)
+                        .map(failure -> RestoreTask.failed(restore.status().orElse(null), failure)))
+                .or(restore::status)
+                .map(status -> restore.failedAttempts() == 0 ? status : status.withRestarts(restore.failedAttempts()));
     }
 }

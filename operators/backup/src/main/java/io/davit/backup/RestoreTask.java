@@ -1,26 +1,25 @@
 package io.davit.backup;
 
 import io.davit.backup.restore.ClusterRestorer;
-import io.davit.copies.FailureCause;
-import io.davit.copies.RestartCounter;
-import io.davit.copies.RetryPolicy;
+import io.davit.copies.TaskRetries;
 import io.davit.copies.location.LocationResolver;
 import io.davit.crds.backup.Failure;
 import io.davit.crds.backup.Restore;
 import io.davit.crds.backup.Restore.Change;
 import io.davit.crds.backup.RestoreHooks;
+import io.davit.operator.TaskContext;
 import io.davit.repository.Repository;
 import io.davit.repository.error.RepositoryException;
 import io.davit.repository.error.RepositoryException.Reason;
 import io.davit.repository.run.RunId;
 import io.davit.repository.run.RunReader;
-import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -33,55 +32,29 @@ final class RestoreTask {
     private final LocationResolver locations;
     private final BackupEngine backupEngine;
     private final InstantSource clock;
-    private final Instant began;
-    private final RestartCounter restarts = new RestartCounter();
+    private final RestoreHistory history;
 
-    RestoreTask(LocationResolver locations, BackupEngine backupEngine, InstantSource clock) {
+    RestoreTask(LocationResolver locations, BackupEngine backupEngine, RestoreHistory history, InstantSource clock) {
         this.locations = locations;
         this.backupEngine = backupEngine;
         this.clock = clock;
-        this.began = clock.instant();
+        this.history = history;
     }
 
     static boolean hasEnded(Restore restore) {
-        Restore.Status status = restore.getStatus();
+        return hasEnded(restore.getStatus());
+    }
+
+    static boolean hasEnded(Restore.@Nullable Status status) {
         return status != null && (status.completionTime() != null || status.failure() != null);
     }
 
-    Restore.Status restore(Restore restore, Consumer<Restore.Status> progress) {
-        Restore.Status before = restore.getStatus();
-        if (hasEnded(restore)) {
-            return before;
-        }
-        String step = before == null ? null : before.progress();
-        int count = restarts.count(restore, before == null ? null : before.restarts(), step);
-        Restore.Status result = RetryPolicy.of(
-                restore,
-                began,
-                clock.instant(),
-                () -> {
-                    if (before != null && count > 0) {
-                        progress.accept(before.withRestarts(count));
-                        backupEngine.deleteLeftoverPods(restore.getMetadata().getUid());
-                    }
-                    if (count >= RestartCounter.LIMIT) {
-                        throw RestartCounter.exceeded(count, step);
-                    }
-                    Restore.Status done = restoreNow(restore, status -> progress.accept(status.withRestarts(count)));
-                    Failure failure = done.failure();
-                    if (failure != null) {
-                        new FailureCause(failure.reason(), failure.message(), false).logFailure(restore);
-                        return done;
-                    }
-                    if (done.failed() != null && done.failed() > 0) {
-                        new FailureCause("Incomplete", failures(done), false).logFailure(restore);
-                    }
-                    return done.completed(clock.instant());
-                },
-                failureCause ->
-                        failed(before, new Failure(clock.instant(), failureCause.reason(), failureCause.message())));
-        restarts.forget(restore);
-        return result.withRestarts(count);
+    Restore.Status restore(Restore restore, TaskContext<Restore.Status> task) {
+        Optional.ofNullable(restore.getSpec().activeDeadlineSeconds())
+                .ifPresent(seconds -> task.deadline(task.startTime().plusSeconds(seconds)));
+        TaskRetries<Restore.Status> retries = new TaskRetries<>(task, clock);
+        Restore.Status done = retries.run(restore, () -> restoreNow(restore, retries));
+        return done.failure() == null ? done.completed(clock.instant()) : done;
     }
 
     /** Summarizes what could not be restored, with the first cause. */
@@ -96,7 +69,7 @@ final class RestoreTask {
                 .formatted(status.failed(), status.total(), first);
     }
 
-    private static Restore.Status failed(Restore.@Nullable Status before, Failure failure) {
+    static Restore.Status failed(Restore.@Nullable Status before, Failure failure) {
         if (before == null) {
             return new Restore.Status(null, null, null, null, null, null, null, null).withFailure(failure);
         }
@@ -143,7 +116,7 @@ final class RestoreTask {
         return status.withChanges(List.copyOf(changes.values())).withWarnings(warnings);
     }
 
-    private Restore.Status restoreNow(Restore restore, Consumer<Restore.Status> listener) {
+    private Restore.Status restoreNow(Restore restore, TaskRetries<Restore.Status> retries) {
         Restore.Status before = restore.getStatus();
         try (Repository repository = locations.open(restore)) {
             List<String> warnings = new ArrayList<>();
@@ -156,13 +129,33 @@ final class RestoreTask {
                             before,
                             new Restore.Status("reading the backup", id.name(), null, null, null, null, null, null)
                                     .withWarnings(warnings));
-            listener.accept(started);
             try (RunReader reader = repository.read(id)) {
-                return keeping(
-                        started,
-                        backupEngine.restore(restore, reader, status -> listener.accept(keeping(started, status))));
+                history.requireFirst(restore);
+                if (before == null || before.run() == null) {
+                    retries.checkpoint(started);
+                } else {
+                    backupEngine.deleteLeftoverPods(restore.getMetadata().getUid());
+                }
+                AtomicLong stored = new AtomicLong(restoredData(started));
+                return keeping(started, backupEngine.restore(restore, reader, step -> {
+                    Restore.Status status = keeping(started, step);
+                    long restored = restoredData(status);
+                    if (stored.getAndSet(restored) < restored) {
+                        retries.checkpoint(status);
+                    } else {
+                        retries.report(status);
+                    }
+                }));
             }
         }
+    }
+
+    /** Counts the volumes and dumps that have been restored. */
+    private static long restoredData(Restore.Status status) {
+        return Stream.ofNullable(status.changes())
+                .flatMap(List::stream)
+                .filter(change -> change.action().equals("Restored"))
+                .count();
     }
 
     /** Returns the run that the Restore has selected or specifies. */

@@ -4,6 +4,7 @@ import io.davit.backup.capture.Capture;
 import io.davit.backup.capture.UncommittedSnapshots;
 import io.davit.backup.catalog.KeyedLock;
 import io.davit.backup.catalog.StoredRunSynchronizer;
+import io.davit.backup.content.VolumeCoverage;
 import io.davit.backup.git.GitLocations;
 import io.davit.copies.location.LocationResolver;
 import io.davit.copies.retention.RetentionPolicy;
@@ -17,6 +18,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
@@ -104,7 +106,10 @@ final class RetentionTask {
 
     private RunOwnership.Notice deleteExpired(
             Backup backup, String series, List<BackupRun> runs, Repository repository, Instant now) {
+        repository.invalidateDamagedRuns(series);
         List<Run> stored = repository.runs(series);
+        runs.forEach(run ->
+                stored.stream().filter(copy -> RunMetadata.isOf(copy, run)).forEach(copy -> recheck(run, copy)));
         RunOwnership ownership = RunOwnership.of(
                 stored,
                 repository.cluster(stored).orElseThrow(),
@@ -112,13 +117,38 @@ final class RetentionTask {
                 copy -> runs.stream().anyMatch(run -> RunMetadata.isOf(copy, run)));
         List<Run> expired = RetentionPolicy.of(backup.getSpec(), BackupSchedules.zone(backup))
                 .expired(ownership.own(), now);
-        for (Run copy : new RunDeleter(api).withoutRestored(expired)) {
+        for (Run copy : new RunDeleter(api)
+                .withoutRestored(VolumeCoverage.withoutLastCopies(expired, ownership.own(), repository))) {
+            if (repository.isLocked(copy.id())) {
+                LOG.debug("Keeping expired run {}, because its location denies deleting it", copy.id());
+                continue;
+            }
             runs.stream().filter(run -> RunMetadata.isOf(copy, run)).forEach(api::delete);
             Capture.release(api, copy);
             repository.delete(copy.id());
             LOG.info("Deleted expired run {} of Backup {}", copy.id(), series);
         }
         return ownership.notice();
+    }
+
+    /** Has a BackupRun reload its status if a later verification has had another result. */
+    private void recheck(BackupRun run, Run copy) {
+        copy.verification()
+                .filter(result -> RunStatus.hasEnded(run) && result.passed() != RunStatus.isVerified(run))
+                .ifPresent(result -> api.send(
+                        "PATCH",
+                        "/apis/davit.io/v1/namespaces/%s/backupruns/%s"
+                                .formatted(
+                                        run.getMetadata().getNamespace(),
+                                        run.getMetadata().getName()),
+                        "application/merge-patch+json",
+                        Map.of(
+                                "metadata",
+                                Map.of(
+                                        "annotations",
+                                        Map.of(
+                                                "davit.io/verification-time",
+                                                result.time().toString())))));
     }
 
     /** Cleans up the volume snapshots of incomplete runs whose BackupRuns were deleted. */

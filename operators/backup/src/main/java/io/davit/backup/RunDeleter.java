@@ -1,6 +1,7 @@
 package io.davit.backup;
 
 import io.davit.backup.capture.Capture;
+import io.davit.backup.restore.SnapshotRestorer;
 import io.davit.crds.backup.BackupRun;
 import io.davit.crds.backup.Restore;
 import io.davit.operator.Waiting;
@@ -28,11 +29,14 @@ public final class RunDeleter {
             throw new Waiting("InUse", "run %s is still being verified".formatted(run.id()));
         }
         if (withoutRestored(List.of(run)).isEmpty()) {
-            throw new Waiting("InUse", "a Restore is still reading run " + run.id());
+            throw new Waiting(
+                    "InUse",
+                    "a Restore is still reading run %s, or a restored PVC is waiting for its snapshot"
+                            .formatted(run.id()));
         }
     }
 
-    /** Filters out the runs that a Restore in any namespace is still reading. */
+    /** Filters out the runs that a Restore in any namespace is still reading, or whose snapshots a PVC needs. */
     List<Run> withoutRestored(List<Run> runs) {
         if (runs.isEmpty()) {
             return runs;
@@ -45,6 +49,8 @@ public final class RunDeleter {
         return runs.stream()
                 .filter(run -> !restored.contains(run.id())
                         && !restored.contains(run.id().unqualified()))
+                .filter(run ->
+                        Capture.snapshots(run).stream().noneMatch(content -> SnapshotRestorer.isAwaited(api, content)))
                 .toList();
     }
 

@@ -6,14 +6,11 @@ import io.davit.backup.catalog.KeyedLock;
 import io.davit.backup.catalog.StoredRunSynchronizer;
 import io.davit.copies.BackupException;
 import io.davit.copies.FailureCause;
-import io.davit.copies.RetryPolicy;
 import io.davit.copies.location.LocationResolver;
 import io.davit.copies.retention.RunOwnership;
 import io.davit.crds.backup.BackupRunDeletion;
 import io.davit.crds.backup.BackupRunDeletion.Status;
-import io.davit.crds.backup.Failure;
 import io.davit.operator.Resources;
-import io.davit.operator.Waiting;
 import io.davit.operator.client.ClusterClient;
 import io.davit.repository.Repository;
 import io.davit.repository.run.Run;
@@ -23,8 +20,8 @@ import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -37,7 +34,6 @@ import org.slf4j.LoggerFactory;
 final class RunDeletionTask {
 
     private static final Logger LOG = LoggerFactory.getLogger(RunDeletionTask.class);
-    private static final String FIELD_MANAGER = "davit-backup-run-deletion";
 
     private final ClusterClient api;
     private final LocationResolver locations;
@@ -46,7 +42,6 @@ final class RunDeletionTask {
     private final StoredRunSynchronizer storedRuns;
     private final LocationGarbageCollector garbage;
     private final InstantSource clock;
-    private final Instant began;
 
     /** @param seriesLock shared with retention, so that the two never rely on a run that the other deletes */
     RunDeletionTask(
@@ -63,28 +58,10 @@ final class RunDeletionTask {
         this.storedRuns = storedRuns;
         this.garbage = garbage;
         this.clock = clock;
-        this.began = clock.instant();
     }
 
-    /** @throws Waiting if a retry may succeed */
-    Status delete(BackupRunDeletion request) {
-        if (hasEnded(request)) {
-            return request.getStatus();
-        }
-        return RetryPolicy.of(
-                request,
-                began,
-                clock.instant(),
-                () -> deleteNow(request),
-                cause -> new Status(null, null, null, new Failure(now(), cause.reason(), cause.message())));
-    }
-
-    private static boolean hasEnded(BackupRunDeletion request) {
-        Status status = request.getStatus();
-        return status != null && (status.completionTime() != null || status.failure() != null);
-    }
-
-    private Status deleteNow(BackupRunDeletion request) {
+    /** @param checkpoint stores a status durably */
+    Status delete(BackupRunDeletion request, Consumer<Status> checkpoint) {
         BackupRunDeletion.Spec spec = request.getSpec();
         String namespace = request.getMetadata().getNamespace();
         RunId id = new RunId(spec.backup().contains("/") ? spec.backup() : namespace + "/" + spec.backup(), spec.run());
@@ -93,7 +70,7 @@ final class RunDeletionTask {
                 throw new BackupException("ReadOnly", "the BackupLocation is read-only, so nothing is deleted from it");
             }
             List<String> warnings =
-                    new ArrayList<>(seriesLock.call(id.series(), () -> delete(request, repository, id)));
+                    new ArrayList<>(seriesLock.call(id.series(), () -> delete(request, repository, id, checkpoint)));
             LOG.info("Deleted run {}, as requested by {}", id, Resources.describe(request));
             storedRuns.refresh(namespace, spec.locationRef(), repository, id.series());
             try {
@@ -101,12 +78,13 @@ final class RunDeletionTask {
             } catch (RuntimeException e) {
                 warnings.add("no space is freed while garbage collection fails: " + FailureCause.describe(e));
             }
-            return new Status(null, now(), warnings.isEmpty() ? null : warnings, null);
+            return new Status(accepted(request).orElse(null), now(), warnings.isEmpty() ? null : warnings, null);
         }
     }
 
     /** Returns warnings about what is left behind. */
-    private List<String> delete(BackupRunDeletion request, Repository repository, RunId id) {
+    private List<String> delete(
+            BackupRunDeletion request, Repository repository, RunId id, Consumer<Status> checkpoint) {
         Optional<DeletionCandidate> found = DeletionCandidate.find(repository, id);
         Optional<Instant> accepted = accepted(request);
         Optional<Run> readable = found.flatMap(DeletionCandidate::run);
@@ -131,7 +109,10 @@ final class RunDeletionTask {
         Run run = readable.get();
         deleter.requireUnused(run);
         boolean own = isOwn(run, repository);
-        api.applyStatus(request, Map.of("runStartTime", started(run)), FIELD_MANAGER);
+        if (accepted.isEmpty()) {
+            request.setStatus(new Status(started(run), null, null, null));
+            checkpoint.accept(request.getStatus());
+        }
         deleter.delete(repository, run);
         return own || Capture.snapshots(run).isEmpty()
                 ? List.of()
@@ -140,14 +121,8 @@ final class RunDeletionTask {
                                 ", ", Capture.snapshots(run).stream().sorted().toList()));
     }
 
-    /** Reads the live object, because the cached one may predate the previous attempt. */
-    private Optional<Instant> accepted(BackupRunDeletion request) {
-        BackupRunDeletion live = api.get(
-                        BackupRunDeletion.class, request.getMetadata().getNamespace(), Resources.name(request))
-                .filter(each ->
-                        each.getMetadata().getUid().equals(request.getMetadata().getUid()))
-                .orElseThrow(() -> new Waiting("Missing", Resources.describe(request) + " was deleted"));
-        return Optional.ofNullable(live.getStatus()).map(Status::runStartTime);
+    private static Optional<Instant> accepted(BackupRunDeletion request) {
+        return Optional.ofNullable(request.getStatus()).map(Status::runStartTime);
     }
 
     private void checkCluster(BackupRunDeletion.Spec spec, DeletionCandidate candidate, Repository repository) {

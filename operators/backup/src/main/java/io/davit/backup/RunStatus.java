@@ -3,10 +3,12 @@ package io.davit.backup;
 import io.davit.backup.content.DataSummary;
 import io.davit.backup.content.MissingResources;
 import io.davit.backup.content.RunWarnings;
+import io.davit.copies.TaskRetries;
 import io.davit.crds.backup.BackupRun;
 import io.davit.crds.backup.BackupRun.Status;
 import io.davit.crds.backup.Failure;
 import io.davit.crds.backup.Transfer;
+import io.davit.operator.TaskState;
 import io.davit.repository.run.Run;
 import io.davit.repository.run.RunWriter;
 import io.davit.repository.run.Verification;
@@ -54,6 +56,15 @@ final class RunStatus {
     /** Returns the status while the backup is being verified. */
     static Status of(String progress, Run copy) {
         return of(progress, copy, null);
+    }
+
+    /** Returns the latest status of the task, with its failure. */
+    static Optional<Status> of(TaskState<Status> task) {
+        return task.status()
+                .filter(RunStatus::hasEnded)
+                .or(() -> TaskRetries.failure(task)
+                        .map(failure -> failed(task.status().orElse(null), failure)))
+                .or(task::status);
     }
 
     /** Returns the final status. */
@@ -106,7 +117,18 @@ final class RunStatus {
 
     static Status failed(@Nullable Status before, Failure failure) {
         Instant started = before == null ? null : before.startTime();
-        return new Status("failed: " + failure.message(), started, null, null, null, null, null, null, null, failure);
+        return new Status(
+                "failed: " + failure.message()
+                        + (started == null || before == null ? "" : " (last step: " + before.progress() + ")"),
+                started,
+                null,
+                null,
+                null,
+                null,
+                null,
+                null,
+                null,
+                failure);
     }
 
     private static String summary(Run copy) {
@@ -125,7 +147,10 @@ final class RunStatus {
 
     /** Returns whether the run has finished. */
     static boolean hasEnded(BackupRun run) {
-        Status status = run.getStatus();
+        return hasEnded(run.getStatus());
+    }
+
+    static boolean hasEnded(@Nullable Status status) {
         return status != null && (status.failure() != null || status.completionTime() != null);
     }
 
@@ -134,9 +159,14 @@ final class RunStatus {
         Status status = run.getStatus();
         return status != null
                 && status.failure() == null
-                && status.missing() == null
+                && !isPartial(status)
                 && status.completionTime() != null
                 && (status.verification() == null || status.verification().passed());
+    }
+
+    /** An absent list is read as an empty one. */
+    static boolean isPartial(Status status) {
+        return status.missing() != null && !status.missing().isEmpty();
     }
 
     static boolean isVerified(BackupRun run) {
@@ -160,7 +190,7 @@ final class RunStatus {
             return condition("Unknown", "Progressing", "The backup has not been verified yet");
         }
         boolean partial = status != null && status.unrestorable() != null;
-        boolean missing = status != null && status.missing() != null;
+        boolean missing = status != null && isPartial(status);
         return condition(
                 test.passed() ? "True" : "False",
                 !test.passed() ? "Different" : missing ? "Partial" : partial ? "PartlyRestored" : "Restored",

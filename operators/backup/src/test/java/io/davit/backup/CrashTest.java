@@ -8,6 +8,7 @@ import io.davit.backup.capture.CaptureResult;
 import io.davit.copies.location.DefaultLocation;
 import io.davit.crds.backup.Backup;
 import io.davit.crds.backup.BackupRun;
+import io.davit.crds.backup.Failure;
 import io.davit.crds.backup.Restore;
 import io.davit.operator.client.ClusterClient;
 import io.davit.operator.plan.OperatorPlan;
@@ -270,15 +271,24 @@ class CrashTest {
         assertGreenOnesAreGood(clock);
         try (OperatorCluster operator = operator(new Life(Integer.MAX_VALUE), clock, Duration.ofSeconds(30))) {
             operator.start();
-            clock.advance(QUARTER);
-            awaitQuiet(operator);
+            for (int i = 0; i < 6; i++) {
+                clock.advance(QUARTER);
+                awaitQuiet(operator);
+            }
         }
         assertGreenOnesAreGood(clock);
-        assertThat(runs()).hasSize(5).allMatch(RunStatus::isVerified);
-        assertThat(runs().stream().map(run -> run.getSpec().scheduledTime()).distinct())
-                .hasSize(5);
+        assertThat(runs())
+                .filteredOn(run -> !RunStatus.isVerified(run))
+                .allSatisfy(run -> assertThat(run.getStatus().failure())
+                        .extracting(Failure::reason)
+                        .isEqualTo("OperatorRestarted"));
+        assertThat(runs())
+                .filteredOn(RunStatus::isVerified)
+                .extracting(run -> run.getSpec().scheduledTime())
+                .hasSize(5)
+                .doesNotHaveDuplicates();
         try (Repository repository = repository(clock)) {
-            assertThat(repository.runs()).hasSize(5);
+            assertThat(repository.runs()).filteredOn(Run::isVerified).hasSize(5);
             repository.collectGarbage(Duration.ZERO);
             repository.collectGarbage(Duration.ZERO);
         }
@@ -288,10 +298,12 @@ class CrashTest {
     @Test
     void failsARunThatKeepsStoppingTheOperator() {
         List<String> cleaned = new CopyOnWriteArrayList<>();
+        AtomicInteger started = new AtomicInteger();
         BackupEngine endless = new MadeUp() {
             @Override
             public CaptureResult capture(Backup backup, RunWriter run, CaptureContext context) {
                 context.progress().accept("copies the volume data");
+                started.incrementAndGet();
                 while (!Thread.currentThread().isInterrupted()) {
                     LockSupport.park();
                 }
@@ -319,13 +331,11 @@ class CrashTest {
                     "copy: in progress",
                     "this is attempt 2 of 3",
                     "this is attempt 3 of 3",
-                    "failed: the operator stopped 3 times during this operation (last step: copies the volume data)")) {
-                try (OperatorCluster operator = operator(
-                        own,
-                        endless,
-                        new Life(Integer.MAX_VALUE),
-                        new OperatorClock(Clock.systemUTC()),
-                        Duration.ofSeconds(30))) {
+                    "failed: the operator stopped during the last of 3 attempts")) {
+                Life life = new Life(Integer.MAX_VALUE);
+                int attempts = started.get();
+                try (OperatorCluster operator =
+                        operator(own, endless, life, new OperatorClock(Clock.systemUTC()), Duration.ofSeconds(30))) {
                     operator.start();
                     own.admin()
                             .genericKubernetesResources("davit.io/v1", "BackupRun")
@@ -339,10 +349,12 @@ class CrashTest {
                                     },
                                     30,
                                     TimeUnit.SECONDS);
+                    Await.atMost(Duration.ofSeconds(30)).until(() -> started.get() == Math.min(attempts + 1, 3));
+                    life.left.set(0);
                 }
             }
         }
-        assertThat(cleaned).hasSize(3).containsOnly("default/huge/fatal");
+        assertThat(cleaned).hasSize(2).containsOnly("default/huge/fatal");
     }
 
     private static void awaitQuiet(OperatorCluster operator) {

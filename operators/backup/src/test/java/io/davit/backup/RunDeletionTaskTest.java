@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.davit.await.Await;
 import io.davit.backup.catalog.KeyedLock;
 import io.davit.backup.catalog.StoredRunSynchronizer;
+import io.davit.copies.BackupException;
 import io.davit.copies.location.ClusterIdentity;
 import io.davit.copies.location.DefaultLocation;
 import io.davit.copies.location.LocationResolver;
@@ -14,7 +15,6 @@ import io.davit.crds.backup.BackupRun;
 import io.davit.crds.backup.BackupRunDeletion;
 import io.davit.crds.backup.Restore;
 import io.davit.model.json.Json;
-import io.davit.operator.Waiting;
 import io.davit.operator.client.ClusterClient;
 import io.davit.repository.Repository;
 import io.davit.repository.blobstore.BlobStore;
@@ -165,8 +165,12 @@ class RunDeletionTaskTest {
 
     /** Returns the reason of the failure, or {@code Deleted}. */
     private String outcome(BackupRunDeletion request) {
-        BackupRunDeletion.Status status = task.delete(request);
-        return status.failure() == null ? "Deleted" : status.failure().reason();
+        try {
+            task.delete(request, request::setStatus);
+            return "Deleted";
+        } catch (BackupException e) {
+            return e.reason();
+        }
     }
 
     private Run run(String name) {
@@ -181,7 +185,7 @@ class RunDeletionTaskTest {
             BackupRunDeletion request = request("run: newest");
 
             steps.set(step);
-            assertThatThrownBy(() -> task.delete(request)).isInstanceOf(Waiting.class);
+            assertThatThrownBy(() -> task.delete(request, request::setStatus)).hasMessage("interrupted");
             assertThat(repository.newestVerified(SERIES, _ -> {})).isPresent();
             assertThat(repository.problems()).isEmpty();
 
@@ -196,7 +200,7 @@ class RunDeletionTaskTest {
     @Test
     void sparesANewRunWithTheNameOfTheOneThatItDeleted() {
         BackupRunDeletion request = request("run: reused, allowLastVerified: true");
-        api.applyStatus(request, Map.of("runStartTime", Instant.EPOCH), "earlier-attempt");
+        request.setStatus(new BackupRunDeletion.Status(Instant.EPOCH, null, null, null));
         Run reused = run("reused");
 
         assertThat(outcome(request)).isEqualTo("Deleted");
@@ -253,9 +257,10 @@ class RunDeletionTaskTest {
         BackupRunDeletion request = request("run: busy, allowLastVerified: true");
         Map<String, Instant> completed = Map.of("completionTime", Instant.EPOCH);
 
-        assertThatThrownBy(() -> task.delete(request)).hasMessageContaining("still being verified");
+        assertThatThrownBy(() -> task.delete(request, request::setStatus)).hasMessageContaining("still being verified");
         api.applyStatus(backupRun, completed, "test");
-        assertThatThrownBy(() -> task.delete(request)).hasMessageContaining("a Restore is still reading");
+        assertThatThrownBy(() -> task.delete(request, request::setStatus))
+                .hasMessageContaining("a Restore is still reading");
         assertThat(repository.runs()).containsExactly(busy);
         api.applyStatus(api.get(Restore.class, "default", "reader").orElseThrow(), completed, "test");
 
@@ -273,7 +278,8 @@ class RunDeletionTaskTest {
         }
 
         assertThat(outcome(request("run: corrupt"))).isEqualTo("Damaged");
-        assertThat(task.delete(request("run: corrupt, cluster: unknown")).warnings())
+        assertThat(task.delete(request("run: corrupt, cluster: unknown"), _ -> {})
+                        .warnings())
                 .singleElement()
                 .asString()
                 .contains("were not deleted");

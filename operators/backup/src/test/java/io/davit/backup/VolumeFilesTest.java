@@ -326,4 +326,18 @@ class VolumeFilesTest {
                         .get())
                 .isNull();
     }
+
+    @Test
+    void theDataMoverHasTheConfiguredMetadataButStaysOnTheNodeOfItsVolume() throws IOException {
+        startApp("ReadWriteOnce");
+
+        Pod mover = startMover(DataMover.DEFAULT.withTemplate("""
+                {"podLabels": {"team": "ops"}, "podAnnotations": {"cost": "backup"}, "nodeSelector": {"pool": "other"},
+                 "nodeAffinity": {}, "tolerations": [{"key": "pool"}], "priorityClassName": "system-cluster-critical"}"""));
+
+        assertThat(mover.getMetadata().getLabels()).containsEntry("team", "ops");
+        assertThat(mover.getMetadata().getAnnotations()).containsEntry("cost", "backup");
+        assertThat(mover.getSpec().getPriorityClassName()).isEqualTo("system-cluster-critical");
+        assertThat(mover.getSpec().getNodeName()).isEqualTo(app().getSpec().getNodeName());
+    }
 }

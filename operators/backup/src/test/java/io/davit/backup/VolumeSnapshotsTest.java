@@ -4,11 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.davit.await.Await;
 import io.davit.backup.capture.Capture;
 import io.davit.backup.capture.CaptureResult;
 import io.davit.backup.capture.UncommittedSnapshots;
 import io.davit.backup.content.ObjectJson;
 import io.davit.backup.restore.ClusterRestorer;
+import io.davit.backup.restore.SnapshotRestorer;
 import io.davit.crds.backup.Backup;
 import io.davit.crds.backup.Restore;
 import io.davit.crds.backup.Restore.ConflictPolicy;
@@ -70,12 +72,25 @@ class VolumeSnapshotsTest {
                          "spec":{"driver":"disks.example.com","deletionPolicy":"Delete","volumeSnapshotRef":{"namespace":"shop","name":"a"}},"status":{"snapshotHandle":"snap-7"}}""");
                 String name = asked.path("metadata").path("name").asText();
                 send(api, "PATCH", GROUP + "/namespaces/shop/volumesnapshots/" + name, MERGE, """
-                        {"status":{"readyToUse":true,"boundVolumeSnapshotContentName":"made"}}""");
+                        {"status":{"readyToUse":true,"restoreSize":"2Gi","boundVolumeSnapshotContentName":"made"}}""");
                 return;
             }
             CompletableFuture.runAsync(() -> {}, CompletableFuture.delayedExecutor(50, TimeUnit.MILLISECONDS))
                     .join();
         }
+    }
+
+    /** Restores into a namespace, and gives the imported VolumeSnapshot this status. */
+    private static Restore.Status restore(
+            ClusterRestorer restorer, ClusterClient api, InMemoryRun run, String namespace, String status) {
+        CompletableFuture<Restore.Status> result = CompletableFuture.supplyAsync(
+                () -> restorer.restore(into(namespace), run, _ -> {}), Thread::startVirtualThread);
+        String snapshots = GROUP + "/namespaces/" + namespace + "/volumesnapshots";
+        String name = Await.atMost(Duration.ofMinutes(1))
+                .until(() -> read(api, snapshots).at("/items/0/metadata/name").asText(), found -> !found.isEmpty());
+        assertThat(result).isNotDone();
+        send(api, "PATCH", snapshots + "/" + name, MERGE, "{\"status\":" + status + "}");
+        return result.join();
     }
 
     private static Restore into(String namespace) {
@@ -166,7 +181,7 @@ class VolumeSnapshotsTest {
                     .isEqualTo("Retain");
 
             ClusterRestorer clusterRestorer = new ClusterRestorer(client, api);
-            Restore.Status status = clusterRestorer.restore(into("again"), run, any -> {});
+            Restore.Status status = restore(clusterRestorer, api, run, "again", "{\"readyToUse\":true}");
 
             assertThat(status.failed()).as(status.toString()).isZero();
             String name = read(api, "/api/v1/namespaces/again/persistentvolumeclaims/files")
@@ -187,6 +202,12 @@ class VolumeSnapshotsTest {
                             .path("snapshotHandle")
                             .asText())
                     .isEqualTo("snap-7");
+            String claim = "/api/v1/namespaces/again/persistentvolumeclaims/files";
+            assertThat(read(api, claim).at("/spec/resources/requests/storage").asText())
+                    .isEqualTo("2Gi");
+            assertThat(SnapshotRestorer.isAwaited(api, "made")).isTrue();
+            send(api, "PATCH", claim + "/status", MERGE, "{\"status\":{\"phase\":\"Bound\"}}");
+            assertThat(SnapshotRestorer.isAwaited(api, "made")).isFalse();
 
             send(api, "PATCH", GROUP + "/volumesnapshotcontents/made", MERGE, """
                     {"metadata":{"labels":{"davit.io/backup-snapshot":"victim"}},

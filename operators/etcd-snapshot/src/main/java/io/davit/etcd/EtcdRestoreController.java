@@ -1,7 +1,7 @@
 package io.davit.etcd;
 
 import io.davit.copies.FailureCause;
-import io.davit.copies.RetryPolicy;
+import io.davit.copies.TaskRetries;
 import io.davit.crds.backup.Failure;
 import io.davit.crds.etcd.EtcdRestore;
 import io.davit.operator.External;
@@ -29,7 +29,6 @@ public final class EtcdRestoreController {
     private final MemberReplacement replacement;
     private final RestoreHistory history;
     private final InstantSource clock;
-    private final Instant began;
 
     EtcdRestoreController(
             QuorumRecovery quorumRecovery, MemberReplacement replacement, RestoreHistory history, InstantSource clock) {
@@ -37,7 +36,6 @@ public final class EtcdRestoreController {
         this.quorumRecovery = quorumRecovery;
         this.replacement = replacement;
         this.clock = clock;
-        this.began = clock.instant();
     }
 
     @Task
@@ -48,17 +46,16 @@ public final class EtcdRestoreController {
     }
 
     private EtcdRestore.Status rebuilt(EtcdRestore restore, TaskContext<EtcdRestore.Status> task) {
-        return RetryPolicy.of(
-                restore,
-                began,
-                clock.instant(),
-                () -> {
-                    Optional<EtcdRestore.Status> earlier = history.find(restore, now());
-                    return earlier.isPresent()
-                            ? earlier.get()
-                            : completed(quorumRecovery.rebuild(restore, task::checkpoint));
-                },
-                failureCause -> failure(restore.getStatus(), failureCause));
+        try {
+            return new TaskRetries<>(task, clock).run(restore, () -> {
+                Optional<EtcdRestore.Status> earlier = history.find(restore, now());
+                return earlier.isPresent()
+                        ? earlier.get()
+                        : completed(quorumRecovery.rebuild(restore, task::checkpoint));
+            });
+        } catch (Stalled e) {
+            return failure(restore.getStatus(), FailureCause.of(e));
+        }
     }
 
     /** Replaces a member. Waits indefinitely for the new member to be started. */

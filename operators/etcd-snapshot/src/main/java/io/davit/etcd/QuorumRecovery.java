@@ -72,7 +72,10 @@ final class QuorumRecovery {
             for (EtcdRestore.Member member : spec.members()) {
                 if (!done.contains(member.name())) {
                     // A later attempt must restore the remaining members to the same revision.
-                    checkpoint.save(status("restoring member " + member.name(), point, done));
+                    String step = "restoring member " + member.name();
+                    if (before == null || !step.equals(before.progress())) {
+                        checkpoint.save(status(step, point, done));
+                    }
                     restore(restore, member, point, cluster, copies);
                     done.add(member.name());
                 }

@@ -1,7 +1,7 @@
 package io.davit.etcd;
 
 import io.davit.copies.FailureCause;
-import io.davit.copies.RetryPolicy;
+import io.davit.copies.TaskRetries;
 import io.davit.copies.location.LocationResolver;
 import io.davit.crds.backup.Failure;
 import io.davit.crds.etcd.EtcdConnection;
@@ -28,7 +28,6 @@ import io.fabric8.kubernetes.api.model.LocalObjectReference;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Objects;
 import java.util.Optional;
@@ -58,7 +57,6 @@ final class SnapshotTask {
     private final @Nullable EmbeddedStoreSource store;
     private final Path scratch;
     private final InstantSource clock;
-    private final Instant began;
 
     /** Serializes test restores, each of which needs disk space for two databases. */
     private final Semaphore turn;
@@ -80,7 +78,6 @@ final class SnapshotTask {
         this.scratch = scratch;
         this.turn = turn;
         this.clock = clock;
-        this.began = clock.instant();
     }
 
     private static RunId id(EtcdSnapshot snapshot) {
@@ -100,13 +97,11 @@ final class SnapshotTask {
      * @throws Waiting if a retry may succeed
      */
     EtcdSnapshot.Status take(EtcdSnapshot snapshot, TaskContext<EtcdSnapshot.Status> task) {
-        return RetryPolicy.of(
-                snapshot,
-                began,
-                clock.instant(),
-                () -> inTurn(snapshot, task),
-                failureCause -> SnapshotStatus.failed(
-                        new Failure(clock.instant(), failureCause.reason(), failureCause.message())));
+        try {
+            return new TaskRetries<>(task, clock).run(snapshot, () -> inTurn(snapshot, task));
+        } catch (Stalled e) {
+            return SnapshotStatus.failed(new Failure(clock.instant(), e.reason(), FailureCause.describe(e)));
+        }
     }
 
     /**
@@ -241,7 +236,7 @@ final class SnapshotTask {
                 : new Stalled(failureCause.reason(), failureCause.message());
     }
 
-    /** Like {@link #translated}, and also logs the failure, for work that {@link RetryPolicy} does not log. */
+    /** Like {@link #translated}, and also logs the failure, for work that {@link TaskRetries} does not log. */
     static RuntimeException logged(EtcdException e, HasMetadata resource) {
         FailureCause failureCause = trouble(e);
         if (failureCause.passes()) {

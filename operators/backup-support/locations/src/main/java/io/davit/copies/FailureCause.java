@@ -23,6 +23,7 @@ public record FailureCause(String reason, String message, boolean passes) {
 
     private static final Set<String> PASSING = Set.of(
             "CommandFailed",
+            Disruptions.REASON,
             "Interrupted",
             "NoReadyPod",
             "NotAllowed",
@@ -48,7 +49,8 @@ public record FailureCause(String reason, String message, boolean passes) {
                         message,
                         refused.getCode() < 400
                                 || refused.getCode() >= 429
-                                || PASSING_CODES.contains(refused.getCode()));
+                                || PASSING_CODES.contains(refused.getCode())
+                                || isRbacDenial(refused));
             default -> new FailureCause("Failed", thrown.getClass().getSimpleName() + ": " + message, true);
         };
     }
@@ -92,6 +94,11 @@ public record FailureCause(String reason, String message, boolean passes) {
     /** Logs that the resource has failed permanently. */
     public void logFailure(HasMetadata resource) {
         LOG.warn("{} failed ({}): {}", Resources.describe(resource), reason, message);
+    }
+
+    /** A permission can be granted later, and an API server that has just started denies all until it has read them. */
+    static boolean isRbacDenial(KubernetesClientException failure) {
+        return failure.getCode() == 403 && describe(failure).matches("(?s).* cannot \\w+ (resource|path) \".*");
     }
 
     private static boolean passes(RepositoryException.Reason reason) {

@@ -12,15 +12,17 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
  * @param imagePullSecrets Names of image pull secrets in the namespace of each volume.
  * @param requests Resource requests as NAME=QUANTITY. Defaults to cpu=10m,memory=32Mi.
  * @param limits Resource limits as NAME=QUANTITY. Defaults to cpu=500m,memory=256Mi.
+ * @param podTemplate JSON with any of podLabels, podAnnotations, nodeSelector, tolerations, nodeAffinity and priorityClassName.
  */
 @ConfigurationProperties("davit.backup.data-mover")
 public record DataMoverProperties(
         @Nullable String image,
         @Nullable List<String> imagePullSecrets,
         @Nullable List<String> requests,
-        @Nullable List<String> limits) {
+        @Nullable List<String> limits,
+        @Nullable String podTemplate) {
 
     DataMover toDataMover() {
-        return DataMover.of(image, imagePullSecrets, requests, limits);
+        return DataMover.of(image, imagePullSecrets, requests, limits).withTemplate(podTemplate);
     }
 }

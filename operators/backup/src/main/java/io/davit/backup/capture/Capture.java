@@ -3,6 +3,7 @@ package io.davit.backup.capture;
 import io.davit.backup.content.DataPath;
 import io.davit.backup.content.DataSummary;
 import io.davit.backup.content.RunWarnings;
+import io.davit.backup.content.VolumeCoverage;
 import io.davit.backup.hook.BackupHooks;
 import io.davit.copies.BackupException;
 import io.davit.copies.command.DataMover;
@@ -23,6 +24,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
 /** Backs up API objects, volumes and the output of commands. */
@@ -78,9 +80,12 @@ public final class Capture {
         if (scopes.values().stream().anyMatch(NamespaceScope::isEmpty)) {
             warnings.accept("an item of spec.sources matches no namespace");
         }
-        DataCapture data = new DataCapture(client, api, mover, home, run, context.meter());
-        try (VolumeCapture volumes = new VolumeCapture(client, api, data, result.facts(), context.progress())) {
+        DataCapture data = new DataCapture(client, api, mover, backup, run, context.meter());
+        Backup.Snapshots snapshots = Objects.requireNonNullElse(backup.getSpec().snapshots(), Backup.Snapshots.DEFAULT);
+        try (VolumeCapture volumes =
+                new VolumeCapture(client, api, data, snapshots, result.facts(), context.progress())) {
             volumes.prepare(selector.select(sources, scopes));
+            selector.missing().forEach(volumes::addMissing);
             data.expectStreams(volumes.streams()
                     + sources.stream()
                             .filter(source -> source.command() != null)
@@ -104,9 +109,12 @@ public final class Capture {
             Map<DataPath, String> omitted = selector.omitted();
             omitted.forEach((path, reason) -> warnings.accept(
                     "the data of PVC %s/%s is not backed up: %s".formatted(path.namespace(), path.name(), reason)));
+            List<DataPath> skipped = Stream.concat(omitted.keySet().stream(), volumes.failed().stream())
+                    .toList();
+            VolumeCoverage.record(result.facts(), volumes.copied(), skipped);
             new DataSummary(
-                            volumes.copied(),
-                            omitted.size() + volumes.failed(),
+                            volumes.copied().size(),
+                            skipped.size(),
                             context.meter().current().bytesDone())
                     .record(result.facts());
             return result;

@@ -5,12 +5,14 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.davit.backup.content.ObjectJson;
 import io.davit.backup.content.ObjectPath;
 import io.davit.backup.content.VolumeSnapshots;
+import io.davit.copies.BackupException;
 import io.davit.operator.client.ClusterClient;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.storage.StorageClass;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.StreamSupport;
 
@@ -35,8 +37,12 @@ final class CsiSnapshotter {
         this.api = api;
     }
 
-    /** Returns the VolumeSnapshotClass for a PVC; empty if its driver has none. */
-    Optional<String> classOf(PersistentVolumeClaim claim) {
+    /**
+     * Returns the VolumeSnapshotClass for a PVC; empty if its driver has none.
+     *
+     * @param preferred the classes that take precedence over their driver's default
+     */
+    Optional<String> classOf(PersistentVolumeClaim claim, List<String> preferred) {
         String name = claim.getSpec().getStorageClassName();
         StorageClass storage = name == null || name.isEmpty()
                 ? null
@@ -47,9 +53,17 @@ final class CsiSnapshotter {
         try {
             JsonNode classes = api.read(VolumeSnapshots.classes().listUrl(), JsonNode.class)
                     .path("items");
+            for (String wanted : preferred) {
+                if (classes.valueStream().noneMatch(each -> name(each).equals(wanted))) {
+                    throw new BackupException(
+                            "SnapshotClassNotFound",
+                            "spec.snapshots.classNames: VolumeSnapshotClass %s does not exist".formatted(wanted));
+                }
+            }
             return StreamSupport.stream(classes.spliterator(), false)
                     .filter(each -> each.path("driver").asText().equals(storage.getProvisioner()))
-                    .min(Comparator.comparing((JsonNode each) -> !isDefault(each))
+                    .min(Comparator.comparing((JsonNode each) -> !preferred.contains(name(each)))
+                            .thenComparing(each -> !isDefault(each))
                             .thenComparing(CsiSnapshotter::name))
                     .map(CsiSnapshotter::name);
         } catch (KubernetesClientException e) {

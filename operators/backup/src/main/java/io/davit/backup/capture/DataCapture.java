@@ -7,17 +7,21 @@ import io.davit.backup.content.ObjectJson;
 import io.davit.backup.content.VolumeArchive;
 import io.davit.backup.progress.TransferMeter;
 import io.davit.copies.BackupException;
+import io.davit.copies.Disruptions;
 import io.davit.copies.command.AcknowledgedCommand;
 import io.davit.copies.command.DataMover;
 import io.davit.copies.command.ExecPods;
 import io.davit.copies.command.HelperPod;
 import io.davit.copies.command.HelperPodSpecs;
+import io.davit.copies.command.LiveDatabases;
 import io.davit.copies.command.PodContainer;
 import io.davit.copies.command.PodUser;
 import io.davit.copies.command.RunningCommand;
 import io.davit.copies.command.Tar;
 import io.davit.copies.command.VolumeFiles;
+import io.davit.crds.backup.Backup;
 import io.davit.crds.backup.Backup.Command;
+import io.davit.crds.backup.Hook;
 import io.davit.operator.client.ClusterClient;
 import io.davit.repository.run.RunId;
 import io.davit.repository.run.RunWriter;
@@ -28,6 +32,7 @@ import java.io.InputStream;
 import java.io.PushbackInputStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -40,34 +45,32 @@ final class DataCapture {
 
     private static final Duration PATIENCE = Duration.ofMinutes(5);
 
-    /** Marker files in the data directories of PostgreSQL, MySQL and MongoDB. */
-    private static final String DATABASES =
-            "PG_VERSION ibdata1 WiredTiger */PG_VERSION */ibdata1 */WiredTiger */*/PG_VERSION";
-
     private final KubernetesClient client;
     private final ClusterClient api;
     private final DataMover mover;
     private final String home;
+    private final List<Hook> preHooks;
     private final RunWriter run;
     private final TransferMeter meter;
     private final ExecPods pods;
     private long streamsLeft;
     private boolean writing;
+    private @Nullable DataPath lastStream;
 
-    /**
-     * @param home the Backup's namespace
-     */
     DataCapture(
             KubernetesClient client,
             ClusterClient api,
             DataMover mover,
-            String home,
+            Backup backup,
             RunWriter run,
             TransferMeter meter) {
         this.client = client;
         this.api = api;
         this.mover = mover;
-        this.home = home;
+        this.home = backup.getMetadata().getNamespace();
+        this.preHooks = Optional.ofNullable(backup.getSpec().hooks())
+                .map(Backup.Hooks::pre)
+                .orElse(List.of());
         this.run = run;
         this.meter = meter;
         this.pods = new ExecPods(
@@ -135,12 +138,11 @@ final class DataCapture {
     }
 
     /** Copies the files of a clone, and stores them as those of the original. */
-    List<String> copyFiles(SelectedVolume volume, VolumeClone clone) {
+    List<String> copyFiles(SelectedVolume volume, VolumeClone clone, Duration patience) {
         streamsLeft--;
         DataPath path = volume.path();
         Optional<Pod> workload = pods.using(path.namespace(), path.name());
-        return copy(
-                volume, clone.dataMover(image(volume), workload.orElse(null)), workload, false, VolumeClone.PATIENCE);
+        return copy(volume, clone.dataMover(image(volume), workload.orElse(null)), workload, false, patience);
     }
 
     private String image(SelectedVolume volume) {
@@ -152,6 +154,13 @@ final class DataCapture {
      * @param live whether the files are in use
      */
     private List<String> copy(
+            SelectedVolume volume, Pod wanted, Optional<Pod> workload, boolean live, Duration patience) {
+        return Disruptions.retry(
+                () -> copyOnce(volume, wanted, workload, live, patience),
+                () -> !volume.path().equals(lastStream));
+    }
+
+    private List<String> copyOnce(
             SelectedVolume volume, Pod wanted, Optional<Pod> workload, boolean live, Duration patience) {
         DataPath path = volume.path();
         PodUser user = workload.flatMap(pod -> PodUser.of(pod, path.name())).orElse(null);
@@ -194,16 +203,28 @@ final class DataCapture {
             VolumeFiles files, HelperPod pod, SelectedVolume volume, @Nullable PodUser user, boolean live)
             throws IOException {
         DataPath path = volume.path();
-        if (live) {
-            refuseDatabase(files, path);
-        }
+
         if (streamsLeft == 0 && meter.current().totalBytes() == null) {
             size(pod).ifPresent(bytes -> meter.expect(meter.current().bytesDone() + bytes));
         }
         Tar tar = files.tar();
-        VolumeArchive archive =
-                new VolumeArchive(tar, image(volume), user, files.archive(tar, data -> add(data, path)));
+        LiveDatabases databases = live ? files.watchDatabases() : null;
+        if (databases != null
+                && preHooks.stream().noneMatch(hook -> hook.namespaceOr(home).equals(path.namespace()))) {
+            databases.server().ifPresent(file -> {
+                throw databaseInUse(path, "contains the files of a running database (%s)".formatted(file));
+            });
+        }
+        List<String> warnings = new ArrayList<>(files.archive(tar, data -> add(data, path)));
+        Optional<String> written = databases == null ? Optional.empty() : databases.written();
+        written.ifPresent(file -> warnings.add(
+                "the database file %s was written while it was copied, and may be corrupt".formatted(file)));
+        VolumeArchive archive = new VolumeArchive(tar, image(volume), user, warnings);
         describe(path, ((ObjectNode) api.toTree(volume.settings())).set(VolumeArchive.FIELD, api.toTree(archive)));
+        if (written.isPresent()) {
+            throw databaseInUse(
+                    path, "contains a database that was written while it was copied (%s)".formatted(written.get()));
+        }
         return archive.warnings().stream().map(warning -> path + ": " + warning).toList();
     }
 
@@ -217,15 +238,11 @@ final class DataCapture {
         }
     }
 
-    /** Rejects the volume of a running database, because a copy of its files would be inconsistent. */
-    private static void refuseDatabase(VolumeFiles files, DataPath path) throws IOException {
-        Optional<String> found = files.find(DATABASES);
-        if (found.isPresent()) {
-            throw new BackupException(
-                    "DatabaseInUse",
-                    "PVC %s/%s contains the files of a running database (%s): back it up with a dump command or from a snapshot"
-                            .formatted(path.namespace(), path.name(), found.get()));
-        }
+    private static BackupException databaseInUse(DataPath path, String problem) {
+        return new BackupException(
+                "DatabaseInUse",
+                "PVC %s/%s %s: back it up with a dump command or from a snapshot, or freeze it with a pre hook"
+                        .formatted(path.namespace(), path.name(), problem));
     }
 
     private void stream(PodContainer place, List<String> command, DataPath path, Consumer<String> warnings) {
@@ -254,6 +271,7 @@ final class DataCapture {
                     "Empty", path + ": the command produced no output, and empty backups are rejected");
         }
         output.unread(first);
+        lastStream = path;
         writing = true;
         run.add(path.data(), meter.counting(output));
     }

@@ -6,6 +6,8 @@ import io.davit.backup.content.ObjectJson;
 import io.davit.backup.content.ObjectPath;
 import io.davit.backup.content.VolumeSnapshots;
 import io.davit.copies.BackupException;
+import io.davit.copies.Disruptions;
+import io.davit.crds.backup.Backup;
 import io.davit.operator.client.ClusterClient;
 import io.davit.repository.run.RunId;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
@@ -22,15 +24,11 @@ import org.jspecify.annotations.Nullable;
  */
 final class PendingSnapshot implements AutoCloseable {
 
-    /** Shorter than the time to become ready, because applications may be frozen until the snapshot is taken. */
-    private static final Duration UNTIL_TAKEN = Duration.ofMinutes(10);
-
-    private static final Duration UNTIL_READY = Duration.ofMinutes(30);
-
     private final ClusterClient api;
     private final ObjectPath path;
     private final String uid;
     private final String snapshotClass;
+    private final Backup.Snapshots timeouts;
     private final String home;
     private final RunId run;
     private final long created = System.nanoTime();
@@ -44,7 +42,14 @@ final class PendingSnapshot implements AutoCloseable {
      * @param run the run that owns the snapshot, which must be {@linkplain UncommittedSnapshots#settle settled} when the
      *     run completes
      */
-    PendingSnapshot(ClusterClient api, PersistentVolumeClaim claim, String snapshotClass, String home, RunId run) {
+    PendingSnapshot(
+            ClusterClient api,
+            PersistentVolumeClaim claim,
+            String snapshotClass,
+            Backup.Snapshots timeouts,
+            String home,
+            RunId run) {
+        this.timeouts = timeouts;
         this.api = api;
         this.snapshotClass = snapshotClass;
         this.home = home;
@@ -82,7 +87,7 @@ final class PendingSnapshot implements AutoCloseable {
         await(
                 "taken",
                 created,
-                UNTIL_TAKEN,
+                Duration.ofSeconds(timeouts.creationTimeoutSeconds()),
                 status -> status.hasNonNull("creationTime")
                         || status.path("readyToUse").asBoolean());
     }
@@ -92,13 +97,13 @@ final class PendingSnapshot implements AutoCloseable {
         return await(
                 "ready",
                 System.nanoTime(),
-                UNTIL_READY,
+                Duration.ofSeconds(timeouts.readyTimeoutSeconds()),
                 status -> status.path("readyToUse").asBoolean());
     }
 
     private JsonNode await(String state, long since, Duration patience, Predicate<JsonNode> condition) {
         while (true) {
-            JsonNode snapshot = api.read(path.url(), JsonNode.class);
+            JsonNode snapshot = Disruptions.retry(() -> api.read(path.url(), JsonNode.class));
             if (!snapshot.at("/metadata/uid").asText().equals(uid)) {
                 throw new BackupException("SnapshotFailed", path + " was replaced");
             }
@@ -115,15 +120,16 @@ final class PendingSnapshot implements AutoCloseable {
             if (System.nanoTime() - since > patience.toNanos()) {
                 throw new BackupException(
                         "SnapshotFailed",
-                        "%s is not %s after %d minutes: %s"
+                        "%s is not %s after %d seconds (spec.snapshots): %s"
                                 .formatted(
                                         path,
                                         state,
-                                        patience.toMinutes(),
+                                        patience.toSeconds(),
                                         status.at("/error/message").asText("see the CSI driver's log")));
             }
             try {
-                TimeUnit.MILLISECONDS.sleep(250);
+                TimeUnit.MILLISECONDS.sleep(
+                        Math.clamp(Duration.ofNanos(System.nanoTime() - since).toMillis() / 10, 250, 5_000));
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
                 throw new BackupException("Interrupted", "interrupted while taking a volume snapshot", e);
@@ -139,13 +145,14 @@ final class PendingSnapshot implements AutoCloseable {
 
     /** Keeps the VolumeSnapshotContent once it is ready, and returns the record needed to restore and release it. */
     ObjectNode retain() {
-        awaitReady();
+        String size = awaitReady().path("restoreSize").asText("0");
         String name = Objects.requireNonNull(content);
         JsonNode kept = setDeletionPolicy(name, "Retain");
         retained = true;
         ObjectNode record = ObjectJson.object();
         record.put("content", name);
         record.put("class", snapshotClass);
+        record.put("size", size);
         record.put("driver", kept.at("/spec/driver").asText());
         record.put("handle", kept.at("/status/snapshotHandle").asText());
         if (kept.path("spec").has("sourceVolumeMode")) {

@@ -1,16 +1,19 @@
 package io.davit.backup.capture;
 
+import io.davit.backup.content.DataPath;
 import io.davit.backup.content.MissingResources;
 import io.davit.backup.content.RunWarnings;
 import io.davit.copies.AccessChecker;
 import io.davit.copies.BackupException;
 import io.davit.copies.FailureCause;
+import io.davit.crds.backup.Backup;
 import io.davit.crds.backup.Backup.Source;
 import io.davit.crds.backup.Backup.VolumeMethod;
 import io.davit.crds.backup.BackupRun.MissingResource;
 import io.davit.operator.client.ClusterClient;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -58,18 +61,25 @@ final class VolumeCapture implements AutoCloseable {
     private final List<Task> tasks = new ArrayList<>();
     private final Set<String> permitted = new HashSet<>();
     private @Nullable Set<String> classesWithUnclaimedVolumes;
-    private long copied;
-    private long failed;
+    private final Backup.Snapshots snapshots;
+    private final List<DataPath> copied = new ArrayList<>();
+    private final List<DataPath> failed = new ArrayList<>();
 
     /**
      * @param facts the run's metadata
      */
     VolumeCapture(
-            KubernetesClient client, ClusterClient api, DataCapture data, ObjectNode facts, Consumer<String> progress) {
+            KubernetesClient client,
+            ClusterClient api,
+            DataCapture data,
+            Backup.Snapshots snapshots,
+            ObjectNode facts,
+            Consumer<String> progress) {
         this.api = api;
         this.snapshotter = new CsiSnapshotter(client, api);
         this.accessChecker = new AccessChecker(client);
         this.data = data;
+        this.snapshots = snapshots;
         this.facts = facts;
         this.progress = progress;
     }
@@ -82,9 +92,15 @@ final class VolumeCapture implements AutoCloseable {
 
     private void prepare(Task task) {
         SelectedVolume volume = task.volume;
+        if (volume.claim().isMarkedForDeletion()) {
+            throw new BackupException(
+                    "VolumeTerminating",
+                    volume + " is being deleted, so no new pod can mount it: save its data with a command in its pod");
+        }
         VolumeMethod requested = volume.settings().method();
-        Optional<String> snapshotClass =
-                requested == VolumeMethod.Files ? Optional.empty() : snapshotter.classOf(volume.claim());
+        Optional<String> snapshotClass = requested == VolumeMethod.Files
+                ? Optional.empty()
+                : snapshotter.classOf(volume.claim(), Objects.requireNonNullElse(snapshots.classNames(), List.of()));
         if (snapshotClass.isPresent()) {
             task.snapshotClass = snapshotClass.get();
             task.method = Objects.requireNonNullElse(requested, VolumeMethod.Snapshot);
@@ -138,8 +154,8 @@ final class VolumeCapture implements AutoCloseable {
                 own.stream().filter(task -> task.method != VolumeMethod.Files).toList();
         attempt(
                 withSnapshot,
-                task -> task.snapshot =
-                        new PendingSnapshot(api, task.volume.claim(), task.snapshotClass, data.home(), data.runId()));
+                task -> task.snapshot = new PendingSnapshot(
+                        api, task.volume.claim(), task.snapshotClass, snapshots, data.home(), data.runId()));
         attempt(withSnapshot, task -> {
             progress.accept("taking a snapshot of " + task.volume);
             Objects.requireNonNull(task.snapshot).awaitTaken();
@@ -147,7 +163,7 @@ final class VolumeCapture implements AutoCloseable {
         attempt(own.stream().filter(task -> task.method == VolumeMethod.Files).toList(), task -> {
             progress.accept("backing up volume " + task.volume.path().name());
             data.copyFiles(task.volume).forEach(this::warn);
-            copied++;
+            copied.add(task.volume.path());
             end(task);
         });
     }
@@ -165,19 +181,30 @@ final class VolumeCapture implements AutoCloseable {
             } else {
                 VolumeClone clone = new VolumeClone(api, task.volume, snapshot);
                 progress.accept("backing up a clone of " + task.volume);
-                data.copyFiles(task.volume, clone).forEach(this::warn);
+                data.copyFiles(task.volume, clone, Duration.ofSeconds(snapshots.cloneTimeoutSeconds()))
+                        .forEach(this::warn);
             }
-            copied++;
+            copied.add(task.volume.path());
             end(task);
         });
     }
 
-    long copied() {
+    List<DataPath> copied() {
         return copied;
     }
 
-    long failed() {
+    List<DataPath> failed() {
         return failed;
+    }
+
+    /** Makes the run partial. */
+    void addMissing(DataPath volume, String cause) {
+        failed.add(volume);
+        MissingResources.record(
+                facts,
+                failed.size() <= MAX_MISSING
+                        ? new MissingResource(volume.toString(), cause)
+                        : new MissingResource("volumes/*", "more volumes failed than can be listed"));
     }
 
     private void attempt(List<Task> candidates, Consumer<Task> step) {
@@ -188,12 +215,7 @@ final class VolumeCapture implements AutoCloseable {
                 if (failsRun(task.volume, e)) {
                     throw e;
                 }
-                failed++;
-                MissingResources.record(
-                        facts,
-                        failed <= MAX_MISSING
-                                ? new MissingResource(task.volume.path().toString(), FailureCause.describe(e))
-                                : new MissingResource("volumes/*", "more volumes failed than can be listed"));
+                addMissing(task.volume.path(), FailureCause.describe(e));
                 end(task);
             }
         }

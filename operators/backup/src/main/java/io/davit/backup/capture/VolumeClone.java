@@ -4,8 +4,8 @@ import io.davit.backup.content.ObjectPath;
 import io.davit.backup.content.VolumeSnapshots;
 import io.davit.copies.BackupException;
 import io.davit.copies.command.HelperPodSpecs;
+import io.davit.copies.command.PodPlacement;
 import io.davit.operator.client.ClusterClient;
-import io.fabric8.kubernetes.api.model.AffinityBuilder;
 import io.fabric8.kubernetes.api.model.PersistentVolume;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaimBuilder;
@@ -14,7 +14,6 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.VolumeNodeAffinity;
 import io.fabric8.kubernetes.api.model.storage.StorageClass;
-import java.time.Duration;
 import java.util.Comparator;
 import java.util.Map;
 import java.util.Objects;
@@ -29,9 +28,6 @@ import org.jspecify.annotations.Nullable;
  * name of the VolumeSnapshot, which owns it.
  */
 final class VolumeClone {
-
-    /** How long the data mover may take to start. Some drivers copy all the data first. */
-    static final Duration PATIENCE = Duration.ofMinutes(30);
 
     private static final String STORAGE = "storage";
 
@@ -140,12 +136,7 @@ final class VolumeClone {
                 .flatMap(volume -> api.get(PersistentVolume.class, null, volume))
                 .map(volume -> volume.getSpec().getNodeAffinity())
                 .map(VolumeNodeAffinity::getRequired)
-                .ifPresent(nodes -> pod.getSpec()
-                        .setAffinity(new AffinityBuilder()
-                                .withNewNodeAffinity()
-                                .withRequiredDuringSchedulingIgnoredDuringExecution(nodes)
-                                .endNodeAffinity()
-                                .build()));
+                .ifPresent(nodes -> PodPlacement.require(pod.getSpec(), nodes.getNodeSelectorTerms()));
         return pod;
     }
 

@@ -4,19 +4,26 @@ import io.davit.backup.content.DataPath;
 import io.davit.backup.content.ObjectPath;
 import io.davit.backup.content.VolumeSnapshots;
 import io.davit.copies.BackupException;
+import io.davit.copies.command.ExecPods;
 import io.davit.crds.backup.Backup.Source;
 import io.davit.crds.backup.Backup.Volume;
 import io.davit.crds.backup.Backup.VolumeMethod;
 import io.davit.crds.backup.Backup.Volumes;
 import io.davit.operator.client.ClusterClient;
 import io.davit.operator.client.LabelSelectors;
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.LabelSelector;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
+import io.fabric8.kubernetes.api.model.Pod;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -30,6 +37,7 @@ final class VolumeSelector {
     private final String home;
     private final Map<DataPath, SelectedVolume> selected = new LinkedHashMap<>();
     private final Map<DataPath, String> omitted = new LinkedHashMap<>();
+    private final Map<DataPath, String> missing = new LinkedHashMap<>();
 
     /**
      * @param home the Backup's namespace
@@ -60,6 +68,8 @@ final class VolumeSelector {
                 discover(source, source.volumes(), scope);
             }
         });
+        missing.keySet().removeAll(selected.keySet());
+        omitted.keySet().removeAll(missing.keySet());
         omitted.keySet().removeAll(selected.keySet());
         return List.copyOf(selected.values());
     }
@@ -67,6 +77,11 @@ final class VolumeSelector {
     /** Returns the PVCs that were not selected, with the reasons. */
     Map<DataPath, String> omitted() {
         return omitted;
+    }
+
+    /** Returns the PVCs that pods of the backup use, and that are neither selected nor deliberately excluded. */
+    Map<DataPath, String> missing() {
+        return missing;
     }
 
     private void add(SelectedVolume volume) {
@@ -85,8 +100,11 @@ final class VolumeSelector {
         Stream<PersistentVolumeClaim> claims = scope.isClusterWide()
                 ? api.list(PersistentVolumeClaim.class, null)
                 : scope.named().stream().flatMap(namespace -> api.list(PersistentVolumeClaim.class, namespace));
+        Map<String, Set<String>> mounted = new HashMap<>();
+        Predicate<DataPath> isMounted =
+                path -> mounted.computeIfAbsent(path.namespace(), namespace -> mounted(source, namespace))
+                        .contains(path.name());
         claims.filter(claim -> scope.contains(claim.getMetadata().getNamespace())
-                        && matches(source.selector(), claim)
                         && !claim.getMetadata().getLabels().containsKey(VolumeSnapshots.LABEL))
                 .forEach(claim -> {
                     DataPath path = SelectedVolume.path(claim);
@@ -96,23 +114,44 @@ final class VolumeSelector {
                             volumes.image(),
                             Objects.requireNonNullElse(volumes.method(), VolumeMethod.SnapshotCopy),
                             volumes.cloneStorageClassName());
-                    reasonToOmit(claim, volumes)
-                            .ifPresentOrElse(
-                                    reason -> omitted.put(path, reason),
-                                    () -> add(new SelectedVolume(
-                                            source,
-                                            claim,
-                                            settings,
-                                            scope.named().contains(path.namespace()))));
+                    Optional<String> exclusion = exclusion(claim, volumes);
+                    Optional<String> reason = exclusion.or(() -> obstacle(claim, source));
+                    if (reason.isEmpty()) {
+                        add(new SelectedVolume(
+                                source, claim, settings, scope.named().contains(path.namespace())));
+                    } else if (exclusion.isEmpty() && isMounted.test(path)) {
+                        missing.put(
+                                path,
+                                "a pod mounts PVC %s/%s, but %s"
+                                        .formatted(path.namespace(), path.name(), reason.get()));
+                    } else if (matches(source.selector(), claim)) {
+                        omitted.put(path, reason.get());
+                    }
                 });
     }
 
-    private static Optional<String> reasonToOmit(PersistentVolumeClaim claim, Volumes volumes) {
+    /** Returns the names of the PVCs that the source's scheduled pods mount. */
+    private Set<String> mounted(Source source, String namespace) {
+        return api.list(Pod.class, namespace)
+                .filter(pod ->
+                        pod.getSpec().getNodeName() != null && !ExecPods.isOwn(pod) && matches(source.selector(), pod))
+                .flatMap(ExecPods::claims)
+                .collect(Collectors.toSet());
+    }
+
+    private static Optional<String> exclusion(PersistentVolumeClaim claim, Volumes volumes) {
         if ("true".equals(claim.getMetadata().getAnnotations().get(EXCLUDE))) {
             return Optional.of("it has the annotation " + EXCLUDE);
         }
         if (!matches(volumes.selector(), claim)) {
             return Optional.of("it does not match volumes.selector");
+        }
+        return Optional.empty();
+    }
+
+    private static Optional<String> obstacle(PersistentVolumeClaim claim, Source source) {
+        if (!matches(source.selector(), claim)) {
+            return Optional.of("it does not match the source's selector: label it, or annotate it with " + EXCLUDE);
         }
         if (claim.isMarkedForDeletion()) {
             return Optional.of("it is being deleted");
@@ -123,8 +162,8 @@ final class VolumeSelector {
                 : Optional.of("it is not bound to a volume");
     }
 
-    private static boolean matches(@Nullable LabelSelector selector, PersistentVolumeClaim claim) {
+    private static boolean matches(@Nullable LabelSelector selector, HasMetadata object) {
         return selector == null
-                || LabelSelectors.matches(selector, claim.getMetadata().getLabels());
+                || LabelSelectors.matches(selector, object.getMetadata().getLabels());
     }
 }

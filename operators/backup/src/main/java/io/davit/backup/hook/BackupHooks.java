@@ -33,7 +33,7 @@ public final class BackupHooks {
 
     private static final Logger LOG = LoggerFactory.getLogger(BackupHooks.class);
 
-    private record Failed(Hook hook, String message) {}
+    private record Failed(Hook hook, HookRunner.Failure cause) {}
 
     private final KubernetesClient client;
     private final ClusterClient api;
@@ -77,7 +77,7 @@ public final class BackupHooks {
         if (!post.isEmpty()) {
             progress.accept("running post hooks");
             runPost(backup, runUid)
-                    .forEach(failed -> warnings.accept(HookRunner.tolerate(failed.hook(), failed.message())));
+                    .forEach(failed -> warnings.accept(HookRunner.tolerate(failed.hook(), failed.cause())));
         }
     }
 
@@ -118,7 +118,10 @@ public final class BackupHooks {
     private void runPostAndLog(Backup backup, String runUid) {
         try {
             runPost(backup, runUid)
-                    .forEach(failed -> LOG.warn("{}: post {}", Resources.describe(backup), failed.message()));
+                    .forEach(failed -> LOG.warn(
+                            "{}: post {}",
+                            Resources.describe(backup),
+                            failed.cause().message()));
         } catch (RuntimeException e) {
             LOG.warn("The post hooks of {} will be retried: {}", Resources.describe(backup), FailureCause.describe(e));
         }
@@ -140,7 +143,7 @@ public final class BackupHooks {
         List<Failed> failures = new ArrayList<>();
         boolean done = true;
         for (Hook hook : hooks(backup, Backup.Hooks::post)) {
-            done &= runEverywhere(hook, home, message -> failures.add(new Failed(hook, message)));
+            done &= runEverywhere(hook, home, cause -> failures.add(new Failed(hook, cause)));
         }
         if (done) {
             new PostHookFinalizer(api, backup, runUid).remove();
@@ -149,15 +152,15 @@ public final class BackupHooks {
     }
 
     /** Returns false if the hook has to run again. */
-    private boolean runEverywhere(Hook hook, String home, Consumer<String> failures) {
+    private boolean runEverywhere(Hook hook, String home, Consumer<HookRunner.Failure> failures) {
         List<Pod> pods = runner.pods(hook, home);
         if (pods.isEmpty()) {
-            failures.accept(HookRunner.noPod(hook, home));
+            failures.accept(new HookRunner.Failure(HookRunner.noPod(hook, home), false));
         }
         boolean done = true;
         for (Pod pod : pods) {
             Optional<HookRunner.Failure> failure = runner.run(hook, pod);
-            failure.map(HookRunner.Failure::message).ifPresent(failures);
+            failure.ifPresent(failures);
             // A pod on a lost node stays terminating forever.
             done &= pod.isMarkedForDeletion()
                     || failure.filter(HookRunner.Failure::unreachable).isEmpty();

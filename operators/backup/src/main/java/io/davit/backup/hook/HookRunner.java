@@ -1,6 +1,7 @@
 package io.davit.backup.hook;
 
 import io.davit.copies.BackupException;
+import io.davit.copies.Disruptions;
 import io.davit.copies.command.ExecPods;
 import io.davit.copies.command.PodContainer;
 import io.davit.copies.command.RunningCommand;
@@ -55,10 +56,10 @@ public final class HookRunner {
                 .filter(pod -> !pod.isMarkedForDeletion())
                 .toList();
         if (pods.isEmpty()) {
-            warnings.add(tolerate(hook, noPod(hook, home)));
+            warnings.add(tolerate(hook, new Failure(noPod(hook, home), false)));
         }
         for (Pod pod : pods) {
-            run(hook, pod).ifPresent(failure -> warnings.add(tolerate(hook, failure.message())));
+            run(hook, pod).ifPresent(failure -> warnings.add(tolerate(hook, failure)));
         }
         return warnings;
     }
@@ -68,11 +69,11 @@ public final class HookRunner {
                 .formatted(hook.name(), hook.namespaceOr(home), LabelSelectors.format(hook.podSelector()));
     }
 
-    static String tolerate(Hook hook, String failure) {
+    static String tolerate(Hook hook, Failure failure) {
         if (hook.onError() != Hook.OnError.Continue) {
-            throw new BackupException(FAILED, failure);
+            throw new BackupException(failure.unreachable() ? Disruptions.REASON : FAILED, failure.message());
         }
-        return failure;
+        return failure.message();
     }
 
     /** Returns the running pods that the hook selects. They need not be ready: a frozen application often is not. */
@@ -100,9 +101,14 @@ public final class HookRunner {
         return attempt(hook, container);
     }
 
-    /** Runs the command in one container, and returns why it failed, if it did. */
+    /**
+     * Runs the command in one container, and returns why it failed, if it did.
+     *
+     * @throws BackupException if the container of a required hook is unreachable, which is a transient failure
+     */
     public Optional<String> run(Hook hook, PodContainer container) {
-        return attempt(hook, container).map(Failure::message);
+        return attempt(hook, container)
+                .map(failure -> failure.unreachable() ? tolerate(hook, failure) : failure.message());
     }
 
     private Optional<Failure> attempt(Hook hook, PodContainer container) {
@@ -122,7 +128,7 @@ public final class HookRunner {
         } catch (ExecutionException e) {
             String cause =
                     String.valueOf(Objects.requireNonNullElse(e.getCause(), e).getMessage());
-            return Optional.of(new Failure(hook, cause, !started.get() || cause.startsWith(name + ": the connection")));
+            return Optional.of(new Failure(hook, cause, !started.get() || Disruptions.isDisruption(e)));
         } catch (TimeoutException e) {
             return Optional.of(new Failure(
                     hook,

@@ -202,7 +202,7 @@ final class ClusterObjects {
         try {
             api.send("DELETE", served(object).url() + "?" + MANAGER + dryRun, JSON, options);
         } catch (KubernetesClientException e) {
-            if (e.getCode() != NOT_FOUND) {
+            if (e.getCode() != NOT_FOUND && e.getCode() != CONFLICT) {
                 throw e;
             }
         }

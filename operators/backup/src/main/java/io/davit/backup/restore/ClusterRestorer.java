@@ -6,6 +6,7 @@ import io.davit.backup.content.ObjectPath;
 import io.davit.backup.migration.Migration;
 import io.davit.backup.restore.PlannedAction.Action;
 import io.davit.backup.restore.RestoreProgress.Outcome;
+import io.davit.copies.AccessChecker;
 import io.davit.copies.BackupException;
 import io.davit.copies.command.DataMover;
 import io.davit.copies.command.ExecPods;
@@ -120,10 +121,18 @@ public final class ClusterRestorer {
         RestoreTransfer transfer = dryRun
                 ? RestoreTransfer.none(CLOCK)
                 : RestoreTransfer.of(planned, paths, data, CLOCK, restoreProgress::transferred);
+        ExecPods pods = pods(restore, uid);
+        DataMoverPlacement placement = new DataMoverPlacement(
+                api,
+                pods,
+                new AccessChecker(client),
+                new VolumeConsumers(run, cluster, objectPreparer, restoreFilter, planned));
         DataRestorer applications = new DataRestorer(
                 client,
                 api,
-                pods(restore, uid),
+                pods,
+                placement,
+                uid,
                 run,
                 data,
                 restoreFilter,
@@ -131,7 +140,7 @@ public final class ClusterRestorer {
                 transfer,
                 migration,
                 dryRun);
-        RestorableVolumes volumes = RestorableVolumes.of(paths, applications::isSnapshot, name, uid);
+        RestorableVolumes volumes = RestorableVolumes.of(paths, applications::snapshotSize, name, uid);
         planned = planned.stream()
                 .map(each -> volumes.withoutReplaced(each, objectPreparer))
                 .toList();
@@ -147,6 +156,7 @@ public final class ClusterRestorer {
                 dryRun,
                 object -> applications.obstacle(object, () -> objectPreparer.read(object.entry()), paths));
         restoreExecutor.all(() -> applications.volumes(paths, restore));
+        applications.awaitForeignSnapshots(paths);
         applications.commands(paths, restore);
         transfer.end();
         return hooks.run(restoreProgress.end(dryRun), applications::failure);

@@ -7,11 +7,11 @@ import io.davit.backup.content.ObjectJson;
 import io.davit.backup.content.ObjectPath;
 import io.davit.backup.content.TruncatedArchives;
 import io.davit.backup.content.VolumeArchive;
-import io.davit.backup.content.VolumeSnapshots;
 import io.davit.backup.migration.Migration;
 import io.davit.backup.restore.PlannedAction.Action;
 import io.davit.backup.restore.RestoreProgress.Outcome;
 import io.davit.copies.BackupException;
+import io.davit.copies.Disruptions;
 import io.davit.copies.FailureCause;
 import io.davit.copies.command.AcknowledgedCommand;
 import io.davit.copies.command.DataMover;
@@ -30,8 +30,8 @@ import io.davit.operator.client.ClusterClient;
 import io.davit.repository.index.Entry;
 import io.davit.repository.run.RunReader;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
-import io.fabric8.kubernetes.api.model.PersistentVolumeClaimBuilder;
 import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.io.IOException;
@@ -40,6 +40,7 @@ import java.io.OutputStream;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -48,6 +49,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Restores the files of volumes and runs restore commands.
@@ -63,6 +65,9 @@ final class DataRestorer {
     private final KubernetesClient client;
     private final ClusterClient api;
     private final ExecPods pods;
+    private final DataMoverPlacement placement;
+    private final SnapshotRestorer snapshots;
+    private final String uid;
     private final RunReader run;
     private final Map<String, Entry> entries;
     private final RestoreFilter restoreFilter;
@@ -81,6 +86,8 @@ final class DataRestorer {
             KubernetesClient client,
             ClusterClient api,
             ExecPods pods,
+            DataMoverPlacement placement,
+            String uid,
             RunReader run,
             Map<String, Entry> entries,
             RestoreFilter restoreFilter,
@@ -91,6 +98,9 @@ final class DataRestorer {
         this.client = client;
         this.api = api;
         this.pods = pods;
+        this.placement = placement;
+        this.snapshots = new SnapshotRestorer(api);
+        this.uid = uid;
         this.run = run;
         this.entries = entries;
         this.restoreFilter = restoreFilter;
@@ -143,7 +153,10 @@ final class DataRestorer {
 
     void volumes(List<DataPath> data, Restore restore) {
         Set<String> done = restoredBefore(restore);
-        for (DataPath path : data) {
+        // Snapshots come first, because a data mover waits for all volumes of its workload.
+        for (DataPath path : data.stream()
+                .sorted(Comparator.comparing(each -> !isSnapshot(each)))
+                .toList()) {
             if (path.kind().equals(DataPath.VOLUMES)) {
                 if (done.contains(path.toString())) {
                     restoreProgress.add(path.toString(), Outcome.Restored, "");
@@ -153,6 +166,21 @@ final class DataRestorer {
                     attempt(path, () -> volume(path));
                 }
                 transfer.finish(path);
+            }
+        }
+    }
+
+    /** Waits for the PVCs whose snapshots another cluster took: its retention does not know that they need them. */
+    void awaitForeignSnapshots(List<DataPath> data) {
+        for (DataPath path : data) {
+            String namespace = restoreFilter.mapped(path.namespace());
+            if (!dryRun
+                    && !incomplete.contains(path)
+                    && isSnapshot(path)
+                    && !snapshots.isRegistered(snapshot(path), path.namespace())) {
+                restoreProgress.begin(
+                        "waiting until PVC %s/%s is provisioned from its snapshot".formatted(namespace, path.name()));
+                attempt(path, () -> snapshots.awaitBound(namespace, path.name()));
             }
         }
     }
@@ -201,10 +229,19 @@ final class DataRestorer {
 
     private void attempt(DataPath path, Work work) {
         try {
-            work.run();
+            Disruptions.retry(() -> {
+                work.run();
+                return path;
+            });
         } catch (IOException | BackupException | KubernetesClientException e) {
             if (Thread.currentThread().isInterrupted()) {
                 throw new BackupException("Interrupted", "interrupted while " + path + " was restored", e);
+            }
+            if (Disruptions.isDisruption(e)) {
+                throw new BackupException(Disruptions.REASON, path + ": " + FailureCause.describe(e), e);
+            }
+            if (e instanceof BackupException denied && denied.reason().equals("NotAllowed")) {
+                throw denied;
             }
             fail(path, FailureCause.describe(e));
         }
@@ -228,6 +265,10 @@ final class DataRestorer {
         boolean awaits = awaitsFiles(claim);
         if (!awaits) {
             incomplete.remove(path);
+            if (uid.equals(claim.getMetadata().getAnnotations().get(ServerPopulatedFields.RESTORED_BY))) {
+                restoreProgress.add(path.toString(), Outcome.Restored, "");
+                return;
+            }
         }
         boolean replace = restoreFilter.policyOfData(path.kind()) == ConflictPolicy.Recreate;
         if (!awaits && !replace) {
@@ -268,15 +309,17 @@ final class DataRestorer {
 
     private void restoreSnapshot(DataPath path, PersistentVolumeClaim claim, boolean empty) throws IOException {
         String namespace = claim.getMetadata().getNamespace();
-        JsonNode snapshot = how(path, JsonNode.class).path("snapshot");
+        JsonNode snapshot = snapshot(path);
         if (!empty || claim.getSpec().getDataSource() == null) {
             throw new IOException("a volume snapshot can be restored only into a new PVC: delete the PVC first");
         }
-        if (!restoreFilter.namespaces().isEmpty()) {
-            requireOwn(snapshot, path);
+        if (!restoreFilter.namespaces().isEmpty() && !snapshots.isRegistered(snapshot, path.namespace())) {
+            throw new IOException(
+                    "its volume snapshot is not registered for namespace %s in this cluster: only a Restore without spec.namespaces can restore it"
+                            .formatted(path.namespace()));
         }
-        makeSnapshot(snapshot, namespace, claim.getSpec().getDataSource().getName());
-        markRestored(namespace, path.name());
+        snapshots.restore(snapshot, claim);
+        markRestored(namespace, path.name(), null);
     }
 
     /** Writes the files and returns warnings about those that were not restored exactly. */
@@ -305,7 +348,12 @@ final class DataRestorer {
         List<String> warnings = new ArrayList<>();
         archive.warnings().forEach(warning -> warnings.add("in the backup, " + warning));
         Pod wanted = HelperPodSpecs.withVolume(namespace, image, path.name(), false, null);
-        try (VolumeFiles files = new VolumeFiles(client, pods.start(wanted, archive.user(), PATIENCE))) {
+        pods.deleteLeftovers(namespace);
+        placement.place(wanted.getSpec(), path, claim);
+        HelperPod mover = claim.getSpec().getVolumeName() == null
+                ? pods.startFirstConsumer(wanted, archive.user(), PATIENCE)
+                : pods.start(wanted, archive.user(), PATIENCE);
+        try (VolumeFiles files = new VolumeFiles(client, mover)) {
             Tar tar = files.tar();
             if (archive.tar() == Tar.GNU && tar != Tar.GNU) {
                 throw new IOException(
@@ -329,104 +377,49 @@ final class DataRestorer {
             // A controller or a user may have created a pod in the meantime.
             requireUnused(claim, PATIENCE);
         }
-        markRestored(namespace, path.name());
+        markRestored(namespace, path.name(), mover.nodeName());
         return warnings;
     }
 
     private void markAwaitingFiles(String namespace, String claim) {
-        client.persistentVolumeClaims()
-                .inNamespace(namespace)
-                .withName(claim)
-                .edit(present -> new PersistentVolumeClaimBuilder(present)
-                        .editMetadata()
-                        .addToAnnotations(
-                                ServerPopulatedFields.AWAITS_FILES,
-                                run.run().id().name())
-                        .endMetadata()
-                        .build());
+        annotate(
+                namespace,
+                claim,
+                ObjectJson.object()
+                        .put(ServerPopulatedFields.AWAITS_FILES, run.run().id().name()));
     }
 
-    private void markRestored(String namespace, String claim) {
-        client.persistentVolumeClaims().inNamespace(namespace).withName(claim).edit(present -> {
-            Objects.requireNonNullElse(present.getMetadata().getAnnotations(), new HashMap<>())
-                    .remove(ServerPopulatedFields.AWAITS_FILES);
-            return present;
-        });
+    private void markRestored(String namespace, String claim, @Nullable String node) {
+        annotate(
+                namespace,
+                claim,
+                ObjectJson.object()
+                        .putNull(ServerPopulatedFields.AWAITS_FILES)
+                        .put(ServerPopulatedFields.RESTORED_BY, uid)
+                        .put(ServerPopulatedFields.RESTORED_ON, node));
     }
 
-    /** Checks the snapshot record against the cluster, because backups are untrusted. */
-    private void requireOwn(JsonNode record, DataPath path) throws IOException {
-        ObjectPath content = VolumeSnapshots.content(record.path("content").asText());
-        JsonNode known;
-        try {
-            known = api.read(content.url(), JsonNode.class);
-        } catch (KubernetesClientException e) {
-            if (e.getCode() != ClusterObjects.NOT_FOUND) {
-                throw e;
-            }
-            known = ObjectJson.object();
-        }
-        JsonNode spec = known.path("spec");
-        String handle = record.path("handle").asText();
-        if (handle.isEmpty()
-                || !known.path("status").path("snapshotHandle").asText().equals(handle)
-                || !spec.path("driver").equals(record.path("driver"))
-                || !spec.path("volumeSnapshotRef").path("namespace").asText().equals(path.namespace())) {
-            throw new IOException(
-                    "its volume snapshot is not registered for namespace %s in this cluster: only a Restore without spec.namespaces can restore it"
-                            .formatted(path.namespace()));
-        }
+    private void annotate(String namespace, String claim, ObjectNode annotations) {
+        ObjectNode patch = ObjectJson.object();
+        patch.withObject("/metadata").set("annotations", annotations);
+        api.send(
+                "PATCH",
+                new ObjectPath("", "v1", VolumeBinding.CLAIMS, namespace, claim).url(),
+                "application/merge-patch+json",
+                patch);
     }
 
-    /**
-     * Recreates the VolumeSnapshot and VolumeSnapshotContent for an existing storage snapshot.
-     *
-     * @param name the VolumeSnapshot name that the PVC references
-     */
-    private void makeSnapshot(JsonNode record, String namespace, String name) {
-        ObjectPath snapshot = VolumeSnapshots.snapshot(namespace, name);
-        ObjectPath content = VolumeSnapshots.content(name);
-        ObjectNode known = labelled("VolumeSnapshotContent", content);
-        ObjectNode spec = known.withObject("/spec");
-        spec.put("deletionPolicy", "Retain").put("driver", record.path("driver").asText());
-        spec.put("volumeSnapshotClassName", record.path("class").asText());
-        if (record.has("mode")) {
-            spec.put("sourceVolumeMode", record.path("mode").asText());
-        }
-        spec.putObject("source").put("snapshotHandle", record.path("handle").asText());
-        spec.putObject("volumeSnapshotRef").put("namespace", namespace).put("name", snapshot.name());
-        create(content, known);
-        ObjectNode wanted = labelled("VolumeSnapshot", snapshot);
-        wanted.withObject("/spec")
-                .put("volumeSnapshotClassName", record.path("class").asText())
-                .putObject("source")
-                .put("volumeSnapshotContentName", content.name());
-        create(snapshot, wanted);
+    /** Returns the size of the volume's snapshot; empty if its files were backed up. */
+    Optional<Quantity> snapshotSize(DataPath path) {
+        return isSnapshot(path) ? Optional.of(snapshots.size(snapshot(path))) : Optional.empty();
     }
 
-    private static ObjectNode labelled(String kind, ObjectPath path) {
-        ObjectNode object = ObjectJson.object();
-        object.put("apiVersion", VolumeSnapshots.API_VERSION).put("kind", kind);
-        object.withObject("/metadata")
-                .put("name", path.name())
-                .putObject("labels")
-                .put(VolumeSnapshots.LABEL, "true");
-        return object;
+    private boolean isSnapshot(DataPath path) {
+        return !snapshot(path).isMissingNode();
     }
 
-    private void create(ObjectPath path, ObjectNode object) {
-        try {
-            api.send("POST", path.listUrl(), "application/json", object, JsonNode.class);
-        } catch (KubernetesClientException e) {
-            if (e.getCode() != ClusterObjects.CONFLICT) {
-                throw e;
-            }
-        }
-    }
-
-    /** Returns whether the volume was backed up as a snapshot. */
-    boolean isSnapshot(DataPath path) {
-        return how(path, JsonNode.class).has("snapshot");
+    private JsonNode snapshot(DataPath path) {
+        return how(path, JsonNode.class).path("snapshot");
     }
 
     private void command(DataPath path, Instant began) throws IOException {

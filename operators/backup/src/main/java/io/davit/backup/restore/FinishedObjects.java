@@ -10,6 +10,10 @@ final class FinishedObjects {
     private static final Set<String> OUTCOMES = Set.of("Complete", "Failed", "SuccessCriteriaMet", "FailureTarget");
     private static final String RAN = "it had finished, and would run again";
 
+    /** The sources of snapshots that are taken when their object is created. */
+    private static final Set<String> LIVE_SOURCES =
+            Set.of("persistentVolumeClaimName", "volumeHandle", "selector", "volumeHandles");
+
     private FinishedObjects() {}
 
     /** Returns the reason to skip the object; empty if it is restored. */
@@ -43,6 +47,13 @@ final class FinishedObjects {
                     "backuprundeletions.davit.io",
                     "etcdrestores.davit.io",
                     "etcdsnapshots.davit.io" -> "it runs once, and would run again";
+            case "volumesnapshots.snapshot.storage.k8s.io",
+                    "volumesnapshotcontents.snapshot.storage.k8s.io",
+                    "volumegroupsnapshots.groupsnapshot.storage.k8s.io",
+                    "volumegroupsnapshotcontents.groupsnapshot.storage.k8s.io" ->
+                LIVE_SOURCES.stream().anyMatch(copy.at("/spec/source")::has)
+                        ? "it would take a new snapshot under the old name"
+                        : "";
             case "storedruns.davit.io" -> "the operator lists the runs of its location";
             case "pipelineruns.tekton.dev", "taskruns.tekton.dev" -> ifSet(copy, "completionTime");
             case "backups.velero.io", "restores.velero.io" -> ifSet(copy, "completionTimestamp");

@@ -27,11 +27,23 @@ record NamespaceMapping(Map<String, String> targets) {
     private static final List<String> SUBJECT_PREFIXES = List.of("system:serviceaccount:", "system:serviceaccounts:");
 
     /** Labels and annotations whose value is a namespace. */
-    private static final List<String> KEYS = List.of(
-            NAME_LABEL,
-            "meta.helm.sh/release-namespace",
-            "helm.toolkit.fluxcd.io/namespace",
-            "kustomize.toolkit.fluxcd.io/namespace");
+    private static final List<String> KEYS = List.of(NAME_LABEL, "meta.helm.sh/release-namespace");
+
+    /** The prefixes of the labels with the namespace and name of the Flux object that manages an object. */
+    private static final List<String> FLUX = List.of("helm.toolkit.fluxcd.io/", "kustomize.toolkit.fluxcd.io/");
+
+    /** Labels and annotations for which Argo CD, ApplySets, Config Sync and Fleet would prune a copy that is not in Git. */
+    private static final List<String> TRACKING = List.of(
+            "argocd.argoproj.io/tracking-id",
+            "argocd.argoproj.io/instance",
+            "argocd.argoproj.io/installation-id",
+            "applyset.kubernetes.io/part-of",
+            "config.k8s.io/owning-inventory",
+            "configmanagement.gke.io/managed",
+            "configsync.gke.io/manager",
+            "configsync.gke.io/resource-id",
+            "objectset.rio.cattle.io/hash",
+            "objectset.rio.cattle.io/id");
 
     String target(String namespace) {
         return targets.getOrDefault(namespace, namespace);
@@ -76,6 +88,8 @@ record NamespaceMapping(Map<String, String> targets) {
             map(metadata.path("labels"), key);
             map(metadata.path("annotations"), key);
         }
+        untrack(metadata, "labels");
+        untrack(metadata, "annotations");
         if (resource.equals("rolebindings.rbac.authorization.k8s.io")) {
             for (JsonNode each : object.path("subjects")) {
                 map(each, NAMESPACE);
@@ -88,6 +102,23 @@ record NamespaceMapping(Map<String, String> targets) {
             object.path("spec").findValues("namespaceSelector").forEach(this::mapSelector);
         }
         map(object.path("spec").path("claimRef"), NAMESPACE);
+    }
+
+    private void untrack(JsonNode metadata, String field) {
+        if (metadata.path(field) instanceof ObjectNode values) {
+            values.remove(TRACKING);
+            for (String prefix : FLUX) {
+                // A Flux object that is copied too manages the copy.
+                if (moves(values.path(prefix + NAMESPACE).asText())) {
+                    map(values, prefix + NAMESPACE);
+                } else {
+                    values.remove(List.of(prefix + NAMESPACE, prefix + "name"));
+                }
+            }
+            if (values.isEmpty()) {
+                ((ObjectNode) metadata).remove(field);
+            }
+        }
     }
 
     private void mapSelector(JsonNode selector) {

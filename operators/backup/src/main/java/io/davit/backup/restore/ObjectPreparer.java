@@ -153,6 +153,9 @@ final class ObjectPreparer {
         }
         tidy(from.resource(), other);
         other.set("apiVersion", one.get("apiVersion"));
+        if (from.resource().equals(VolumeBinding.CLAIMS)) {
+            SnapshotRestorer.keepRaisedRequest(present, one);
+        }
         if (from.resource().equals(VolumeBinding.VOLUMES)) {
             one.withObject("/spec").remove("claimRef");
             other.withObject("/spec").remove("claimRef");

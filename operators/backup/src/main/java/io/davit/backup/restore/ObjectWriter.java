@@ -4,12 +4,15 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.davit.backup.content.ExtensionResources;
 import io.davit.backup.content.ObjectJson;
 import io.davit.backup.content.ObjectPath;
 import io.davit.backup.restore.PlannedAction.Action;
 import io.davit.backup.restore.PlannedAction.Present;
 import io.davit.backup.restore.RestoreProgress.Outcome;
 import io.davit.copies.BackupException;
+import io.davit.copies.Disruptions;
+import io.davit.copies.FailureCause;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -23,7 +26,8 @@ import java.util.function.UnaryOperator;
 /** Restores individual objects according to the plan. */
 final class ObjectWriter {
 
-    private static final Set<Integer> TRANSIENT = Set.of(0, 429, 500, 502, 503, 504);
+    private static final Set<Integer> TRANSIENT = Set.of(-1, 0, 429, 500, 502, 503, 504);
+    private static final Set<Integer> REJECTED = Set.of(400, 403, 422);
     private static final int TRIES = 3;
     private static final String SERVICES = "services";
 
@@ -132,6 +136,17 @@ final class ObjectWriter {
     }
 
     private Result failed(PlannedAction planned, KubernetesClientException cause) {
+        rethrowDisruption(planned, cause);
+        if (planned.action() == Action.CREATE
+                && planned.to().resource().equals("pods")
+                && REJECTED.contains(cause.getCode())
+                && owners.hasWorkload(planned.owners())) {
+            // It has what admission added in its original namespace, such as a user ID. Its template does not.
+            restoreProgress.warn(
+                    planned.to(),
+                    "is left to its controller, because it was rejected: " + FailureCause.describe(cause));
+            return Result.without(planned, Outcome.Omitted, "its controller recreates it", false);
+        }
         boolean unknown = cause.getCode() == ClusterObjects.NOT_FOUND
                 && !cluster.serves(planned.to().resource());
         String why = unknown
@@ -140,6 +155,14 @@ final class ObjectWriter {
                 : Objects.toString(cause.getMessage());
         boolean again = TRANSIENT.contains(cause.getCode()) || cause.getCode() == ClusterObjects.NOT_FOUND;
         return Result.without(planned, Outcome.Failed, why, again);
+    }
+
+    /** An unavailable API server is not a failure of the object. An unavailable extension is. */
+    private static void rethrowDisruption(PlannedAction planned, KubernetesClientException failure) {
+        if (Disruptions.isDisruption(failure)
+                && !ExtensionResources.isUnavailable(planned.to().resource(), failure)) {
+            throw failure;
+        }
     }
 
     private Result attempt(PlannedAction planned) {
@@ -299,6 +322,10 @@ final class ObjectWriter {
                 && !present.path("spec").has("claimRef")) {
             spec.remove("claimRef");
         }
+        if (path.resource().equals(VolumeBinding.CLAIMS)) {
+            SnapshotRestorer.keepRaisedRequest(present, body);
+            ServerPopulatedFields.keepClaimAnnotations(present, body);
+        }
         if (path.resource().equals(SERVICES)) {
             // Cluster IPs are immutable, and are preserved if omitted.
             ServerPopulatedFields.removeClusterIps(spec);
@@ -362,6 +389,7 @@ final class ObjectWriter {
                 // Its controller has replaced it since.
                 return Optional.empty();
             }
+            rethrowDisruption(planned, e);
             return Optional.of(Result.without(
                     planned, Outcome.Failed, "cannot restore its owner references: " + e.getMessage(), false));
         }

@@ -39,6 +39,13 @@ final class OwnerReferenceMapper {
         restored.put(before, now);
     }
 
+    /** Returns whether one of the owners is a built-in workload that is also being restored. */
+    boolean hasWorkload(JsonNode owners) {
+        return owners.valueStream()
+                .anyMatch(owner -> owner.path("apiVersion").asText().equals("apps/v1")
+                        && inRun.contains(owner.path("uid").asText()));
+    }
+
     /** Returns the owner references that can be restored now. */
     ArrayNode references(JsonNode owners, ObjectPath dependent) {
         ArrayNode mapped = ObjectJson.object().arrayNode();

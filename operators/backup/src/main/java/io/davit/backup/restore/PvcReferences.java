@@ -1,6 +1,8 @@
 package io.davit.backup.restore;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import java.util.Set;
+import java.util.TreeSet;
 
 /** Finds the PVCs that the pods of a workload mount. */
 final class PvcReferences {
@@ -22,5 +24,19 @@ final class PvcReferences {
             }
         }
         return false;
+    }
+
+    /** Returns all PVCs of the workload's pod that mounts this one. For a StatefulSet, these have the same ordinal. */
+    static Set<String> mountedWith(JsonNode workload, String claim) {
+        Set<String> claims = new TreeSet<>();
+        workload.findValues("persistentVolumeClaim")
+                .forEach(volume -> claims.add(volume.path("claimName").asText()));
+        if (!claims.contains(claim)) {
+            String suffix = "-" + workload.at("/metadata/name").asText() + claim.substring(claim.lastIndexOf('-'));
+            workload.at("/spec/volumeClaimTemplates")
+                    .forEach(
+                            template -> claims.add(template.at("/metadata/name").asText() + suffix));
+        }
+        return claims;
     }
 }

@@ -6,34 +6,39 @@ import io.davit.backup.content.DataPath;
 import io.davit.backup.content.ObjectPath;
 import io.davit.backup.content.VolumeSnapshots;
 import io.davit.backup.restore.PlannedAction.Action;
+import io.fabric8.kubernetes.api.model.Quantity;
 import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
-import java.util.function.Predicate;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
+import java.util.function.Function;
 
 /**
  * The volume data available for the PVCs of a restore.
  *
  * @param withData the PVCs whose files or snapshots are restored, as {@code namespace/name} in the backup
- * @param withSnapshot the PVCs that are created from a snapshot
+ * @param withSnapshot the PVCs that are created from a snapshot, with its size
  * @param run the name of the run
  * @param restore unique to each restore, so that restores do not share VolumeSnapshots
  */
-record RestorableVolumes(Set<String> withData, Set<String> withSnapshot, String run, String restore) {
+record RestorableVolumes(Set<String> withData, Map<String, Quantity> withSnapshot, String run, String restore) {
 
-    static RestorableVolumes of(List<DataPath> data, Predicate<DataPath> isSnapshot, String run, String restore) {
-        List<DataPath> ofVolumes = data.stream()
-                .filter(each -> each.kind().equals(DataPath.VOLUMES))
-                .toList();
-        return new RestorableVolumes(
-                names(ofVolumes.stream()), names(ofVolumes.stream().filter(isSnapshot)), run, restore);
-    }
-
-    private static Set<String> names(Stream<DataPath> claims) {
-        return claims.map(each -> each.namespace() + "/" + each.name()).collect(Collectors.toSet());
+    static RestorableVolumes of(
+            List<DataPath> data, Function<DataPath, Optional<Quantity>> snapshotSize, String run, String restore) {
+        Set<String> withData = new HashSet<>();
+        Map<String, Quantity> withSnapshot = new HashMap<>();
+        for (DataPath path : data) {
+            if (path.kind().equals(DataPath.VOLUMES)) {
+                String claim = path.namespace() + "/" + path.name();
+                withData.add(claim);
+                snapshotSize.apply(path).ifPresent(size -> withSnapshot.put(claim, size));
+            }
+        }
+        return new RestorableVolumes(withData, withSnapshot, run, restore);
     }
 
     boolean hasData(ObjectPath claim) {
@@ -41,7 +46,7 @@ record RestorableVolumes(Set<String> withData, Set<String> withSnapshot, String 
     }
 
     boolean hasSnapshot(ObjectPath claim) {
-        return withSnapshot.contains(claim.namespace() + "/" + claim.name());
+        return withSnapshot.containsKey(claim.namespace() + "/" + claim.name());
     }
 
     /** Omits a PV whose data is restored into a new volume: its storage may be lost, or in use by the original. */
@@ -52,7 +57,7 @@ record RestorableVolumes(Set<String> withData, Set<String> withSnapshot, String 
         JsonNode volume = objectPreparer.read(planned.entry());
         String claim = volume.at("/spec/claimRef/namespace").asText() + "/"
                 + volume.at("/spec/claimRef/name").asText();
-        return withSnapshot.contains(claim) || (withData.contains(claim) && VolumeBinding.isProvisioned(volume))
+        return withSnapshot.containsKey(claim) || (withData.contains(claim) && VolumeBinding.isProvisioned(volume))
                 ? planned.with(Action.LEAVE_OUT, "its data is restored into a new volume")
                 : planned;
     }
@@ -62,7 +67,10 @@ record RestorableVolumes(Set<String> withData, Set<String> withSnapshot, String 
         if (hasData(planned.from())) {
             claim.withObject("/metadata").withObject("/annotations").put(ServerPopulatedFields.AWAITS_FILES, run);
         }
-        if (hasSnapshot(planned.from())) {
+        Quantity size = withSnapshot.get(
+                planned.from().namespace() + "/" + planned.from().name());
+        if (size != null) {
+            SnapshotRestorer.requestAtLeast(claim, size);
             claim.withObject("/spec")
                     .putObject("dataSource")
                     .put("apiGroup", VolumeSnapshots.GROUP)
@@ -73,6 +81,7 @@ record RestorableVolumes(Set<String> withData, Set<String> withSnapshot, String 
 
     /** Returns the name of the VolumeSnapshot, and of its content, that a PVC is created from. */
     private String snapshotOf(ObjectPath claim) {
-        return "davit-" + UUID.nameUUIDFromBytes((restore + "/" + claim).getBytes(StandardCharsets.UTF_8));
+        return SnapshotRestorer.NAME_PREFIX
+                + UUID.nameUUIDFromBytes((restore + "/" + claim).getBytes(StandardCharsets.UTF_8));
     }
 }

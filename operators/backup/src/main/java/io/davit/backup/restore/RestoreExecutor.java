@@ -4,6 +4,7 @@ import io.davit.backup.content.ObjectPath;
 import io.davit.backup.restore.ObjectWriter.Result;
 import io.davit.backup.restore.PlannedAction.Action;
 import io.davit.backup.restore.RestoreProgress.Outcome;
+import io.davit.copies.Disruptions;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -118,7 +119,7 @@ final class RestoreExecutor {
                 .flatMap(Optional::stream)
                 .toList());
         reassigned.stream()
-                .gather(Gatherers.mapConcurrent(AT_ONCE, service -> restore(service, true)))
+                .gather(Gatherers.mapConcurrent(AT_ONCE, service -> Disruptions.retry(() -> restore(service, true))))
                 .forEach(all::add);
         for (Result result : all) {
             if (later && result.again() && mayCome(result.planned().to())) {
@@ -140,7 +141,7 @@ final class RestoreExecutor {
     private Optional<Result> restoreOrDefer(PlannedAction object, Queue<PlannedAction> deferred) {
         transfer.count(object);
         try {
-            return Optional.of(restore(object, false));
+            return Optional.of(Disruptions.retry(() -> restore(object, false)));
         } catch (ObjectWriter.NodePortTaken e) {
             deferred.add(object);
             return Optional.empty();
@@ -205,6 +206,9 @@ final class RestoreExecutor {
             cluster.create(namespace, RestorePlan.namespace(namespace.name()));
             restoreProgress.addUnplanned(namespace, Outcome.Created, "it is not in the backup");
         } catch (KubernetesClientException e) {
+            if (e.getCode() != 403 && Disruptions.isDisruption(e)) {
+                throw e;
+            }
             if (e.getCode() != ClusterObjects.CONFLICT) {
                 restoreProgress.addUnplanned(namespace, Outcome.Failed, String.valueOf(e.getMessage()));
             }
@@ -216,7 +220,9 @@ final class RestoreExecutor {
         results.stream()
                 .filter(result -> !result.uid().isEmpty())
                 .gather(Gatherers.mapConcurrent(
-                        AT_ONCE, result -> InFlightBytes.with(result.planned().entry(), () -> writer.finish(result))))
+                        AT_ONCE,
+                        result -> InFlightBytes.with(
+                                result.planned().entry(), () -> Disruptions.retry(() -> writer.finish(result)))))
                 .flatMap(Optional::stream)
                 .forEach(failed ->
                         restoreProgress.add(failed.planned().to().toString(), failed.done(), failed.detail()));

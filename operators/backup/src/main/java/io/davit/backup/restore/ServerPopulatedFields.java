@@ -17,6 +17,12 @@ final class ServerPopulatedFields {
     /** Marks a PVC until its files are restored, so that an interrupted restore can resume. */
     static final String AWAITS_FILES = "davit.io/awaits-files";
 
+    /** The UID of the Restore that wrote a PVC's data, which therefore does not write it again. */
+    static final String RESTORED_BY = "davit.io/restored-by";
+
+    /** The node on which a PVC's files were written. */
+    static final String RESTORED_ON = "davit.io/restored-on-node";
+
     static final String STATUS = "status";
 
     private static final String METADATA = "metadata";
@@ -28,6 +34,8 @@ final class ServerPopulatedFields {
     private static final Set<String> OF_DELETION = Set.of("foregroundDeletion", "orphan");
     private static final List<String> OF_CLAIMS = List.of(
             AWAITS_FILES,
+            RESTORED_BY,
+            RESTORED_ON,
             "pv.kubernetes.io/bind-completed",
             "pv.kubernetes.io/bound-by-controller",
             "volume.kubernetes.io/selected-node",
@@ -121,6 +129,14 @@ final class ServerPopulatedFields {
                 return;
             }
         }
+    }
+
+    /** Copies the annotations that record a live PVC's binding and the state of its data. */
+    static void keepClaimAnnotations(JsonNode live, ObjectNode claim) {
+        JsonNode annotations = live.path(METADATA).path(ANNOTATIONS);
+        OF_CLAIMS.stream()
+                .filter(annotations::has)
+                .forEach(key -> claim.withObject("/metadata/annotations").set(key, annotations.get(key)));
     }
 
     /** Removes the addresses and ports assigned to a Service. */

@@ -7,7 +7,9 @@ import io.davit.backup.content.ObjectJson;
 import io.davit.backup.content.ObjectPath;
 import io.davit.backup.migration.StorageClassMapping;
 import io.davit.backup.restore.PlannedAction.Action;
+import io.davit.copies.BackupException;
 import io.davit.repository.crypto.Spool;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.math.BigDecimal;
@@ -77,6 +79,14 @@ final class VolumeBinding {
         }
         if (name.isEmpty() || volumes.hasSnapshot(planned.from())) {
             volumes.awaitData(planned, claim);
+            if (volumes.hasSnapshot(planned.from())) {
+                unclaimedFor(claim).ifPresent(other -> {
+                    throw new BackupException(
+                            "SnapshotFailed",
+                            "Kubernetes would bind the unclaimed PV %s instead of restoring the snapshot: reserve or delete that PV, or use storageClassMapping"
+                                    .formatted(other));
+                });
+            }
             return "";
         }
         JsonNode volume = get(volume(name));
@@ -199,6 +209,10 @@ final class VolumeBinding {
                 }
             }
         }
+    }
+
+    static boolean isBound(PersistentVolumeClaim claim) {
+        return claim.getStatus() != null && "Bound".equals(claim.getStatus().getPhase());
     }
 
     static boolean isProvisioned(JsonNode volume) {

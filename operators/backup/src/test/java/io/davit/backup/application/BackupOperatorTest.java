@@ -6,12 +6,16 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.davit.crds.backup.Backup;
 import io.davit.crds.backup.BackupLocation;
 import io.davit.crds.backup.BackupRun;
+import io.davit.crds.backup.Failure;
 import io.davit.crds.backup.Restore;
 import io.davit.operator.runtime.schedule.OperatorClock;
 import io.davit.test.OperatorTest;
 import io.davit.test.TestCluster;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.Secret;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,6 +32,7 @@ import org.springframework.test.annotation.DirtiesContext;
 import org.springframework.test.annotation.DirtiesContext.ClassMode;
 import org.springframework.test.context.DynamicPropertyRegistry;
 import org.springframework.test.context.DynamicPropertySource;
+import org.springframework.util.FileSystemUtils;
 
 /**
  * From the schedule to the copy, and back. On a cluster that is there, {@code advance} moves the operators' time alone, away from that of the cluster's objects:
@@ -113,20 +118,32 @@ class BackupOperatorTest {
         Backup nightly =
                 cluster.await(Backup.class, "nightly", each -> each.getStatus().runs() == 2);
         assertThat(nightly.getStatus().missedRuns()).isZero();
+        assertThat(nightly.getStatus().lastVerifiedTime()).isNotNull();
         assertThat(nightly.getStatus().nextScheduleTime())
                 .isAfter(nightly.getStatus().lastScheduleTime());
 
         cluster.apply(config("ship", "sunk"));
         cluster.delete(cluster.get(Backup.class, "nightly"));
         allowRestores(cluster);
-        Restore restore = cluster.apply("""
+        String salvage = """
                 apiVersion: davit.io/v1
                 kind: Restore
                 metadata: {name: salvage}
                 spec: {backup: nightly, resources: [configmaps], conflictPolicy: Update}
-                """);
+                """;
+        Restore restore = cluster.apply(salvage);
         assertThat(cluster.awaitReady(restore).getStatus().updated()).isEqualTo(1);
         assertThat(cluster.get(ConfigMap.class, "ship").getData()).isEqualTo(Map.of("value", "sound"));
+
+        cluster.awaitQuiet();
+        cluster.awaitReady(restore);
+        cluster.apply(config("ship", "refitted"));
+        cluster.delete(restore);
+        cluster.awaitGone(restore);
+        Restore recreated = cluster.apply(salvage);
+        assertThat(cluster.awaitReason(recreated, "AlreadyRestored").getMessage())
+                .contains("another name");
+        assertThat(cluster.get(ConfigMap.class, "ship").getData()).isEqualTo(Map.of("value", "refitted"));
     }
 
     @Test
@@ -200,7 +217,6 @@ class BackupOperatorTest {
         }
         BackupRun second = cluster.apply(run("second", "shared"));
         assertThat(cluster.awaitReason(second, "Different").getMessage()).contains("is damaged");
-        cluster.advance(DAY);
         assertThat(cluster.awaitReason(first, "Different").getMessage()).contains("is damaged");
         cluster.awaitReady(cluster.apply(run("third", "shared")));
         cluster.delete(cellar);
@@ -213,5 +229,73 @@ class BackupOperatorTest {
         assertThat(cluster.awaitReason(noon, "InvalidSchedule").getMessage()).contains("'at noon'");
         Backup moon = cluster.apply(backup("moon", "schedule: '@daily', timeZone: Moon/Tranquility"));
         assertThat(cluster.awaitReason(moon, "InvalidTimeZone").getMessage()).contains("Moon/Tranquility");
+    }
+
+    @Test
+    void aRunOpensAfterAKeyRotationAndIsUnverifiedAfterItsPackIsLost(TestCluster cluster) throws IOException {
+        String location = """
+                apiVersion: davit.io/v1
+                kind: BackupLocation
+                metadata: {name: vault}
+                spec: {directory: {path: vault}, %s}
+                """;
+        cluster.awaitReady(cluster.apply(location.formatted("")));
+        cluster.apply(backup("locked", "locationRef: {name: vault}"));
+        BackupRun run = cluster.awaitReady(cluster.apply(run("before", "locked")));
+        cluster.apply("""
+                apiVersion: v1
+                kind: Secret
+                metadata: {name: next}
+                stringData: {key: %s}
+                """.formatted("k".repeat(32)));
+
+        cluster.awaitReady(cluster.apply(location.formatted(
+                "encryption: {secretRef: {name: next}, previousSecretRef: {name: davit-backup-key}}")));
+
+        cluster.awaitReason(
+                cluster.apply(location.formatted("encryption: {secretRef: {name: davit-backup-key}}")), "WrongKey");
+        BackupLocation vault =
+                cluster.awaitReady(cluster.apply(location.formatted("encryption: {secretRef: {name: next}}")));
+        assertThat(vault.getStatus().runs()).isOne();
+
+        FileSystemUtils.deleteRecursively(folder.resolve("backups/namespaces")
+                .resolve(cluster.namespace())
+                .resolve("vault/packs"));
+        cluster.advance(Duration.ofHours(2));
+
+        assertThat(cluster.awaitReason(run, "Different").getMessage()).contains("is missing");
+    }
+
+    @Test
+    void aHungRunBlocksNoOtherAndEndsByCancellationOrDeadline(TestCluster cluster, KubernetesClient client) {
+        Workload shop = new Workload(cluster, client);
+        shop.allow("edit");
+        shop.start("db", "", "accessModes: [ReadWriteOnce]");
+        String hangs =
+                "activeDeadlineSeconds: 600, sources: [{command: {name: db, podSelector: {matchLabels: {app: shop}}, dump: [sleep, '86400']}}]";
+        BackupRun canceled = shop.backUp("canceled", hangs);
+        BackupRun late = shop.backUp("late", hangs);
+        for (String name : List.of("canceled", "late")) {
+            cluster.await(
+                    BackupRun.class,
+                    name,
+                    run -> run.getStatus() != null
+                            && "running command db".equals(run.getStatus().progress()));
+        }
+        BackupRun other = shop.backUp("other", "sources: [{resources: [serviceaccounts]}]");
+
+        clock.advance(Duration.ofMinutes(1));
+        assertThat(shop.awaitEnd(other).progress()).isEqualTo("verified");
+
+        client.resource(canceled)
+                .patch(
+                        PatchContext.of(PatchType.JSON_MERGE),
+                        "{\"metadata\": {\"annotations\": {\"davit.io/cancel\": \"true\"}}}");
+        assertThat(shop.awaitEnd(canceled).failure())
+                .extracting(Failure::reason)
+                .isEqualTo("Cancelled");
+
+        clock.advance(Duration.ofMinutes(10));
+        assertThat(shop.awaitEnd(late).failure()).extracting(Failure::reason).isEqualTo("DeadlineExceeded");
     }
 }

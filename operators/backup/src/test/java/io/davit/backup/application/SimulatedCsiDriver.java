@@ -119,7 +119,7 @@ record SimulatedCsiDriver(Workload workload) {
         setStatus(snapshot, "\"readyToUse\": true, \"restoreSize\": \"2Mi\"");
     }
 
-    private void setStatus(String snapshot, String fields) {
+    void setStatus(String snapshot, String fields) {
         client().genericKubernetesResources(VERSION, "VolumeSnapshot")
                 .inNamespace(cluster().namespace())
                 .withName(snapshot)

@@ -19,7 +19,9 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.test.context.DynamicPropertyRegistry;
@@ -235,5 +237,86 @@ class VolumeBackupTest {
         awaitNoLeftovers("files");
         home.delete(run);
         Await.atMost(TIMEOUT).until(() -> cluster.list(Pod.class).isEmpty());
+    }
+
+    @Test
+    void aMountedPvcThatIsSkippedMakesTheRunPartial() {
+        shop.start("deleted", "labels: {app: shop}", ONCE);
+        shop.start("unlabeled", "", ONCE);
+        client.resource(cluster.get(PersistentVolumeClaim.class, "deleted")).delete();
+
+        BackupRun.Status status = shop.awaitEnd(
+                backUp("skips", "sources: [{namespaces: [SHOP], selector: {matchLabels: {app: shop}}, volumes: {}}]"));
+
+        assertThat(status.missing())
+                .extracting(BackupRun.MissingResource::cause)
+                .satisfiesExactlyInAnyOrder(
+                        cause -> assertThat(cause).contains(claim("deleted"), "being deleted"),
+                        cause -> assertThat(cause).contains(claim("unlabeled"), "does not match"));
+    }
+
+    @Test
+    void theFilesOfADatabaseAreCopiedAfterAPreHook() {
+        shop.start("db", "", ONCE);
+        shop.run("db", "touch /data/PG_VERSION");
+
+        BackupRun.Status status = shop.awaitEnd(backUp("frozen", """
+                sources: [{volume: {namespace: SHOP, claimName: db}}],
+                  hooks: {pre: [{name: freeze, namespace: SHOP, podSelector: {matchLabels: {app: shop}}, command: [echo]}]}"""));
+
+        assertThat(status.progress()).isEqualTo("verified");
+    }
+
+    @Test
+    void theClassAndTheTimeoutsOfSnapshotsAreConfigurable() {
+        addBound("files", ON_DISKS);
+        cluster.apply("""
+                apiVersion: snapshot.storage.k8s.io/v1
+                kind: VolumeSnapshotClass
+                metadata: {name: regional}
+                driver: disks.example.com
+                """);
+        BackupRun run = backUp(
+                "slow",
+                "sources: [{namespaces: [SHOP], volumes: {}}], snapshots: {classNames: [regional], readyTimeoutSeconds: 1}");
+
+        String snapshot = driver.awaitSnapshot();
+        assertThat(driver.list("VolumeSnapshot").getFirst().<String>get("spec", "volumeSnapshotClassName"))
+                .isEqualTo("regional");
+        driver.take(snapshot);
+
+        assertThat(shop.awaitEnd(run).missing()).singleElement().asString().contains("is not ready after 1 seconds");
+        awaitNoLeftovers("files");
+    }
+
+    @Test
+    @Tag("e2e")
+    void aRestoreFailsIfTheStorageSystemHasLostTheSnapshot() {
+        addBound("files", ON_DISKS);
+        BackupRun run = backUp("lost", "sources: [{namespaces: [SHOP], volumes: {method: Snapshot}}]");
+        String snapshot = driver.awaitSnapshot();
+        driver.take(snapshot);
+        driver.makeReady(snapshot);
+        shop.awaitEnd(run);
+        PersistentVolumeClaim claim = cluster.get(PersistentVolumeClaim.class, "files");
+        cluster.delete(claim);
+        cluster.awaitGone(claim);
+        shop.allow("cluster-admin");
+        Restore restore = home.apply("""
+                apiVersion: davit.io/v1
+                kind: Restore
+                metadata: {name: lost}
+                spec: {backup: lost}
+                """);
+
+        driver.setStatus(driver.awaitSnapshot(), "\"error\": {\"message\": \"no such snapshot\"}");
+
+        client.resource(restore)
+                .waitUntilCondition(
+                        each -> each.getStatus() != null && each.getStatus().completionTime() != null,
+                        2,
+                        TimeUnit.MINUTES);
+        assertThat(home.awaitReason(restore, "Incomplete").getMessage()).contains("no such snapshot");
+        driver.list("VolumeSnapshot").forEach(each -> client.resource(each).delete());
     }
 }

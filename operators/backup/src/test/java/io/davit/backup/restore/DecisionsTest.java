@@ -184,4 +184,29 @@ class DecisionsTest {
         }
         return service;
     }
+
+    @Test
+    void aSnapshotIsRestoredOnlyIfItRefersToExistingData() {
+        String snapshots = "volumesnapshots.snapshot.storage.k8s.io";
+
+        assertThat(FinishedObjects.why(
+                        snapshots, json("{\"spec\":{\"source\":{\"persistentVolumeClaimName\":\"a\"}}}")))
+                .contains("new snapshot");
+        assertThat(FinishedObjects.why(
+                        snapshots, json("{\"spec\":{\"source\":{\"volumeSnapshotContentName\":\"a\"}}}")))
+                .isEmpty();
+    }
+
+    @Test
+    void aCopyIsNotTrackedByTheGitOpsToolsOfTheOriginal() {
+        ObjectNode object = (ObjectNode) json("""
+                {"metadata": {"annotations": {"argocd.argoproj.io/tracking-id": "shop:/Service:shop/web"}, "labels": {
+                  "kustomize.toolkit.fluxcd.io/namespace": "flux-system", "kustomize.toolkit.fluxcd.io/name": "apps",
+                  "helm.toolkit.fluxcd.io/namespace": "shop", "app.kubernetes.io/instance": "shop"}}}""");
+
+        new NamespaceMapping(Map.of("shop", "copy")).apply("services", object);
+
+        assertThat(object).isEqualTo(json("""
+                {"metadata": {"labels": {"helm.toolkit.fluxcd.io/namespace": "copy", "app.kubernetes.io/instance": "shop"}}}"""));
+    }
 }

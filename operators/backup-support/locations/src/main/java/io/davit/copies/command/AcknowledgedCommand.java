@@ -2,6 +2,7 @@ package io.davit.copies.command;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
+import io.davit.copies.ConnectionLostException;
 import io.davit.copies.command.RunningCommand.Diagnostics;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.IOException;
@@ -118,7 +119,8 @@ public final class AcknowledgedCommand implements AutoCloseable {
         @Override
         public void onEnd() throws IOException {
             if (!code.equals(Integer.toString(CODE_OFFSET + running.exitCode()))) {
-                throw new IOException(running.name() + ": the connection closed before the output was complete");
+                throw new ConnectionLostException(
+                        running.name() + ": the connection closed before the output was complete", null);
             }
         }
     }

@@ -22,7 +22,7 @@ final class CommandOutputStream extends InputStream {
     private boolean paused;
     private boolean ended;
     private boolean discarding;
-    private @Nullable String failure;
+    private @Nullable IOException failure;
 
     /**
      * @param more requests the next message
@@ -58,7 +58,7 @@ final class CommandOutputStream extends InputStream {
     /**
      * @param because why the output is incomplete; null if it is complete
      */
-    synchronized void end(@Nullable String because) {
+    synchronized void end(@Nullable IOException because) {
         if (!ended) {
             ended = true;
             failure = because;
@@ -85,7 +85,7 @@ final class CommandOutputStream extends InputStream {
         ByteBuffer first = waiting.peek();
         if (first == null) {
             if (failure != null) {
-                throw new IOException(failure);
+                throw failure;
             }
             return -1;
         }

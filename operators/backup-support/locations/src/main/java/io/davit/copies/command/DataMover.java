@@ -14,8 +14,13 @@ import org.jspecify.annotations.Nullable;
  *
  * @param image null if Davit's data mover image is not known to be available
  * @param imagePullSecrets the names of Secrets in each pod's namespace
+ * @param template the labels, annotations, placement and priority of the pods
  */
-public record DataMover(@Nullable String image, List<String> imagePullSecrets, ResourceRequirements resources) {
+public record DataMover(
+        @Nullable String image,
+        List<String> imagePullSecrets,
+        ResourceRequirements resources,
+        HelperPodTemplate template) {
 
     /** The default of the CRDs, and the image that is used if no other is configured. */
     public static final String BUSYBOX = "docker.io/library/busybox:1.37";
@@ -39,7 +44,13 @@ public record DataMover(@Nullable String image, List<String> imagePullSecrets, R
                         .withRequests(
                                 quantities(Objects.requireNonNullElse(requests, List.of("cpu=10m", "memory=32Mi"))))
                         .withLimits(quantities(Objects.requireNonNullElse(limits, List.of("cpu=500m", "memory=256Mi"))))
-                        .build());
+                        .build(),
+                HelperPodTemplate.parse(null));
+    }
+
+    /** Returns a copy with a template in JSON; null for none. */
+    public DataMover withTemplate(@Nullable String json) {
+        return new DataMover(image, imagePullSecrets, resources, HelperPodTemplate.parse(json));
     }
 
     private static Map<String, Quantity> quantities(List<String> pairs) {

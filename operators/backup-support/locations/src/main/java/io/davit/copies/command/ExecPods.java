@@ -2,19 +2,15 @@ package io.davit.copies.command;
 
 import io.davit.copies.AccessChecker;
 import io.davit.copies.BackupException;
-import io.davit.copies.FailureCause;
 import io.davit.operator.client.LabelSelectors;
-import io.fabric8.kubernetes.api.model.ContainerState;
-import io.fabric8.kubernetes.api.model.ContainerStateWaiting;
 import io.fabric8.kubernetes.api.model.LabelSelector;
 import io.fabric8.kubernetes.api.model.LocalObjectReference;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaimVolumeSource;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.fabric8.kubernetes.api.model.ResourceRequirementsBuilder;
 import io.fabric8.kubernetes.api.model.Volume;
 import io.fabric8.kubernetes.client.KubernetesClient;
-import io.fabric8.kubernetes.client.KubernetesClientException;
-import io.fabric8.kubernetes.client.KubernetesClientTimeoutException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Comparator;
@@ -22,10 +18,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Collectors;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -41,14 +36,11 @@ public final class ExecPods {
     /** Identifies the resource that a helper pod was started for, as {@code KIND/NAMESPACE/NAME}. */
     private static final String REQUESTER = "davit.io/backup-pod-requester";
 
-    /** The status codes with which admission plugins, policies and webhooks reject a request. */
-    private static final Set<Integer> REJECTED = Set.of(400, 403, 422);
+    static final String DEFAULT_CONTAINER = "kubectl.kubernetes.io/default-container";
 
-    private static final Set<String> STUCK = Set.of(
-            "ErrImagePull", "ImagePullBackOff", "ErrImageNeverPull", "InvalidImageName", "CreateContainerConfigError");
-
-    /** Long enough for the kubelet to retry a failed pull. */
-    private static final Duration STUCK_TIMEOUT = Duration.ofSeconds(45);
+    /** The operator's CPU architecture, as in the label {@code kubernetes.io/arch}. */
+    private static final String ARCHITECTURE =
+            System.getProperty("os.arch").replace("aarch64", "arm64").replace("x86_64", "amd64");
 
     /** The resource that pods are started for. */
     public record Requester(String kind, String namespace, String name) {}
@@ -168,15 +160,24 @@ public final class ExecPods {
     /** Returns the names of the pod's volumes that refer to the PVC. */
     static List<String> volumesOf(Pod pod, String claim) {
         return pod.getSpec().getVolumes().stream()
-                .filter(volume -> volume.getPersistentVolumeClaim() != null
-                        ? claim.equals(volume.getPersistentVolumeClaim().getClaimName())
-                        : volume.getEphemeral() != null
-                                && claim.equals(pod.getMetadata().getName() + "-" + volume.getName()))
+                .filter(volume -> claimOf(pod, volume).equals(Optional.of(claim)))
                 .map(Volume::getName)
                 .toList();
     }
 
-    private static void pause() {
+    /** Returns the names of the PVCs that the pod mounts. */
+    public static Stream<String> claims(Pod pod) {
+        return pod.getSpec().getVolumes().stream().flatMap(volume -> claimOf(pod, volume).stream());
+    }
+
+    private static Optional<String> claimOf(Pod pod, Volume volume) {
+        return volume.getEphemeral() != null
+                ? Optional.of(pod.getMetadata().getName() + "-" + volume.getName())
+                : Optional.ofNullable(volume.getPersistentVolumeClaim())
+                        .map(PersistentVolumeClaimVolumeSource::getClaimName);
+    }
+
+    static void pause() {
         try {
             TimeUnit.MILLISECONDS.sleep(500);
         } catch (InterruptedException e) {
@@ -186,13 +187,20 @@ public final class ExecPods {
     }
 
     /**
-     * @param container null for the pod's first container
+     * @param container null for the one that kubectl uses: the annotated default container, or else the first
      */
     public static PodContainer container(Pod pod, @Nullable String container) {
         return new PodContainer(
                 pod.getMetadata().getNamespace(),
                 pod.getMetadata().getName(),
-                container == null ? pod.getSpec().getContainers().getFirst().getName() : container);
+                container == null ? defaultContainer(pod) : container);
+    }
+
+    private static String defaultContainer(Pod pod) {
+        return Optional.ofNullable(pod.getMetadata().getAnnotations())
+                .map(annotations -> annotations.get(DEFAULT_CONTAINER))
+                .filter(name -> hasContainer(pod, name))
+                .orElseGet(() -> pod.getSpec().getContainers().getFirst().getName());
     }
 
     /** Returns whether the pod has a container or an init container of this name. */
@@ -211,7 +219,7 @@ public final class ExecPods {
 
     /** Starts a pod that must run as root. */
     public HelperPod start(Pod wanted, Duration patience) {
-        return start(wanted, null, patience);
+        return start(wanted, () -> new PodAdmission(mover.resources(), null, _ -> false), true, patience);
     }
 
     /**
@@ -220,30 +228,29 @@ public final class ExecPods {
      * @param user the user to run as if the namespace rejects the pod as specified
      */
     public HelperPod start(Pod wanted, @Nullable PodUser user, Duration patience) {
+        return start(wanted, () -> admission(user), true, patience);
+    }
+
+    /** Starts a pod whose node decides where a volume is provisioned, so it never resorts to a node that it does not tolerate. */
+    public HelperPod startFirstConsumer(Pod wanted, @Nullable PodUser user, Duration patience) {
+        return start(wanted, () -> admission(user), false, patience);
+    }
+
+    private PodAdmission admission(@Nullable PodUser user) {
+        return new PodAdmission(mover.resources(), user, pod -> HelperPodStarter.getsUser(client, pod));
+    }
+
+    private HelperPod start(Pod wanted, Supplier<PodAdmission> admissions, boolean anyNode, Duration patience) {
         accessChecker.requireCommands(wanted.getMetadata().getNamespace());
         client.pods()
                 .inNamespace(wanted.getMetadata().getNamespace())
                 .withLabel(OWN)
                 .withField("status.phase", "Failed")
                 .delete();
-        Pod made = create(configured(wanted), user, patience);
-        HelperPod own = new HelperPod(client, made);
-        try {
-            Pod started = started(made, patience);
-            if (isReady(started)) {
-                return own;
-            }
-            throw new BackupException(
-                    "PodNotStarted",
-                    "pod %s/%s did not start: %s"
-                            .formatted(
-                                    made.getMetadata().getNamespace(),
-                                    made.getMetadata().getName(),
-                                    why(started) + imageAdvice(started)));
-        } catch (RuntimeException e) {
-            own.close();
-            throw e;
-        }
+        return new HelperPodStarter(client, admissions, patience)
+                .start(
+                        configured(wanted),
+                        anyNode && !wanted.getSpec().getVolumes().isEmpty());
     }
 
     private Pod configured(Pod wanted) {
@@ -276,31 +283,14 @@ public final class ExecPods {
                             .distinct()
                             .toList());
         }
-        return pod;
-    }
-
-    private Pod create(Pod wanted, @Nullable PodUser user, Duration patience) {
-        long end = System.nanoTime() + patience.toNanos();
-        PodAdmission admission = new PodAdmission(mover.resources(), user);
-        Pod pod = wanted;
-        while (true) {
-            try {
-                return client.resource(pod).create();
-            } catch (KubernetesClientException e) {
-                String message = FailureCause.describe(e);
-                boolean temporary = PodAdmission.isTemporary(message);
-                if (temporary && System.nanoTime() < end) {
-                    pause();
-                } else if (temporary
-                        || !REJECTED.contains(e.getCode())
-                        || message.contains("cannot create resource")
-                        || message.contains("is being terminated")) {
-                    throw e;
-                } else {
-                    pod = admission.next(pod, message);
-                }
-            }
+        if (pod.getSpec().getNodeName() != null) {
+            PodPlacement.tolerateAll(pod.getSpec());
+        } else if (pod.getSpec().getContainers().getFirst().getImage().equals(mover.image())) {
+            // The image is built with the operator's, possibly for no other architecture.
+            PodPlacement.prefer(pod.getSpec(), PodPlacement.term("kubernetes.io/arch", "In", List.of(ARCHITECTURE)));
         }
+        mover.template().applyTo(pod);
+        return pod;
     }
 
     /** Deletes the pods that a killed operator started for the same owner, because they keep their volumes attached. */
@@ -321,68 +311,10 @@ public final class ExecPods {
         pods.forEach(pod -> new HelperPod(client, pod).close());
     }
 
-    /**
-     * Waits until commands can run in the pod, it has failed to start, or the timeout expires, and returns its latest
-     * state.
-     */
-    private Pod started(Pod made, Duration patience) {
-        long end = System.nanoTime() + patience.toNanos();
-        while (true) {
-            try {
-                return client.resource(made)
-                        .waitUntilCondition(
-                                pod -> pod != null && (isReady(pod) || hasEnded(pod)),
-                                Math.min(patience.toMillis(), STUCK_TIMEOUT.toMillis()),
-                                TimeUnit.MILLISECONDS);
-            } catch (KubernetesClientTimeoutException e) {
-                Pod pod = client.resource(made).get();
-                if (pod == null || isStuck(pod) || System.nanoTime() >= end) {
-                    return Objects.requireNonNullElse(pod, made);
-                }
-            }
-        }
-    }
-
-    private static boolean isStuck(Pod pod) {
-        return waiting(pod).anyMatch(state -> STUCK.contains(String.valueOf(state.getReason())));
-    }
-
-    private static Stream<ContainerStateWaiting> waiting(Pod pod) {
-        return Stream.ofNullable(pod.getStatus())
-                .flatMap(status -> status.getContainerStatuses().stream())
-                .flatMap(status -> Optional.ofNullable(status.getState()).map(ContainerState::getWaiting).stream());
-    }
-
-    private static boolean hasEnded(Pod pod) {
+    static boolean hasEnded(Pod pod) {
         String phase = pod.getStatus() == null
                 ? ""
                 : Objects.requireNonNullElse(pod.getStatus().getPhase(), "");
         return phase.equals("Failed") || phase.equals("Succeeded");
-    }
-
-    private static String imageAdvice(Pod pod) {
-        return waiting(pod).anyMatch(state -> String.valueOf(state.getReason()).contains("Image"))
-                ? ". Check that the registry has the image, and that its pull secret exists in namespace "
-                        + pod.getMetadata().getNamespace()
-                : "";
-    }
-
-    private static String why(Pod pod) {
-        if (pod.getStatus() == null) {
-            return "it has no status";
-        }
-        if (pod.getStatus().getMessage() != null) {
-            return pod.getStatus().getMessage();
-        }
-        String waiting = waiting(pod)
-                .map(state -> state.getReason() + " " + Objects.requireNonNullElse(state.getMessage(), ""))
-                .collect(Collectors.joining(", "));
-        return !waiting.isEmpty()
-                ? waiting.strip()
-                : pod.getStatus().getConditions().stream()
-                        .filter(condition -> condition.getStatus().equals("False") && condition.getMessage() != null)
-                        .map(condition -> condition.getMessage())
-                        .findFirst()
-                        .orElse("its phase is " + pod.getStatus().getPhase());
     }
 }

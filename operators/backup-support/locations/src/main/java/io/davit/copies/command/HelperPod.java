@@ -1,12 +1,21 @@
 package io.davit.copies.command;
 
+import io.davit.copies.BackupException;
+import io.fabric8.kubernetes.api.model.Container;
+import io.fabric8.kubernetes.api.model.ContainerState;
+import io.fabric8.kubernetes.api.model.ContainerStatus;
 import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.PodSecurityContext;
 import io.fabric8.kubernetes.api.model.SecurityContext;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientTimeoutException;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 
 /** A temporary pod, which is deleted on close. */
 public final class HelperPod implements AutoCloseable {
+
+    private static final int STATUS_DELAY_SECONDS = 10;
 
     private final KubernetesClient client;
     private final Pod pod;
@@ -17,13 +26,48 @@ public final class HelperPod implements AutoCloseable {
     }
 
     public PodContainer container() {
-        return ExecPods.container(pod, null);
+        return ExecPods.container(pod, HelperPodSpecs.CONTAINER);
+    }
+
+    public String nodeName() {
+        return pod.getSpec().getNodeName();
+    }
+
+    /** Returns whether the pod was deleted, evicted or killed. Waits briefly, because its status lags behind. */
+    boolean isLost() {
+        try {
+            Pod last = client.resource(pod)
+                    .waitUntilCondition(
+                            now -> now == null || now.isMarkedForDeletion() || !HelperPodStarter.isRunning(now),
+                            STATUS_DELAY_SECONDS,
+                            TimeUnit.SECONDS);
+            if (last != null && last.getStatus().getContainerStatuses().stream().anyMatch(HelperPod::isOomKilled)) {
+                throw new BackupException(
+                        "OOMKilled",
+                        container() + " ran out of memory: raise dataMover.resources.limits.memory in the chart");
+            }
+            return true;
+        } catch (KubernetesClientTimeoutException e) {
+            return false;
+        }
+    }
+
+    private static boolean isOomKilled(ContainerStatus status) {
+        return Optional.ofNullable(status.getState())
+                .map(ContainerState::getTerminated)
+                .filter(end -> "OOMKilled".equals(end.getReason()))
+                .isPresent();
     }
 
     /** Returns the user ID that the pod runs as; empty unless it was created to run as a user other than root. */
     Optional<Long> nonRootUser() {
-        return Optional.ofNullable(pod.getSpec().getContainers().getFirst().getSecurityContext())
+        return pod.getSpec().getContainers().stream()
+                .filter(container -> container.getName().equals(HelperPodSpecs.CONTAINER))
+                .findFirst()
+                .map(Container::getSecurityContext)
                 .map(SecurityContext::getRunAsUser)
+                .or(() ->
+                        Optional.ofNullable(pod.getSpec().getSecurityContext()).map(PodSecurityContext::getRunAsUser))
                 .filter(uid -> uid != 0);
     }
 

@@ -21,6 +21,9 @@ public final class HelperPodSpecs {
     /** The path at which a helper pod mounts the volume. */
     public static final String FILES = "/data";
 
+    /** The name of a helper pod's own container. Admission may add others, also in front of it. */
+    static final String CONTAINER = "commands";
+
     private static final String VOLUME = "data";
 
     /** The maximum lifetime of a helper pod, so that it terminates even if the operator that started it is gone. */
@@ -44,15 +47,17 @@ public final class HelperPodSpecs {
                 .withNamespace(namespace)
                 .withGenerateName("davit-backup-")
                 .addToLabels(ExecPods.OWN, "true")
+                .addToAnnotations(ExecPods.DEFAULT_CONTAINER, CONTAINER)
                 .endMetadata()
                 .withNewSpec()
+                .addToNodeSelector("kubernetes.io/os", "linux")
                 .withRestartPolicy("Never")
                 .withActiveDeadlineSeconds(LONGEST.toSeconds())
                 .withTerminationGracePeriodSeconds(0L)
                 .withAutomountServiceAccountToken(false)
                 .withEnableServiceLinks(false)
                 .addNewContainer()
-                .withName("commands")
+                .withName(CONTAINER)
                 .withImage(image)
                 .withCommand("sleep", Long.toString(LONGEST.toSeconds()))
                 .withEnv(environment)
@@ -69,10 +74,13 @@ public final class HelperPodSpecs {
     public static Pod withVolume(
             String namespace, String image, String claim, boolean readOnly, @Nullable Pod workload) {
         Pod pod = new PodBuilder(withImage(namespace, image, List.of()))
+
+                // A data mover does not use the pod network, so it need not wait for a service mesh.
+                .editMetadata()
+                .addToLabels("sidecar.istio.io/inject", "false")
+                .addToAnnotations("linkerd.io/inject", "disabled")
+                .endMetadata()
                 .editSpec()
-                .addNewToleration()
-                .withOperator("Exists")
-                .endToleration()
                 .addNewVolume()
                 .withName(VOLUME)
                 .withNewPersistentVolumeClaim(claim, readOnly)
@@ -106,6 +114,7 @@ public final class HelperPodSpecs {
      */
     private static void follow(Pod pod, Pod workload) {
         pod.getSpec().setNodeName(workload.getSpec().getNodeName());
+        PodPlacement.tolerateLike(pod.getSpec(), workload.getSpec());
         pod.getSpec().setImagePullSecrets(workload.getSpec().getImagePullSecrets());
         workload.getSpec().getContainers().stream()
                 .map(Container::getSecurityContext)
@@ -141,6 +150,16 @@ public final class HelperPodSpecs {
         }
         shared.setSupplementalGroups(groups);
         pod.getSpec().setSecurityContext(shared);
+        return pod;
+    }
+
+    /** Returns a restricted copy that leaves its user, groups and SELinux label to admission, as OpenShift requires. */
+    static Pod withAssignedUser(Pod original) {
+        Pod pod = restricted(original, PodUser.NOBODY);
+        SecurityContext context = pod.getSpec().getContainers().getFirst().getSecurityContext();
+        context.setRunAsUser(null);
+        context.setRunAsGroup(null);
+        context.setSeLinuxOptions(null);
         return pod;
     }
 

@@ -7,6 +7,7 @@ import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.fabric8.kubernetes.api.model.ResourceRequirements;
 import java.util.EnumSet;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Adapts a pod to the admission policies of its namespace. Each change is tried once, after a rejection that it may resolve. */
@@ -15,22 +16,31 @@ final class PodAdmission {
     private enum Change {
         LIMITS,
         NO_RESOURCES,
-        NON_ROOT
+        NON_ROOT,
+        ASSIGNED_USER
     }
 
     private final Set<Change> tried = EnumSet.noneOf(Change.class);
     private final ResourceRequirements resources;
     private final @Nullable PodUser user;
 
-    /** @param user null if the pod has to run as root */
-    PodAdmission(ResourceRequirements resources, @Nullable PodUser user) {
+    private final Predicate<Pod> getsUser;
+
+    /**
+     * @param user the user to run as if root is rejected; null if unknown
+     * @param getsUser tests whether a pod without a user may run as one that admission assigns
+     */
+    PodAdmission(ResourceRequirements resources, @Nullable PodUser user, Predicate<Pod> getsUser) {
+        this.getsUser = getsUser;
         this.resources = resources;
         this.user = user;
     }
 
-    /** Returns whether the rejection is one that occurs in a new namespace until its controllers have caught up. */
+    /** Returns whether the rejection is one that occurs until a new namespace's controllers or a webhook are ready. */
     static boolean isTemporary(String message) {
-        return message.contains("error looking up service account") || message.contains("status unknown for quota");
+        return message.contains("error looking up service account")
+                || message.contains("status unknown for quota")
+                || message.contains("failed calling webhook");
     }
 
     /**
@@ -51,6 +61,12 @@ final class PodAdmission {
         if (!quota && !limitRange && user != null && tried.add(Change.NON_ROOT)) {
             return HelperPodSpecs.restricted(rejected, user);
         }
+        if (!quota && !limitRange && tried.add(Change.ASSIGNED_USER)) {
+            Pod assigned = HelperPodSpecs.withAssignedUser(rejected);
+            if (getsUser.test(assigned)) {
+                return assigned;
+            }
+        }
         String advice;
         if (quota || limitRange) {
             advice =
@@ -60,7 +76,8 @@ final class PodAdmission {
                     "The pod must run as root, because the owner of the files is unknown. Allow the baseline Pod Security"
                             + " Standard until it has finished";
         } else {
-            advice = "Exempt pods with the label " + ExecPods.OWN + " from the policy";
+            advice = "Exempt pods with the label " + ExecPods.OWN
+                    + " from the policy, or set what it requires in the chart's dataMover values";
         }
         throw new BackupException(
                 "PodRejected",

@@ -2,6 +2,7 @@ package io.davit.copies.command;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.davit.copies.ConnectionLostException;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.http.WebSocket;
 import io.fabric8.kubernetes.client.http.WebSocketHandshakeException;
@@ -36,6 +37,14 @@ public final class RunningCommand implements AutoCloseable {
     private static final int PIECE = 1 << 15;
     private static final int QUEUE = 1 << 20;
     private static final int SECONDS_TO_START = 60;
+    private static final int KEEP_ALIVE_SECONDS = 5;
+
+    /** The API server reports a failure of its own connection to the kubelet as the command's status. */
+    private static final List<String> NODE_UNREACHABLE = List.of(
+            "error dialing backend",
+            "error sending request",
+            "unable to upgrade connection",
+            "error reading from error stream");
 
     /** Interprets the standard error of a command that may succeed with a nonzero exit code. */
     interface Diagnostics {
@@ -55,7 +64,7 @@ public final class RunningCommand implements AutoCloseable {
 
     private final String name;
     private final List<String> command;
-    private final CompletableFuture<@Nullable String> outcome = new CompletableFuture<>();
+    private final CompletableFuture<@Nullable IOException> outcome = new CompletableFuture<>();
     private final Diagnostics diagnostics;
     private final StandardError errors;
     private final CompletableFuture<WebSocket> socket = new CompletableFuture<>();
@@ -63,6 +72,7 @@ public final class RunningCommand implements AutoCloseable {
 
     private volatile int exitCode;
     private volatile boolean hasStatus;
+    private volatile boolean idle = true;
 
     private RunningCommand(List<String> command, PodContainer place, Diagnostics diagnostics) {
         this.diagnostics = diagnostics;
@@ -114,6 +124,7 @@ public final class RunningCommand implements AutoCloseable {
                 .buildAsync(running.new Messages());
         try {
             running.socket.complete(opening.get(SECONDS_TO_START, TimeUnit.SECONDS));
+            running.scheduleKeepAlive();
             return running;
         } catch (InterruptedException e) {
             opening.cancel(true);
@@ -123,8 +134,28 @@ public final class RunningCommand implements AutoCloseable {
             // A connection that opens later is closed immediately.
             opening.cancel(true);
             Throwable cause = e.getCause() == null ? e : e.getCause();
-            throw new IOException(running.name + " could not be started: " + why(cause), cause);
+            String message = running.name + " could not be started: " + why(cause);
+            boolean invalid = cause instanceof WebSocketHandshakeException refused
+                    && refused.getResponse().code() == 400;
+            throw invalid ? new IOException(message, cause) : new ConnectionLostException(message, cause);
         }
+    }
+
+    /**
+     * Keeps load balancers from closing the connection of a silent command. The client cannot send a ping, so this is an
+     * empty message, which servers ignore.
+     */
+    private void scheduleKeepAlive() {
+        CompletableFuture.delayedExecutor(KEEP_ALIVE_SECONDS, TimeUnit.SECONDS, Thread::startVirtualThread)
+                .execute(() -> {
+                    if (!outcome.isDone()) {
+                        if (idle) {
+                            socket.join().send(ByteBuffer.allocate(0));
+                        }
+                        idle = true;
+                        scheduleKeepAlive();
+                    }
+                });
     }
 
     private static String why(Throwable cause) {
@@ -184,10 +215,11 @@ public final class RunningCommand implements AutoCloseable {
 
     @Override
     public void close() {
+        end(new IOException(name + " was abandoned"));
         socket.thenAccept(open -> open.sendClose(1000, "done"));
     }
 
-    private void end(@Nullable String failure) {
+    private void end(@Nullable IOException failure) {
         if (outcome.complete(failure)) {
             output.end(failure);
         }
@@ -202,6 +234,7 @@ public final class RunningCommand implements AutoCloseable {
 
         @Override
         public void onMessage(WebSocket from, ByteBuffer bytes) {
+            idle = false;
             int stream = bytes.hasRemaining() ? bytes.get() & 0xff : -1;
             if (stream == 1 && bytes.hasRemaining()) {
                 // The buffer may be reused after this method returns.
@@ -218,19 +251,20 @@ public final class RunningCommand implements AutoCloseable {
 
         @Override
         public void onClose(WebSocket from, int code, String reason) {
-            end(name + ": the connection closed before the command finished");
+            end(new ConnectionLostException(name + ": the connection closed before the command finished", null));
         }
 
         @Override
         public void onError(WebSocket from, Throwable error) {
-            end(name + ": the connection failed before the command finished: " + error.getMessage());
+            end(new ConnectionLostException(
+                    name + ": the connection failed before the command finished: " + error.getMessage(), error));
         }
     }
 
     /**
      * @param status the Status that the API server sends when the command exits
      */
-    private @Nullable String failure(String status) {
+    private @Nullable IOException failure(String status) {
         try {
             JsonNode read = JSON.readTree(status);
             String said = errors.end();
@@ -238,13 +272,17 @@ public final class RunningCommand implements AutoCloseable {
                     ? read.at("/details/causes/0/message").asInt()
                     : 0;
             exitCode = code;
-            hasStatus = true;
             if (read.path("status").asText().equals("Success") || (code > 0 && diagnostics.accepts(code))) {
+                hasStatus = true;
                 return null;
             }
-            return name + " failed: " + outcome(read, command) + (said.isEmpty() ? "" : ": " + said);
+            String message = name + " failed: " + outcome(read, command) + (said.isEmpty() ? "" : ": " + said);
+            boolean lost = code == 0
+                    && NODE_UNREACHABLE.stream().anyMatch(read.path("message").asText()::contains);
+            hasStatus = !lost;
+            return lost ? new ConnectionLostException(message, null) : new IOException(message);
         } catch (IOException e) {
-            return name + " exited without a status";
+            return new ConnectionLostException(name + " exited without a status", e);
         }
     }
 
@@ -291,8 +329,8 @@ public final class RunningCommand implements AutoCloseable {
                 throw new InterruptedIOException(name + " was interrupted");
             }
             if (outcome.isDone() || !open.send(message.flip())) {
-                String why = outcome.getNow(null);
-                throw new IOException(why == null ? name + " exited before reading all its input" : why);
+                IOException why = outcome.getNow(new ConnectionLostException(name + ": the connection closed", null));
+                throw why == null ? new IOException(name + " exited before reading all its input") : why;
             }
         }
 

@@ -1,6 +1,8 @@
 package io.davit.copies.command;
 
 import io.davit.copies.BackupException;
+import io.davit.copies.ConnectionLostException;
+import io.davit.copies.Disruptions;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.IOException;
 import java.io.InputStream;
@@ -58,9 +60,9 @@ public final class VolumeFiles implements AutoCloseable {
                 .filter(user -> user.uid() <= Integer.MAX_VALUE && gid <= Integer.MAX_VALUE);
     }
 
-    /** Returns the first file that matches one of the shell patterns. */
-    public Optional<String> find(String patterns) throws IOException {
-        return run("ls -d " + patterns + " 2>/dev/null; true").lines().findFirst();
+    /** Starts to watch the volume's databases for writes. */
+    public LiveDatabases watchDatabases() throws IOException {
+        return new LiveDatabases(this::run, "/dev/shm/davit-copy-started");
     }
 
     /** Streams an archive of all files, and returns warnings about files that could not be archived exactly. */
@@ -71,6 +73,7 @@ public final class VolumeFiles implements AutoCloseable {
             consumer.accept(running.output());
         } catch (IOException | RuntimeException e) {
             requireAccess(messages, e);
+            requirePod(e);
             throw e;
         }
         List<String> warnings = new ArrayList<>(messages.warnings());
@@ -89,6 +92,7 @@ public final class VolumeFiles implements AutoCloseable {
             running.feed(archive);
         } catch (IOException e) {
             requireAccess(messages, e);
+            requirePod(e);
             throw e;
         }
         if (tar == Tar.GNU) {
@@ -114,6 +118,20 @@ public final class VolumeFiles implements AutoCloseable {
         }
     }
 
+    /** Reports the failure of a command as a disruption if it was caused by the loss of the pod. */
+    private void requirePod(Exception failure) throws ConnectionLostException {
+        // With these exit codes, the command has reported an error of its own.
+        boolean reported = String.valueOf(failure.getMessage()).matches("(?s).* failed: exit code [12]: .*");
+        if (failure instanceof IOException
+                && !reported
+                && !Thread.currentThread().isInterrupted()
+                && !Disruptions.isDisruption(failure)
+                && pod.isLost()) {
+            throw new ConnectionLostException(
+                    "the data mover was deleted, evicted or killed: " + failure.getMessage(), failure);
+        }
+    }
+
     private String withoutRoot() {
         return "namespace %s does not admit root, so the data mover ran as user %d"
                 .formatted(pod.container().namespace(), pod.nonRootUser().orElseThrow());
@@ -125,6 +143,9 @@ public final class VolumeFiles implements AutoCloseable {
             String output = new String(running.output().readNBytes(LONGEST_OUTPUT), StandardCharsets.UTF_8);
             running.await();
             return output.strip();
+        } catch (IOException e) {
+            requirePod(e);
+            throw e;
         }
     }
 

@@ -60,6 +60,15 @@ final class EncryptionKeys {
                 : of(secret(namespace, encryption.secretRef()));
     }
 
+    /** Returns the key that the location rotates away from; empty once its Secret has been deleted. */
+    Optional<KeyEncryptionKey> previous(BackupLocation location) {
+        return Optional.ofNullable(location.getSpec().encryption())
+                .map(BackupLocation.Encryption::previousSecretRef)
+                .flatMap(reference ->
+                        api.get(Secret.class, location.getMetadata().getNamespace(), reference.getName()))
+                .map(EncryptionKeys::of);
+    }
+
     private static Path socket(String endpoint) {
         if (!endpoint.startsWith(UNIX)) {
             throw new BackupException(

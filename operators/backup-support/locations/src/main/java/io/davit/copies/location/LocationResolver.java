@@ -18,7 +18,6 @@ import io.fabric8.kubernetes.api.model.Secret;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.List;
-import java.util.UUID;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -61,21 +60,24 @@ public final class LocationResolver {
         return open(restore.getMetadata().getNamespace(), restore.getSpec().locationRef());
     }
 
-    /** Checks that the location can be opened and, unless it is read-only, written, and checks it for corruption. */
+    /** Checks that the location can be opened and, unless it is read-only, written, and checks it for corruption.
+     * Carries out a key rotation. */
     public BackupLocation.Status check(BackupLocation location) {
-        BlobStore blobStore = place(location);
-        try (Repository repository = open(location, blobStore)) {
-            if (!repository.isReadOnly()) {
-                String probe = "probe/" + UUID.randomUUID();
-                blobStore.create(probe, new byte[1]);
-                blobStore.delete(probe);
+        try (Repository repository = open(location, place(location))) {
+            boolean writable = !repository.isReadOnly();
+            boolean deletesDenied = writable && !repository.probe();
+            if (writable) {
+                keys.previous(location).ifPresent(previous -> repository.rotateKey(previous, keys.of(location)));
             }
             List<RepositoryException> problems = repository.problems();
             if (!problems.isEmpty()) {
+                if (writable) {
+                    repository.invalidateDamagedRuns();
+                }
                 throw problems.getFirst();
             }
             return new BackupLocation.Status(
-                    repository.storedBytes(), repository.runs().size());
+                    repository.storedBytes(), repository.runs().size(), deletesDenied ? true : null);
         }
     }
 
@@ -115,7 +117,17 @@ public final class LocationResolver {
     }
 
     private Repository open(BackupLocation location, BlobStore blobStore) {
-        KeyEncryptionKey key = keys.of(location);
+        try {
+            return open(location, blobStore, keys.of(location));
+        } catch (RepositoryException e) {
+            if (e.reason() != RepositoryException.Reason.WrongKey) {
+                throw e;
+            }
+            return open(location, blobStore, keys.previous(location).orElseThrow(() -> e));
+        }
+    }
+
+    private Repository open(BackupLocation location, BlobStore blobStore, KeyEncryptionKey key) {
         if (!isReadOnly(location)) {
             return Repository.open(blobStore, key, clock).usedBy(identity::identify);
         }

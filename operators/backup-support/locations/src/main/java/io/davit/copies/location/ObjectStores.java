@@ -4,6 +4,7 @@ import io.davit.copies.BackupException;
 import io.davit.crds.backup.BackupLocation;
 import io.davit.operator.Resources;
 import io.davit.operator.Waiting;
+import io.davit.repository.blobstore.AwsSettings;
 import io.davit.repository.blobstore.AzureBlobStore;
 import io.davit.repository.blobstore.AzureContainer;
 import io.davit.repository.blobstore.AzureCredentials;
@@ -11,13 +12,18 @@ import io.davit.repository.blobstore.BlobStore;
 import io.davit.repository.blobstore.GcsBlobStore;
 import io.davit.repository.blobstore.GcsBucket;
 import io.davit.repository.blobstore.GcsCredentials;
+import io.davit.repository.blobstore.Prefixes;
 import io.davit.repository.blobstore.S3BlobStore;
 import io.davit.repository.blobstore.S3Bucket;
 import io.davit.repository.blobstore.S3Upload;
+import io.davit.repository.error.RepositoryException;
 import io.fabric8.kubernetes.api.model.LocalObjectReference;
 import io.fabric8.kubernetes.api.model.Secret;
+import java.io.IOException;
 import java.net.URI;
 import java.net.URISyntaxException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -61,17 +67,43 @@ final class ObjectStores {
                         Resources.text(secret, "accessKeyId"),
                         Resources.text(secret, "secretAccessKey"),
                         optional(secret, "sessionToken")));
-        return new S3BlobStore(
-                new S3Bucket(
-                        settings.bucket(),
-                        Objects.requireNonNullElse(settings.prefix(), ""),
-                        endpoint("s3", settings.endpoint(), "https://s3.example.com"),
-                        Objects.requireNonNullElse(settings.region(), S3Bucket.DEFAULT_REGION),
-                        credentials,
-                        Optional.ofNullable(settings.caBundle()),
-                        Optional.empty(),
-                        Optional.ofNullable(settings.forcePathStyle())),
-                new S3Upload(settings.storageClass(), settings.serverSideEncryption(), settings.kmsKeyId()));
+        AwsSettings defaults = AwsSettings.ofEnvironment(environment);
+        S3Bucket bucket = new S3Bucket(
+                settings.bucket(),
+                Objects.requireNonNullElse(settings.prefix(), ""),
+                endpoint("s3", settings.endpoint(), "https://s3.example.com"),
+                Objects.requireNonNullElseGet(settings.region(), defaults::region),
+                credentials,
+                Optional.ofNullable(settings.caBundle())
+                        .or(() -> defaults.caBundle().map(ObjectStores::caBundle)),
+                Optional.empty(),
+                Optional.ofNullable(settings.forcePathStyle()));
+        S3Upload upload = new S3Upload(settings.storageClass(), settings.serverSideEncryption(), settings.kmsKeyId());
+        // Earlier releases ignored the environment, so their locations in us-east-1 need not name a region.
+        S3Bucket fallback = bucket.withRegion(S3Bucket.DEFAULT_REGION);
+        boolean useFallback =
+                settings.region() == null && !bucket.equals(fallback) && isDenied(bucket) && !isDenied(fallback);
+        return new S3BlobStore(useFallback ? fallback : bucket, upload);
+    }
+
+    private static boolean isDenied(S3Bucket bucket) {
+        try (BlobStore store = new S3BlobStore(bucket)) {
+            store.list(Prefixes.KEYS);
+            return false;
+        } catch (RepositoryException e) {
+            if (e.reason() != RepositoryException.Reason.Denied) {
+                throw e;
+            }
+            return true;
+        }
+    }
+
+    private static String caBundle(Path file) {
+        try {
+            return Files.readString(file);
+        } catch (IOException e) {
+            throw new IllegalArgumentException("cannot read the operator's AWS_CA_BUNDLE " + file, e);
+        }
     }
 
     private BlobStore azure(BackupLocation.Azure settings) {

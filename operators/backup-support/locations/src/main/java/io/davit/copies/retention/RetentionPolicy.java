@@ -3,6 +3,7 @@ package io.davit.copies.retention;
 import io.davit.crds.backup.Backup;
 import io.davit.repository.run.Run;
 import io.davit.repository.run.RunId;
+import io.davit.repository.run.Verification;
 import java.time.DayOfWeek;
 import java.time.Duration;
 import java.time.Instant;
@@ -23,8 +24,13 @@ import org.jspecify.annotations.Nullable;
  * @param newest how many of the newest backups to keep; null if there is no such rule
  * @param periods how many daily, weekly, monthly and yearly backups to keep; null if there is no such rule
  * @param zone the time zone of the periods
+ * @param days for how many days every backup is kept; null if there is no such rule
  */
-public record RetentionPolicy(@Nullable Integer newest, Backup.@Nullable Gfs periods, ZoneId zone) {
+public record RetentionPolicy(
+        @Nullable Integer newest,
+        Backup.@Nullable Gfs periods,
+        ZoneId zone,
+        @Nullable Integer days) {
 
     /** How long an unverified backup is kept for troubleshooting. */
     private static final Duration DOUBT = Duration.ofDays(7);
@@ -32,8 +38,12 @@ public record RetentionPolicy(@Nullable Integer newest, Backup.@Nullable Gfs per
     /** The tolerated clock skew. Runs further in the future have a wrong timestamp, and count as the oldest. */
     private static final Duration AHEAD = Duration.ofDays(1);
 
+    public RetentionPolicy(@Nullable Integer newest, Backup.@Nullable Gfs periods, ZoneId zone) {
+        this(newest, periods, zone, null);
+    }
+
     public static RetentionPolicy of(Backup.Spec spec, ZoneId zone) {
-        return new RetentionPolicy(spec.retention(), spec.gfs(), zone);
+        return new RetentionPolicy(spec.retention(), spec.gfs(), zone, spec.retentionDays());
     }
 
     /** Returns the backups that may be deleted. */
@@ -45,7 +55,7 @@ public record RetentionPolicy(@Nullable Integer newest, Backup.@Nullable Gfs per
                         .thenComparing(Run::started)
                         .reversed())
                 .toList();
-        if (verified.isEmpty() || (newest == null && periods == null)) {
+        if (verified.isEmpty() || (newest == null && periods == null && days == null)) {
             return List.of();
         }
         Set<RunId> kept = kept(verified);
@@ -54,6 +64,8 @@ public record RetentionPolicy(@Nullable Integer newest, Backup.@Nullable Gfs per
         Run last = verified.getFirst();
         return runs.stream()
                 .filter(run -> run.isVerified() ? !kept.contains(run.id()) : isForgotten(run, last, now))
+                .filter(run -> days == null
+                        || run.started().plus(Duration.ofDays(days)).isBefore(now))
                 .toList();
     }
 
@@ -91,7 +103,8 @@ public record RetentionPolicy(@Nullable Integer newest, Backup.@Nullable Gfs per
     }
 
     private static boolean isForgotten(Run run, Run last, Instant now) {
-        return run.started().isBefore(last.started())
-                && run.completed().plus(DOUBT).isBefore(now);
+        // Damage can be found long after the run, and its files may still be recovered from a replica.
+        Instant since = run.verification().map(Verification::time).orElse(run.completed());
+        return run.started().isBefore(last.started()) && since.plus(DOUBT).isBefore(now);
     }
 }

@@ -3,6 +3,7 @@ package io.davit.copies.command;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
+import io.davit.copies.Disruptions;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
@@ -14,6 +15,7 @@ import io.vertx.core.http.HttpServerOptions;
 import io.vertx.core.http.ServerWebSocket;
 import java.io.IOException;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -45,6 +47,21 @@ class AcknowledgedCommandTest {
         assertThatIOException()
                 .isThrownBy(() -> probe(session -> session.close()))
                 .withMessageContaining("the connection closed before the command finished");
+    }
+
+    @Test
+    void doesNotMistakeAnUnreachableKubeletForAMissingShell() {
+        assertThatIOException()
+                .isThrownBy(() -> probe(status("{\"status\":\"Failure\",\"message\":\"error dialing backend: EOF\"}")))
+                .matches(Disruptions::isDisruption);
+    }
+
+    @Test
+    @Tag("e2e")
+    void keepsTheConnectionOfASilentCommandAlive() throws IOException {
+        assertThat(probe(session -> session.binaryMessageHandler(
+                        _ -> status("{\"status\":\"Success\"}").handle(session))))
+                .isTrue();
     }
 
     private static Handler<ServerWebSocket> status(String json) {

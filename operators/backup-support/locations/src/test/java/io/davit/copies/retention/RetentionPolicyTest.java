@@ -165,4 +165,15 @@ class RetentionPolicyTest {
             }
         }
     }
+
+    @Test
+    void expiresByAgeButKeepsTheNewestRun() {
+        List<Run> runs = List.of(run("2026-12-17T03:00"), run("2026-12-18T03:00"), run("2026-12-19T03:00"));
+        RetentionPolicy threeDays = new RetentionPolicy(null, null, ZoneOffset.UTC, 3);
+
+        assertThat(left(threeDays, runs, NOW)).isEqualTo("12-18T03 12-19T03");
+        assertThat(left(threeDays, runs, NOW.plus(Duration.ofDays(100)))).isEqualTo("12-19T03");
+        assertThat(new RetentionPolicy(3, null, ZoneOffset.UTC, 1).expired(runs, NOW))
+                .isEmpty();
+    }
 }

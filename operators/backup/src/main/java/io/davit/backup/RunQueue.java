@@ -1,0 +1,127 @@
+package io.davit.backup;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * Limits the number of concurrent runs, and lets namespaces take turns.
+ *
+ * <p>A run that makes no progress, such as a dump behind a lock, stops counting toward the limit. It still has its
+ * buffers, so there are at most three times as many runs in all, and twice as many of one namespace.
+ */
+final class RunQueue {
+
+    static final Duration STALLED_AFTER = Duration.ofSeconds(30);
+
+    private final int limit;
+    private final InstantSource clock;
+    private final List<Turn> waiting = new ArrayList<>();
+    private final List<Turn> running = new ArrayList<>();
+
+    /** The round of the run that started last. In each round, a namespace starts one run. */
+    private long currentRound;
+
+    RunQueue(int limit, InstantSource clock) {
+        this.limit = limit;
+        this.clock = clock;
+    }
+
+    /** @param exclusive whether no other run may make progress at the same time */
+    synchronized Turn enqueue(String namespace, boolean exclusive) {
+        long next = Stream.concat(waiting.stream(), running.stream())
+                .filter(turn -> turn.namespace.equals(namespace))
+                .mapToLong(turn -> turn.round + 1)
+                .max()
+                .orElse(0);
+        Turn turn = new Turn(namespace, exclusive ? limit : 1, Math.max(next, currentRound));
+        waiting.add(turn);
+        return turn;
+    }
+
+    private synchronized boolean tryStart(Turn turn) {
+        boolean isNext = waiting.stream()
+                .filter(each -> count(other -> other.namespace.equals(each.namespace)) < 2L * limit)
+                .min(Comparator.comparingLong(each -> each.round))
+                .filter(turn::equals)
+                .isPresent();
+        int used = running.stream()
+                .filter(Turn::isActive)
+                .mapToInt(each -> each.weight)
+                .sum();
+        if (isNext && used + turn.weight <= limit && running.size() < 3L * limit) {
+            waiting.remove(turn);
+            running.add(turn);
+            currentRound = Math.max(currentRound, turn.round);
+            turn.progressed();
+            notifyAll();
+        }
+        return running.contains(turn);
+    }
+
+    private long count(Predicate<Turn> which) {
+        return running.stream().filter(which).count();
+    }
+
+    /** A run's place in the queue, and then its permission to work, until it is closed. */
+    final class Turn implements AutoCloseable {
+
+        private final String namespace;
+        private final int weight;
+        private final long round;
+        private volatile Instant lastProgress = Instant.MIN;
+        private boolean verifying;
+
+        private Turn(String namespace, int weight, long round) {
+            this.namespace = namespace;
+            this.weight = weight;
+            this.round = round;
+        }
+
+        boolean tryStart() {
+            return RunQueue.this.tryStart(this);
+        }
+
+        Turn awaitStart() throws InterruptedException {
+            synchronized (RunQueue.this) {
+                // Nothing signals that a run has stalled.
+                while (!tryStart()) {
+                    RunQueue.this.wait(1_000);
+                }
+            }
+            return this;
+        }
+
+        void progressed() {
+            lastProgress = clock.instant();
+        }
+
+        /** Waits until the run may be verified. That takes an in-memory API server, so the limit applies strictly. */
+        void awaitVerification() throws InterruptedException {
+            synchronized (RunQueue.this) {
+                while (count(each -> each.verifying) >= limit) {
+                    RunQueue.this.wait();
+                }
+                verifying = true;
+            }
+        }
+
+        private boolean isActive() {
+            return verifying || lastProgress.plus(STALLED_AFTER).isAfter(clock.instant());
+        }
+
+        @Override
+        public void close() {
+            synchronized (RunQueue.this) {
+                waiting.remove(this);
+                running.remove(this);
+                RunQueue.this.notifyAll();
+            }
+        }
+    }
+}

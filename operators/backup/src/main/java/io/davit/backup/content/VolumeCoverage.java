@@ -1,0 +1,67 @@
+package io.davit.backup.content;
+
+import io.davit.repository.Repository;
+import io.davit.repository.run.Run;
+import io.davit.repository.run.RunReader;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/** Records which PVCs a run has the data of, and which it saw but skipped, so that no volume loses its last backup. */
+public final class VolumeCoverage {
+
+    private static final String COPIED = "copiedVolumes";
+    private static final String SKIPPED = "skippedVolumes";
+
+    private VolumeCoverage() {}
+
+    public static void record(ObjectNode facts, Collection<DataPath> copied, Collection<DataPath> skipped) {
+        copied.stream().map(DataPath::toString).forEach(facts.putArray(COPIED)::add);
+        skipped.stream().map(DataPath::toString).forEach(facts.putArray(SKIPPED)::add);
+    }
+
+    /**
+     * Returns the expired runs, except the newest verified one of each volume that a remaining run has skipped.
+     *
+     * @param runs all runs of a Backup, newest first
+     */
+    public static List<Run> withoutLastCopies(List<Run> expired, List<Run> runs, Repository repository) {
+        Set<String> wanted = runs.stream()
+                .filter(run -> !expired.contains(run))
+                .flatMap(run -> names(run, SKIPPED))
+                .collect(Collectors.toCollection(HashSet::new));
+        List<Run> deletable = new ArrayList<>(expired);
+        for (Run run : runs) {
+            if (!deletable.isEmpty()
+                    && !wanted.isEmpty()
+                    && run.isVerified()
+                    && wanted.removeAll(copied(run, repository))) {
+                deletable.remove(run);
+            }
+        }
+        return deletable;
+    }
+
+    /** Runs of earlier releases have no record, so their entries are read. */
+    private static Set<String> copied(Run run, Repository repository) {
+        if (run.facts().has(COPIED)) {
+            return names(run, COPIED).collect(Collectors.toSet());
+        }
+        try (RunReader reader = repository.read(run.id());
+                var entries = reader.entries()) {
+            return entries.flatMap(entry -> DataPath.parse(entry.path()).stream())
+                    .map(DataPath::toString)
+                    .collect(Collectors.toSet());
+        }
+    }
+
+    private static Stream<String> names(Run run, String key) {
+        return run.facts().path(key).valueStream().map(JsonNode::asString);
+    }
+}

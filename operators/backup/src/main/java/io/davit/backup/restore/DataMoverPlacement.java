@@ -1,0 +1,215 @@
+package io.davit.backup.restore;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.davit.backup.content.DataPath;
+import io.davit.copies.AccessChecker;
+import io.davit.copies.command.ExecPods;
+import io.davit.copies.command.PodPlacement;
+import io.davit.operator.client.ClusterClient;
+import io.davit.operator.client.LabelSelectors;
+import io.fabric8.kubernetes.api.model.Affinity;
+import io.fabric8.kubernetes.api.model.LabelSelector;
+import io.fabric8.kubernetes.api.model.Node;
+import io.fabric8.kubernetes.api.model.ObjectMeta;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
+import io.fabric8.kubernetes.api.model.PodAffinity;
+import io.fabric8.kubernetes.api.model.PodAffinityBuilder;
+import io.fabric8.kubernetes.api.model.PodAffinityTerm;
+import io.fabric8.kubernetes.api.model.PodAntiAffinity;
+import io.fabric8.kubernetes.api.model.PodSpec;
+import io.fabric8.kubernetes.api.model.PodTemplateSpec;
+import io.fabric8.kubernetes.api.model.VolumeBuilder;
+import io.fabric8.kubernetes.api.model.WeightedPodAffinityTerm;
+import io.fabric8.kubernetes.api.model.authorization.v1.ResourceAttributesBuilder;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Gives a data mover the scheduling constraints of the workload whose volume it fills. As the first consumer of the PVC,
+ * it decides in which zone, or on which node, that workload must run.
+ *
+ * @see <a href="https://kubernetes.io/docs/concepts/storage/storage-classes/#volume-binding-mode">Volume binding mode</a>
+ */
+final class DataMoverPlacement {
+
+    private final ClusterClient api;
+    private final ExecPods pods;
+    private final AccessChecker access;
+    private final VolumeConsumers consumers;
+
+    /** A pod that does not exist yet, and whose volumes have been restored on a node. */
+    private record Peer(Map<String, String> labels, Set<String> claims, Map<String, String> nodeLabels) {}
+
+    DataMoverPlacement(ClusterClient api, ExecPods pods, AccessChecker access, VolumeConsumers consumers) {
+        this.api = api;
+        this.pods = pods;
+        this.access = access;
+        this.consumers = consumers;
+    }
+
+    void place(PodSpec mover, DataPath volume, PersistentVolumeClaim claim) {
+        JsonNode workload = consumers.of(volume.namespace(), volume.name()).orElse(null);
+        if (workload == null) {
+            return;
+        }
+        PodSpec spec = template(workload).getSpec();
+        PodPlacement.tolerateLike(mover, spec);
+
+        PodPlacement.select(mover, spec.getNodeSelector());
+        Affinity affinity = PodPlacement.affinity(spec);
+        PodPlacement.add(mover, affinity.getNodeAffinity());
+        if (VolumeBinding.isBound(claim)) {
+            return;
+        }
+        Set<String> own = PvcReferences.mountedWith(workload, volume.name());
+        Set<Peer> peers = new HashSet<>();
+        for (PersistentVolumeClaim other : api.list(
+                        PersistentVolumeClaim.class, claim.getMetadata().getNamespace())
+                .toList()) {
+            String name = other.getMetadata().getName();
+            if (!own.contains(name)) {
+                if (affinity.getPodAntiAffinity() != null
+                        || affinity.getPodAffinity() != null
+                        || !spec.getTopologySpreadConstraints().isEmpty()) {
+                    peer(volume.namespace(), other).ifPresent(peers::add);
+                }
+            } else if (!name.equals(volume.name()) && isSchedulable(other)) {
+                // The scheduler considers every volume of a pod, also one that no container mounts.
+                mover.getVolumes()
+                        .add(new VolumeBuilder()
+                                .withName("sibling-" + mover.getVolumes().size())
+                                .withNewPersistentVolumeClaim(name, false)
+                                .build());
+            }
+        }
+        Optional.ofNullable(affinity.getPodAntiAffinity()).ifPresent(terms -> keepApart(mover, terms, peers));
+        Optional.ofNullable(affinity.getPodAffinity()).ifPresent(terms -> keepTogether(mover, terms, peers));
+        spec.getTopologySpreadConstraints()
+                .forEach(each -> spread(
+                        mover, each.getTopologyKey(), domains(peers, each.getLabelSelector(), each.getTopologyKey())));
+    }
+
+    /** Returns false for a PVC that would keep the data mover pending. */
+    private boolean isSchedulable(PersistentVolumeClaim claim) {
+        if (claim.isMarkedForDeletion()) {
+            return false;
+        }
+        if (VolumeBinding.isBound(claim)) {
+            return !claim.getSpec().getAccessModes().contains("ReadWriteOncePod")
+                    || pods.using(
+                                    claim.getMetadata().getNamespace(),
+                                    claim.getMetadata().getName())
+                            .isEmpty();
+        }
+        boolean lacksSnapshot = claim.getSpec().getDataSource() != null
+                && claim.getMetadata().getAnnotations().containsKey(ServerPopulatedFields.AWAITS_FILES);
+        return claim.getSpec().getVolumeName() == null && !lacksSnapshot;
+    }
+
+    /** The scheduler avoids the pods that exist. Node affinity avoids those that will be restored. */
+    private static void keepApart(PodSpec mover, PodAntiAffinity terms, Set<Peer> peers) {
+        for (PodAffinityTerm term : terms.getRequiredDuringSchedulingIgnoredDuringExecution()) {
+            Set<String> taken = domains(peers, term.getLabelSelector(), term.getTopologyKey())
+                    .keySet();
+            if (!taken.isEmpty()) {
+                PodPlacement.require(mover, List.of(PodPlacement.term(term.getTopologyKey(), "NotIn", taken)));
+            }
+        }
+        terms.getPreferredDuringSchedulingIgnoredDuringExecution().stream()
+                .map(WeightedPodAffinityTerm::getPodAffinityTerm)
+                .forEach(term -> spread(
+                        mover, term.getTopologyKey(), domains(peers, term.getLabelSelector(), term.getTopologyKey())));
+        PodPlacement.affinity(mover).setPodAntiAffinity(terms);
+    }
+
+    /** Only prefers the pods that the workload requires, because they may not have been restored yet. */
+    private static void keepTogether(PodSpec mover, PodAffinity terms, Set<Peer> peers) {
+        PodAffinityBuilder preferred = new PodAffinityBuilder();
+        for (PodAffinityTerm term : terms.getRequiredDuringSchedulingIgnoredDuringExecution()) {
+            preferred.addToPreferredDuringSchedulingIgnoredDuringExecution(
+                    new WeightedPodAffinityTerm(term, PodPlacement.MAX_WEIGHT));
+            Set<String> taken = domains(peers, term.getLabelSelector(), term.getTopologyKey())
+                    .keySet();
+            if (!taken.isEmpty()) {
+                PodPlacement.require(mover, List.of(PodPlacement.term(term.getTopologyKey(), "In", taken)));
+            }
+        }
+        PodPlacement.affinity(mover).setPodAffinity(preferred.build());
+    }
+
+    /** Prefers the domains without a peer, and then those with the fewest. */
+    private static void spread(PodSpec mover, String key, Map<String, Long> peers) {
+        for (long count : new TreeSet<>(peers.values())) {
+            PodPlacement.prefer(
+                    mover,
+                    PodPlacement.term(
+                            key,
+                            "NotIn",
+                            peers.entrySet().stream()
+                                    .filter(each -> each.getValue() >= count)
+                                    .map(Map.Entry::getKey)
+                                    .toList()));
+        }
+    }
+
+    /** Counts the selected peers in each domain of a topology key. */
+    private static Map<String, Long> domains(Set<Peer> peers, @Nullable LabelSelector selector, String key) {
+        return peers.stream()
+                .filter(peer -> selector != null && LabelSelectors.matches(selector, peer.labels()))
+                .flatMap(peer -> Stream.ofNullable(peer.nodeLabels().get(key)))
+                .collect(Collectors.groupingBy(Function.identity(), Collectors.counting()));
+    }
+
+    private Optional<Peer> peer(String backedUpNamespace, PersistentVolumeClaim claim) {
+        String name = claim.getMetadata().getName();
+        // A pod that is running may have moved since, and the scheduler knows where it is.
+        return Optional.ofNullable(claim.getMetadata().getAnnotations().get(ServerPopulatedFields.RESTORED_ON))
+                .filter(_ ->
+                        pods.using(claim.getMetadata().getNamespace(), name).isEmpty())
+                .flatMap(node -> consumers
+                        .of(backedUpNamespace, name)
+                        .map(workload -> new Peer(
+                                template(workload).getMetadata().getLabels(),
+                                PvcReferences.mountedWith(workload, name),
+                                labelsOf(node))));
+    }
+
+    /** A CLI user may have permissions in only one namespace. */
+    private Map<String, String> labelsOf(String node) {
+        boolean allowed = access.has(new ResourceAttributesBuilder()
+                .withVerb("get")
+                .withGroup("")
+                .withResource("nodes")
+                .build());
+        return allowed
+                ? api.get(Node.class, null, node)
+                        .map(each -> each.getMetadata().getLabels())
+                        .orElse(Map.of())
+                : Map.of("kubernetes.io/hostname", node);
+    }
+
+    private PodTemplateSpec template(JsonNode workload) {
+        ObjectNode pod = Stream.of("/spec/jobTemplate/spec/template", "/spec/template")
+                .map(workload::at)
+                .filter(JsonNode::isObject)
+                .findFirst()
+                .orElse(workload)
+                .deepCopy();
+        // They refer to labels that the data mover does not have.
+        for (String field : List.of("matchLabelKeys", "mismatchLabelKeys")) {
+            pod.findParents(field).forEach(term -> ((ObjectNode) term).remove(field));
+        }
+        return new PodTemplateSpec(
+                api.fromTree(pod.withObject("/metadata"), ObjectMeta.class),
+                api.fromTree(pod.path("spec"), PodSpec.class));
+    }
+}

@@ -1,0 +1,190 @@
+package io.davit.backup.restore;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.davit.backup.content.ObjectJson;
+import io.davit.backup.content.ObjectPath;
+import io.davit.backup.content.VolumeSnapshots;
+import io.davit.copies.BackupException;
+import io.davit.operator.client.ClusterClient;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
+import io.fabric8.kubernetes.api.model.Quantity;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+
+/**
+ * Makes the CSI snapshots of a run available to the PVCs that are restored from them.
+ *
+ * @see <a href="https://kubernetes.io/docs/concepts/storage/volume-snapshots/#static">Pre-provisioned snapshots</a>
+ */
+public final class SnapshotRestorer {
+
+    static final String NAME_PREFIX = "davit-";
+
+    private static final String REQUEST = "/spec/resources/requests/storage";
+    private static final Duration READY_TIMEOUT = Duration.ofMinutes(30);
+
+    /** The snapshot controller retries after an error, and clears it if that succeeds. */
+    private static final Duration ERROR_TIMEOUT = Duration.ofSeconds(30);
+
+    private final ClusterClient api;
+
+    SnapshotRestorer(ClusterClient api) {
+        this.api = api;
+    }
+
+    /** Returns whether a restored PVC has yet to be provisioned from the snapshot of this VolumeSnapshotContent. */
+    public static boolean isAwaited(ClusterClient api, String content) {
+        JsonNode handle =
+                new SnapshotRestorer(api).find(VolumeSnapshots.content(content)).at("/status/snapshotHandle");
+        if (handle.isMissingNode()) {
+            return false;
+        }
+        String imported = VolumeSnapshots.contents().listUrl() + "?labelSelector="
+                + URLEncoder.encode(VolumeSnapshots.LABEL + "=true", StandardCharsets.UTF_8);
+        return api.read(imported, JsonNode.class)
+                .path("items")
+                .valueStream()
+                .filter(each -> each.at("/spec/source/snapshotHandle").equals(handle))
+                .map(each -> each.at("/spec/volumeSnapshotRef"))
+                .anyMatch(snapshot -> api.list(
+                                PersistentVolumeClaim.class,
+                                snapshot.path("namespace").asText())
+                        .anyMatch(claim -> !VolumeBinding.isBound(claim)
+                                && claim.getSpec().getDataSource() != null
+                                && claim.getSpec()
+                                        .getDataSource()
+                                        .getName()
+                                        .equals(snapshot.path("name").asText())));
+    }
+
+    /** Returns the snapshot's {@code restoreSize}, which earlier releases did not record; zero if it is unknown. */
+    Quantity size(JsonNode record) {
+        return new Quantity(
+                (record.has("size") ? record.path("size") : original(record).at("/status/restoreSize")).asText("0"));
+    }
+
+    /** Raises a PVC's request, because the provisioner rejects a volume that is smaller than its snapshot. */
+    static void requestAtLeast(ObjectNode claim, Quantity size) {
+        if (size.compareTo(new Quantity(claim.at(REQUEST).asText("0"))) > 0) {
+            claim.withObject("/spec/resources/requests").put("storage", size.toString());
+        }
+    }
+
+    /** Gives a backed-up PVC the request of the live one if a restore has raised that. */
+    static void keepRaisedRequest(JsonNode live, ObjectNode claim) {
+        if (live.at("/spec/dataSource/name").asText().startsWith(NAME_PREFIX)) {
+            requestAtLeast(claim, new Quantity(live.at(REQUEST).asText("0")));
+        }
+    }
+
+    /** Returns whether this cluster took the snapshot in this namespace. The record is untrusted. */
+    boolean isRegistered(JsonNode record, String namespace) {
+        JsonNode known = original(record);
+        String handle = record.path("handle").asText();
+        return !handle.isEmpty()
+                && known.at("/status/snapshotHandle").asText().equals(handle)
+                && known.at("/spec/driver").equals(record.path("driver"))
+                && known.at("/spec/volumeSnapshotRef/namespace").asText().equals(namespace);
+    }
+
+    /** Creates the VolumeSnapshot that the PVC references, and waits until the driver confirms that it has the data. */
+    void restore(JsonNode record, PersistentVolumeClaim claim) {
+        String namespace = claim.getMetadata().getNamespace();
+        String name = claim.getSpec().getDataSource().getName();
+        ObjectPath snapshot = VolumeSnapshots.snapshot(namespace, name);
+        ObjectPath content = VolumeSnapshots.content(name);
+        ObjectNode known = labelled("VolumeSnapshotContent", content);
+        ObjectNode spec = known.withObject("/spec");
+        spec.put("deletionPolicy", "Retain").put("driver", record.path("driver").asText());
+        spec.put("volumeSnapshotClassName", record.path("class").asText());
+        if (record.has("mode")) {
+            spec.put("sourceVolumeMode", record.path("mode").asText());
+        }
+        spec.putObject("source").put("snapshotHandle", record.path("handle").asText());
+        spec.putObject("volumeSnapshotRef").put("namespace", namespace).put("name", snapshot.name());
+        create(content, known);
+        ObjectNode wanted = labelled("VolumeSnapshot", snapshot);
+        wanted.withObject("/spec")
+                .put("volumeSnapshotClassName", record.path("class").asText())
+                .putObject("source")
+                .put("volumeSnapshotContentName", content.name());
+        create(snapshot, wanted);
+        awaitReady(snapshot, content);
+    }
+
+    private void awaitReady(ObjectPath snapshot, ObjectPath content) {
+        long start = System.nanoTime();
+        long withoutError = start;
+        while (true) {
+            JsonNode status = api.read(snapshot.url(), JsonNode.class).path("status");
+            if (status.path("readyToUse").asBoolean()) {
+                return;
+            }
+            String error = status.at("/error/message")
+                    .asText(find(content).at("/status/error/message").asText());
+            long now = System.nanoTime();
+            withoutError = error.isEmpty() ? now : withoutError;
+            if (now - start > READY_TIMEOUT.toNanos() || now - withoutError > ERROR_TIMEOUT.toNanos()) {
+                throw new BackupException(
+                        "SnapshotFailed",
+                        "its snapshot is not available in the storage system: %s is not ready: %s"
+                                .formatted(snapshot, error.isEmpty() ? "see the CSI driver's log" : error));
+            }
+            ClusterObjects.pause(500);
+        }
+    }
+
+    /** Waits until the PVC has a volume of its own. */
+    void awaitBound(String namespace, String claim) {
+        long end = System.nanoTime() + READY_TIMEOUT.toNanos();
+        while (api.get(PersistentVolumeClaim.class, namespace, claim)
+                .filter(VolumeBinding::isBound)
+                .isEmpty()) {
+            if (System.nanoTime() > end) {
+                throw new BackupException(
+                        "SnapshotFailed",
+                        "PVC %s/%s is still pending, and the cluster that took its snapshot may delete that: start a pod that mounts the PVC"
+                                .formatted(namespace, claim));
+            }
+            ClusterObjects.pause(500);
+        }
+    }
+
+    private JsonNode original(JsonNode record) {
+        return find(VolumeSnapshots.content(record.path("content").asText()));
+    }
+
+    private JsonNode find(ObjectPath path) {
+        try {
+            return api.read(path.url(), JsonNode.class);
+        } catch (KubernetesClientException e) {
+            if (e.getCode() != ClusterObjects.NOT_FOUND) {
+                throw e;
+            }
+            return ObjectJson.object();
+        }
+    }
+
+    private static ObjectNode labelled(String kind, ObjectPath path) {
+        ObjectNode object = ObjectJson.object();
+        object.put("apiVersion", VolumeSnapshots.API_VERSION).put("kind", kind);
+        object.withObject("/metadata")
+                .put("name", path.name())
+                .putObject("labels")
+                .put(VolumeSnapshots.LABEL, "true");
+        return object;
+    }
+
+    private void create(ObjectPath path, ObjectNode object) {
+        try {
+            api.send("POST", path.listUrl(), "application/json", object, JsonNode.class);
+        } catch (KubernetesClientException e) {
+            if (e.getCode() != ClusterObjects.CONFLICT) {
+                throw e;
+            }
+        }
+    }
+}

@@ -1,0 +1,129 @@
+package io.davit.backup.restore;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.davit.backup.content.ObjectJson;
+import io.davit.backup.content.ObjectPath;
+import io.davit.copies.BackupException;
+import io.davit.repository.crypto.Spool;
+import io.davit.repository.index.Entry;
+import io.davit.repository.run.RunReader;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** Finds the workload that will mount a restored PVC. It holds the workloads of one namespace at a time. */
+final class VolumeConsumers {
+
+    private static final List<ObjectPath> CONTROLLERS = List.of(
+            new ObjectPath("apps", "v1", "statefulsets", null, ""),
+            new ObjectPath("apps", "v1", "deployments", null, ""),
+            new ObjectPath("apps", "v1", "daemonsets", null, ""),
+            new ObjectPath("batch", "v1", "cronjobs", null, ""),
+            new ObjectPath("batch", "v1", "jobs", null, ""));
+
+    /** Where a workload is from, in the order of precedence. */
+    private enum Source {
+        /** A controller in the cluster that the restore does not overwrite. */
+        LIVE,
+        /** A controller that the restore's patches or mappings change. Its pods will be replaced. */
+        MIGRATED,
+        /** A pod, which also has the constraints that admission and operators have added. */
+        POD,
+        CONTROLLER
+    }
+
+    private record Workload(Source source, JsonNode object) {}
+
+    private final RunReader run;
+    private final ClusterObjects cluster;
+    private final ObjectPreparer preparer;
+    private final RestoreFilter filter;
+    private final Set<ObjectPath> overwritten;
+    private final List<Workload> workloads = new ArrayList<>();
+    private String loaded = "";
+
+    VolumeConsumers(
+            RunReader run,
+            ClusterObjects cluster,
+            ObjectPreparer preparer,
+            RestoreFilter filter,
+            List<PlannedAction> planned) {
+        this.run = run;
+        this.cluster = cluster;
+        this.preparer = preparer;
+        this.filter = filter;
+        this.overwritten = planned.stream()
+                .filter(each ->
+                        each.action() == PlannedAction.Action.UPDATE || each.action() == PlannedAction.Action.RECREATE)
+                .map(PlannedAction::to)
+                .collect(Collectors.toSet());
+    }
+
+    /**
+     * Returns the pod or controller that mounts the PVC, even if it is not restored: a GitOps tool may deploy it later.
+     *
+     * @param namespace the PVC's namespace in the backup
+     */
+    Optional<JsonNode> of(String namespace, String claim) {
+        if (!loaded.equals(namespace)) {
+            workloads.clear();
+            loadLive(filter.mapped(namespace));
+            loadBackedUp(namespace);
+            loaded = namespace;
+        }
+        return workloads.stream()
+                .filter(each -> PvcReferences.mounts(each.object(), claim))
+                .min(Comparator.comparing(Workload::source))
+                .map(Workload::object);
+    }
+
+    private void loadLive(String namespace) {
+        try (Spool spool = new Spool()) {
+            for (ObjectPath kind : CONTROLLERS) {
+                cluster.list(kind.in(namespace), spool, (path, json) -> {
+                    ObjectNode object = ObjectJson.read(path.toString(), json);
+                    if (!overwritten.contains(path)
+                            && FinishedObjects.why(path.resource(), object).isEmpty()) {
+                        add(Source.LIVE, object);
+                    }
+                });
+            }
+        }
+    }
+
+    private void loadBackedUp(String namespace) {
+        try (var entries = run.entries()) {
+            entries.forEach(entry -> ObjectPath.parse(entry.path())
+                    .filter(path -> namespace.equals(path.namespace()))
+                    .ifPresent(path -> load(entry, path)));
+        }
+    }
+
+    private void load(Entry entry, ObjectPath path) {
+        boolean pod = path.resource().equals("pods");
+        if (!pod && CONTROLLERS.stream().noneMatch(kind -> kind.resource().equals(path.resource()))) {
+            return;
+        }
+        try {
+            ObjectNode original = preparer.original(entry);
+            ObjectNode object = preparer.migrate(path, original).object();
+            if (FinishedObjects.why(path.resource(), original).isEmpty()) {
+                add(pod ? Source.POD : object.equals(original) ? Source.CONTROLLER : Source.MIGRATED, object);
+            }
+        } catch (BackupException e) {
+            // A patch does not apply, so the workload is not restored, which the plan reports.
+        }
+    }
+
+    private void add(Source source, ObjectNode object) {
+        if (object.findValue("persistentVolumeClaim") != null
+                || object.path("spec").has("volumeClaimTemplates")) {
+            workloads.add(
+                    new Workload(source, ObjectJson.withoutBookkeeping(object).without(ServerPopulatedFields.STATUS)));
+        }
+    }
+}

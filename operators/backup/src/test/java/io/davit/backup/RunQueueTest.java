@@ -1,0 +1,65 @@
+package io.davit.backup;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Instant;
+import org.junit.jupiter.api.Test;
+
+class RunQueueTest {
+
+    private Instant now = Instant.EPOCH;
+    private final RunQueue queue = new RunQueue(2, () -> now);
+
+    private RunQueue.Turn started(String namespace) {
+        RunQueue.Turn turn = queue.enqueue(namespace, false);
+        assertThat(turn.tryStart()).isTrue();
+        return turn;
+    }
+
+    @Test
+    void namespacesTakeTurns() {
+        RunQueue.Turn first = started("shop");
+        started("shop");
+        RunQueue.Turn third = queue.enqueue("shop", false);
+        RunQueue.Turn other = queue.enqueue("mail", false);
+        assertThat(other.tryStart()).isFalse();
+
+        first.close();
+
+        assertThat(third.tryStart()).isFalse();
+        assertThat(other.tryStart()).isTrue();
+    }
+
+    @Test
+    void theHungRunsOfOneNamespaceBlockNoOther() {
+        for (int i = 0; i < 4; i++) {
+            started("shop");
+            now = now.plus(RunQueue.STALLED_AFTER);
+        }
+
+        assertThat(queue.enqueue("shop", false).tryStart()).isFalse();
+        assertThat(queue.enqueue("mail", false).tryStart()).isTrue();
+    }
+
+    @Test
+    void runsThatProgressOrVerifyKeepTheirTurns() throws InterruptedException {
+        RunQueue.Turn copying = started("shop");
+        started("shop").awaitVerification();
+        now = now.plus(RunQueue.STALLED_AFTER);
+        copying.progressed();
+
+        assertThat(queue.enqueue("mail", false).tryStart()).isFalse();
+    }
+
+    @Test
+    void anExclusiveRunWorksAlone() {
+        RunQueue.Turn first = started("shop");
+        RunQueue.Turn exclusive = queue.enqueue("mail", true);
+        assertThat(exclusive.tryStart()).isFalse();
+
+        first.close();
+
+        assertThat(exclusive.tryStart()).isTrue();
+        assertThat(queue.enqueue("shop", false).tryStart()).isFalse();
+    }
+}

@@ -1,0 +1,56 @@
+package io.davit.backup.content;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.davit.model.json.Json;
+import io.davit.repository.Repository;
+import io.davit.repository.blobstore.FileBlobStore;
+import io.davit.repository.crypto.KeyEncryptionKey;
+import io.davit.repository.run.Run;
+import io.davit.repository.run.RunId;
+import io.davit.repository.run.RunWriter;
+import io.davit.repository.run.Verification;
+import java.nio.file.Path;
+import java.time.InstantSource;
+import java.util.List;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.node.ObjectNode;
+
+class VolumeCoverageTest {
+
+    private static final DataPath DATA = new DataPath(DataPath.VOLUMES, "shop", "data");
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void keepsTheLastCopyOfASkippedVolumeButNotOfADeletedOne(boolean recorded, @TempDir Path folder) {
+        Repository repository = Repository.open(
+                new FileBlobStore(folder), KeyEncryptionKey.of(KeyEncryptionKey.random()), InstantSource.system());
+        ObjectNode copied = recorded ? facts(List.of(DATA), List.of()) : Json.object();
+        Run older = write(repository, "older", DATA.description(), copied);
+        Run last = write(repository, "last", DATA.description(), copied);
+        Run skipped = write(repository, "skipped", "other", facts(List.of(), List.of(DATA)));
+        Run deleted = write(repository, "deleted", "other", facts(List.of(), List.of()));
+
+        assertThat(VolumeCoverage.withoutLastCopies(List.of(last, older), List.of(skipped, last, older), repository))
+                .containsExactly(older);
+        assertThat(VolumeCoverage.withoutLastCopies(
+                        List.of(skipped, last), List.of(deleted, skipped, last), repository))
+                .containsExactly(skipped, last);
+    }
+
+    private static ObjectNode facts(List<DataPath> copied, List<DataPath> skipped) {
+        ObjectNode facts = Json.object();
+        VolumeCoverage.record(facts, copied, skipped);
+        return facts;
+    }
+
+    private static Run write(Repository repository, String name, String entry, ObjectNode facts) {
+        try (RunWriter writer = repository.begin(new RunId("shop/nightly", name))) {
+            writer.add(entry, new byte[1]);
+            repository.add(writer.id(), new Verification(writer.commit(facts).completed(), true, 1, "intact"));
+            return repository.run(writer.id()).orElseThrow();
+        }
+    }
+}
