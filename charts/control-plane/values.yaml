@@ -79,7 +79,8 @@ podLabels: {}
 podAnnotations: {}
 volumes: []
 volumeMounts: []
-nodeSelector: {}
+nodeSelector:
+  kubernetes.io/os: linux
 tolerations: []
 affinity: {}
 # A constraint without a labelSelector spreads the virtual clusters of the namespace.

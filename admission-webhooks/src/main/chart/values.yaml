@@ -162,7 +162,8 @@ securityContext:
 
 podLabels: {}
 podAnnotations: {}
-nodeSelector: {}
+nodeSelector:
+  kubernetes.io/os: linux
 tolerations: []
 affinity: {}
 # By default the replicas prefer different nodes. A constraint without a labelSelector selects them.

@@ -103,7 +103,8 @@ podLabels: {}
 podAnnotations: {}
 volumes: []
 volumeMounts: []
-nodeSelector: {}
+nodeSelector:
+  kubernetes.io/os: linux
 tolerations: []
 affinity: {}
 # A constraint without a labelSelector selects the operator's pods.
