@@ -53,8 +53,8 @@ abstract class BundledOperatorsContract {
             """;
 
     Node node;
-    private Incidents incidents;
-    private ObjectStore store;
+    Incidents incidents;
+    ObjectStore store;
 
     abstract String kubernetesVersion();
 
@@ -262,6 +262,10 @@ abstract class BundledOperatorsContract {
 
         assertThat(operators)
                 .hasSizeGreaterThanOrEqualTo(IMAGES.size())
+                .allSatisfy(pod -> assertThat(pod.at("/spec/nodeSelector")
+                                .path("kubernetes.io/os")
+                                .asString(""))
+                        .isEqualTo("linux"))
                 .allSatisfy(pod -> assertThat(node.run("curl --silent --show-error http://%s:8081/actuator/prometheus"
                                 .formatted(pod.at("/status/podIP").asString())))
                         .contains("jvm_memory_used_bytes"));

@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Finds what an administrator would be alarmed by: container restarts, forbidden requests of service accounts, and stack traces in logs. */
+/** Finds what an administrator would be alarmed by: pods on unusable nodes, container restarts, forbidden requests of service accounts, and stack traces in logs. */
 final class Incidents {
 
     /** With the line before, which names the exception. A frame may also be escaped inside a structured log line. */
@@ -28,6 +28,10 @@ final class Incidents {
     List<String> collect() throws IOException, InterruptedException {
         List<String> found = new ArrayList<>(forbiddenRequests());
         for (JsonNode pod : node.get("pods --all-namespaces").path("items")) {
+            String assigned = pod.at("/spec/nodeName").asString("node");
+            if (!assigned.equals("node")) {
+                found.add(pod.at("/metadata/name").asString() + " cannot run on its node, " + assigned);
+            }
             for (JsonNode container : pod.at("/status/containerStatuses")) {
                 found.addAll(of(pod.path("metadata"), container));
             }

@@ -97,12 +97,22 @@ final class Node {
                 kind: PersistentVolume
                 metadata: {name: %s}
                 spec:
+                  storageClassName: local
                   capacity: {storage: 1Gi}
                   accessModes: [ReadWriteOnce]
                   local: {path: %s}
                   nodeAffinity: {required: {nodeSelectorTerms: [{matchExpressions: [{key: kubernetes.io/hostname, operator: Exists}]}]}}
                 """.formatted(name, data));
         return data;
+    }
+
+    /** Returns a command that kills the containers of the selected pods with SIGKILL, unless they have exited. */
+    String killContainers(String pods) {
+        return """
+                for id in $(kubectl get pods %s -o jsonpath='{.items[*].status.containerStatuses[*].containerID}'); do
+                  ctr -a %s -n k8s.io tasks kill --signal KILL "${id#containerd://}" || true
+                done
+                """.formatted(pods, quote(directory.resolve("containerd/containerd.sock")));
     }
 
     /** Writes a temporary file, and returns its quoted path. */
@@ -137,7 +147,7 @@ final class Node {
                 .untilAsserted(assertion);
     }
 
-    private static boolean isTrue(JsonNode status, String type) {
+    static boolean isTrue(JsonNode status, String type) {
         return status.path("conditions")
                 .valueStream()
                 .anyMatch(condition -> condition.path("type").asString().equals(type)

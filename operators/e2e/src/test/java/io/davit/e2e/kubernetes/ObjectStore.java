@@ -7,6 +7,7 @@ import io.davit.e2e.Guide;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 
 /** A real S3 server on the node, and the guide's BackupLocation {@code offsite} in it. */
 final class ObjectStore {
@@ -16,9 +17,32 @@ final class ObjectStore {
     private static final String SECRET_KEY = "example-secret";
 
     private final Node node;
+    private final Path buckets;
 
-    private ObjectStore(Node node) {
+    private ObjectStore(Node node, Path buckets) {
         this.node = node;
+        this.buckets = buckets;
+    }
+
+    private void serve() throws IOException, InterruptedException {
+        node.run("""
+                command -v versitygw
+                ROOT_ACCESS_KEY=%s ROOT_SECRET_KEY=%s setsid versitygw --port %s:7070 --quiet posix %s >>%s 2>&1 &
+                echo $! >/run/versitygw.pid
+                curl --silent --retry 30 --retry-connrefused --retry-delay 1 %s
+                """.formatted(
+                        ACCESS_KEY,
+                        SECRET_KEY,
+                        Node.ADDRESS,
+                        quote(buckets),
+                        quote(node.directory().resolve("s3.log")),
+                        ENDPOINT));
+    }
+
+    /** Kills the server, and starts it again after an outage. */
+    void restart(Duration outage) throws IOException, InterruptedException {
+        node.run("kill -KILL $(cat /run/versitygw.pid); sleep " + outage.toSeconds());
+        serve();
     }
 
     static ObjectStore start(Node node) throws IOException, InterruptedException {
@@ -28,23 +52,14 @@ final class ObjectStore {
     /** The server stops with the node; its data stays in {@code buckets}. */
     static ObjectStore start(Node node, Path buckets) throws IOException, InterruptedException {
         Files.createDirectories(buckets.resolve("backups"));
-        node.run("""
-                command -v versitygw
-                ROOT_ACCESS_KEY=%s ROOT_SECRET_KEY=%s setsid --fork versitygw --port %s:7070 --quiet posix %s >%s 2>&1
-                curl --silent --retry 30 --retry-connrefused --retry-delay 1 %s
-                """.formatted(
-                        ACCESS_KEY,
-                        SECRET_KEY,
-                        Node.ADDRESS,
-                        quote(buckets),
-                        quote(node.directory().resolve("s3.log")),
-                        ENDPOINT));
+        ObjectStore store = new ObjectStore(node, buckets);
+        store.serve();
         node.run(
                 "kubectl create secret generic s3-login --from-literal accessKeyId=%s --from-literal secretAccessKey=%s"
                         .formatted(ACCESS_KEY, SECRET_KEY));
         node.apply(Guide.page("backup.md").yaml("kind: BackupLocation").replace("https://s3.example.com", ENDPOINT));
         node.awaitCondition("backuplocation/offsite", "Ready");
-        return new ObjectStore(node);
+        return store;
     }
 
     /** Runs a {@code davit} command that reads the location directly, with the key saved as the guide describes. */

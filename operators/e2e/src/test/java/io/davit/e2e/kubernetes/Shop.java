@@ -8,7 +8,7 @@ import java.io.IOException;
 record Shop(Node node) {
 
     private static final String MANIFESTS = """
-            {apiVersion: v1, kind: Namespace, metadata: {name: shop}}
+            {apiVersion: v1, kind: Namespace, metadata: {name: shop, labels: {example.com/sidecar: enabled}}}
             ---
             {apiVersion: v1, kind: Secret, metadata: {name: login, namespace: shop}, stringData: {password: example}}
             ---

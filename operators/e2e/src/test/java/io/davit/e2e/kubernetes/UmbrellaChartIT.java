@@ -185,4 +185,24 @@ class UmbrellaChartIT extends BundledOperatorsContract {
 
         node.run(inProject + "helm upgrade web-pages target/davit/chart --reuse-values --set image.tag=jib --wait");
     }
+
+    /** Last, because the other operators also notice a restart of the API server. */
+    @Test
+    @Order(110)
+    @Tag("main-job")
+    void restoresIdenticalBytesDespiteRestarts() throws Exception {
+        int drills = Integer.getInteger("davit.drills", 1);
+        int concurrency = Integer.getInteger("davit.drills.concurrency", 5);
+        int seed = Integer.getInteger("davit.drills.seed", 1);
+        node.run("kubectl create clusterrolebinding drills --clusterrole=cluster-admin --serviceaccount="
+                + backupServiceAccount());
+
+        for (int done = 0; done < drills; done += concurrency) {
+            new RestoreDrill(node, store, seed + done, Math.min(concurrency, drills - done)).run();
+        }
+
+        // Denied requests, lost Leases and logged errors are expected while the API server starts.
+        assertThat(incidents.collect())
+                .noneMatch(incident -> incident.contains("OOMKilled") || incident.contains("cannot run on"));
+    }
 }

@@ -1,0 +1,179 @@
+package io.davit.e2e.kubernetes;
+
+import static io.davit.e2e.Terminal.quote;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SplittableRandom;
+import java.util.random.RandomGenerator;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * Backs up applications and restores them into other namespaces, while the operator, the API server, the data movers and
+ * the object store are each killed once. The seed determines the phases and the delays.
+ */
+final class RestoreDrill {
+
+    private static final System.Logger LOG = System.getLogger(RestoreDrill.class.getName());
+    private static final String MOVERS = "--all-namespaces --selector davit.io/backup-pod";
+    private static final String OPERATOR = "--namespace davit --selector app.kubernetes.io/name=backup";
+    private static final String CHECKSUMS = "find /data /logs -type f -exec md5sum {} + | sort";
+
+    private static final String APPLICATION = """
+            apiVersion: v1
+            kind: Namespace
+            metadata: {name: NAME, labels: {example.com/sidecar: enabled, example.com/uid-range: enabled}}
+            ---
+            apiVersion: apps/v1
+            kind: StatefulSet
+            metadata: {name: app, namespace: NAME}
+            spec:
+              selector: {matchLabels: {app: app}}
+              template:
+                metadata: {labels: {app: app}}
+                spec:
+                  terminationGracePeriodSeconds: 0
+                  nodeSelector: {topology.kubernetes.io/zone: a}
+                  tolerations: [{key: dedicated, operator: Exists}]
+                  containers:
+                  - {name: app, image: "busybox:1.37", volumeMounts: [{name: data, mountPath: /data}, {name: logs, mountPath: /logs}]}
+              volumeClaimTemplates:
+              - {metadata: {name: data}, spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}}
+              - {metadata: {name: logs}, spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}}
+            ---
+            apiVersion: davit.io/v1
+            kind: Backup
+            metadata: {name: NAME}
+            spec: {sources: [{namespaces: [NAME], volumes: {}}], locationRef: {name: offsite}}
+            """;
+
+    /** In the order within a phase. The work could finish while the drill waits for one of the last two to return. */
+    private enum Victim {
+        DATA_MOVER,
+        OPERATOR,
+        API_SERVER,
+        OBJECT_STORE
+    }
+
+    private final Node node;
+    private final ObjectStore store;
+    private final RandomGenerator random;
+    private final List<String> names;
+
+    /** @param applications how many are backed up and restored concurrently */
+    RestoreDrill(Node node, ObjectStore store, int seed, int applications) {
+        this.node = node;
+        this.store = store;
+        this.random = new SplittableRandom(seed);
+        this.names = IntStream.range(seed, seed + applications)
+                .mapToObj(number -> "drill-" + number)
+                .toList();
+    }
+
+    void run() throws IOException, InterruptedException {
+        Map<String, String> checksums = deploy();
+        List<Victim> victims = new ArrayList<>(List.of(Victim.values()));
+        Collections.shuffle(victims, random);
+        int duringBackup = random.nextInt(1, victims.size());
+
+        disrupt("BackupRun", "backupRef: {name: NAME}", victims.subList(0, duringBackup));
+        disrupt(
+                "Restore",
+                "backup: NAME, locationRef: {name: offsite}, namespaceMapping: {NAME: NAME-copy}",
+                victims.subList(duringBackup, victims.size()));
+
+        for (String name : names) {
+
+            assertThat(exec(name + "-copy", CHECKSUMS))
+                    .as(name)
+                    .isEqualTo(checksums.get(name))
+                    .hasLineCount(21);
+            node.awaitCondition("backuprun/" + name, "Ready");
+            node.run("kubectl delete --wait=false namespace/%1$s namespace/%1$s-copy backup/%1$s".formatted(name));
+            LOG.log(System.Logger.Level.INFO, name + " restored identical bytes");
+        }
+    }
+
+    private Map<String, String> deploy() throws IOException, InterruptedException {
+        for (String name : names) {
+            for (int volume = 0; volume < 4; volume++) {
+                node.provisionVolume(name + "-" + volume);
+            }
+        }
+        applyForEach(APPLICATION);
+        Map<String, String> checksums = new HashMap<>();
+        for (String name : names) {
+            checksums.put(
+                    name,
+                    exec(
+                            name,
+                            "for i in $(seq 20); do dd if=/dev/urandom of=/data/$i bs=1M count=1 2>/dev/null; done; echo %s >/logs/name; %s"
+                                    .formatted(name, CHECKSUMS)));
+        }
+        return checksums;
+    }
+
+    private void disrupt(String kind, String spec, List<Victim> victims) throws IOException, InterruptedException {
+        applyForEach("{apiVersion: davit.io/v1, kind: %s, metadata: {name: NAME}, spec: {%s}}\n".formatted(kind, spec));
+        String objects = kind + " " + String.join(" ", names);
+        for (Victim victim : victims.stream().sorted().toList()) {
+            if (victim == Victim.DATA_MOVER || random.nextBoolean()) {
+                awaitDataMover(objects);
+            }
+            String steps = node.run("sleep %s; kubectl get %s -o jsonpath='{..status.progress}' || true"
+                    .formatted(random.nextInt(victim == Victim.DATA_MOVER ? 200 : 1_000) / 1_000.0, objects));
+            kill(victim);
+            LOG.log(System.Logger.Level.INFO, "Killed %s during %s: %s".formatted(victim, objects, steps));
+        }
+        for (String name : names) {
+            JsonNode status = node.awaitCondition(kind + "/" + name, "Ready");
+            assertThat(status.has("missing"))
+                    .as("%s is partial: %s", name, status)
+                    .isFalse();
+        }
+    }
+
+    /** Waits until a data mover is running, unless the work ends first. */
+    private void awaitDataMover(String objects) throws IOException, InterruptedException {
+        node.run("""
+                until kubectl get pods %s --field-selector status.phase=Running -o name | grep -q .; do
+                  [ "$(kubectl get %s -o jsonpath='{..status.completionTime} {..failure.reason}' | wc -w)" -lt %d ] || exit 0
+                  sleep 0.3
+                done
+                """.formatted(MOVERS, objects, names.size()));
+    }
+
+    private void kill(Victim victim) throws IOException, InterruptedException {
+        switch (victim) {
+            // A new pod avoids the kubelet's growing restart delay.
+            case OPERATOR ->
+                node.run(node.killContainers(OPERATOR) + "kubectl delete pods --force " + OPERATOR + " | grep deleted");
+            case DATA_MOVER ->
+                node.run(
+                        random.nextBoolean()
+                                ? node.killContainers(MOVERS)
+                                : "kubectl delete pods --ignore-not-found --wait=false " + MOVERS);
+            case OBJECT_STORE -> store.restart(Duration.ofSeconds(random.nextInt(1, 8)));
+            case API_SERVER ->
+                node.run(
+                        "kill -KILL $(cat /run/kube-apiserver.pid); until sleep 1 && kubectl get --raw /readyz; do :; done");
+        }
+    }
+
+    private void applyForEach(String manifests) throws IOException, InterruptedException {
+        node.apply(names.stream().map(name -> manifests.replace("NAME", name)).collect(Collectors.joining("---\n")));
+    }
+
+    private String exec(String namespace, String script) throws IOException, InterruptedException {
+        node.run("kubectl rollout status statefulset/app --timeout 5m --namespace " + namespace);
+        return node.run("kubectl exec app-0 --namespace %s -- sh -c %s".formatted(namespace, quote(script)));
+    }
+}
