@@ -187,7 +187,7 @@ class GcsBlobStoreTest extends ObjectStoreContract {
             LocalHttps.send(exchange, 303, new byte[0]);
         })) {
             BlobStore store = withKey(server.serviceAccountKey().put("token_uri", redirecting.url() + "/token"));
-            assertFails(Reason.Unavailable, () -> store.list("")).hasMessageContaining("a URL without TLS");
+            assertFails(Reason.Denied, () -> store.list("")).hasMessageContaining("responded with 303");
         }
     }
 
