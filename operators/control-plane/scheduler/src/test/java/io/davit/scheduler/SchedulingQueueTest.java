@@ -103,7 +103,7 @@ class SchedulingQueueTest {
                     if (method.getName().equals("now")) {
                         return Instant.EPOCH;
                     }
-                    assertThat(method.getName()).isEqualTo("wake");
+                    assertThat(method.getName()).isEqualTo("enqueue");
                     woken.add(arguments[0]);
                     return null;
                 });
