@@ -8,6 +8,7 @@ import org.springframework.boot.logging.LoggingSystem;
 import org.springframework.boot.logging.LoggingSystemFactory;
 import org.springframework.core.Ordered;
 import org.springframework.core.annotation.Order;
+import org.springframework.util.ClassUtils;
 
 /**
  * Keeps a {@link PreparedProcess} from configuring or resetting the JVM's logging system, which is not thread-safe. The
@@ -18,7 +19,10 @@ final class ProcessLoggingSystemFactory implements LoggingSystemFactory {
 
     @Override
     public @Nullable LoggingSystem getLoggingSystem(ClassLoader classLoader) {
-        return PreparedProcess.current() == null ? null : new NoOpLoggingSystem();
+        // This also runs for DavitExtension, whose users need not have spring-test.
+        boolean explored = ClassUtils.isPresent("org.springframework.test.context.TestContext", classLoader)
+                && PreparedProcess.current() != null;
+        return explored ? new NoOpLoggingSystem() : null;
     }
 
     private static final class NoOpLoggingSystem extends LoggingSystem {
