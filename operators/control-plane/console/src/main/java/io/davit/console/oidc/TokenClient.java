@@ -11,6 +11,8 @@ import java.net.http.HttpClient;
 import java.time.Duration;
 import java.util.function.Function;
 import org.springframework.core.NestedExceptionUtils;
+import org.springframework.http.HttpStatusCode;
+import org.springframework.http.MediaType;
 import org.springframework.http.client.JdkClientHttpRequestFactory;
 import org.springframework.http.converter.FormHttpMessageConverter;
 import org.springframework.security.oauth2.client.endpoint.AbstractOAuth2AuthorizationGrantRequest;
@@ -72,8 +74,12 @@ final class TokenClient {
                         form.add("client_secret", client.getClientSecret());
                     }
                 })
+                .contentType(MediaType.APPLICATION_FORM_URLENCODED)
                 .body(form)
                 .retrieve()
+                .onStatus(HttpStatusCode::is3xxRedirection, (request, response) -> {
+                    throw new RestClientException("the revocation endpoint responded with a redirect");
+                })
                 .toBodilessEntity());
     }
 
