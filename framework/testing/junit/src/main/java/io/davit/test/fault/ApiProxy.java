@@ -117,6 +117,25 @@ public final class ApiProxy implements AutoCloseable {
         entrance.start();
     }
 
+    /** @param onDeath called once, when the plan crashes the process */
+    public ApiProxy(ApiServer server, String home, FaultPlan plan, Runnable onDeath) {
+        this(server, home, plan, observing(onDeath));
+    }
+
+    private static RunObserver observing(Runnable onDeath) {
+        return new RunObserver() {
+            @Override
+            public void died() {
+                onDeath.run();
+            }
+        };
+    }
+
+    /** Switches to a run that observes only the crash. */
+    public void follow(FaultPlan plan, Runnable onDeath) {
+        follow(plan, observing(onDeath));
+    }
+
     /** Switches to another run in the same namespace. Call only while the operator is idle. */
     public void follow(FaultPlan plan, RunObserver observer) {
         this.plan = plan;

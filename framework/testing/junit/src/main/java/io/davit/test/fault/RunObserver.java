@@ -4,12 +4,12 @@ package io.davit.test.fault;
 public interface RunObserver {
 
     /** Called once, when the plan crashes the process. */
-    void died();
+    default void died() {}
 
     /** Called after each successful write, with the response body. */
-    void wrote(Write write, byte[] response);
+    default void wrote(Write write, byte[] response) {}
 
-    void callStarted();
+    default void callStarted() {}
 
-    void callEnded();
+    default void callEnded() {}
 }
