@@ -95,6 +95,8 @@
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
 
     <spring-boot.version>4.2.1</spring-boot.version>
+    <!-- For the Gradle projects of davit new: the newest version that ProjectsIT has passed with. -->
+    <spring-boot-gradle-plugin.version>4.2.0</spring-boot-gradle-plugin.version>
     <!-- Spring Boot's, for the compiler plugins. -->
     <kotlin.version>2.4.21</kotlin.version>
     <kubernetes-models.version>27.0.0</kubernetes-models.version>

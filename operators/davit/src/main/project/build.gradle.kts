@@ -17,7 +17,7 @@ plugins {
     kotlin("jvm") version "@kotlin.version@"
     kotlin("plugin.spring") version "@kotlin.version@"
 #end
-    id("org.springframework.boot") version "@spring-boot.version@"
+    id("org.springframework.boot") version "@spring-boot-gradle-plugin.version@"
     // Generates CustomResourceDefinitions, a Helm chart, plain manifests and an OLM bundle from the classes.
     id("io.davit") version "@project.version@"
 }
