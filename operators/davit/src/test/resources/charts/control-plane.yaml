@@ -195,6 +195,8 @@ spec:
       volumes:
       - name: tmp
         emptyDir: {}
+      nodeSelector:
+        kubernetes.io/os: linux
   persistentVolumeClaimRetentionPolicy:
     whenDeleted: Retain
   volumeClaimTemplates:
