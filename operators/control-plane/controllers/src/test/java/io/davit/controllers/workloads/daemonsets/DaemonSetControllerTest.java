@@ -131,7 +131,8 @@ class DaemonSetControllerTest {
         assertThat(cluster.list(Pod.class)).singleElement().matches(PodStates::hasEnded);
 
         clock.advance(Duration.ofSeconds(1));
-        assertThat(cluster.awaitActivePods(1)).isEqualTo(cluster.list(Pod.class));
+        Pod third = cluster.awaitActivePods(1).getFirst();
+        cluster.eventually(() -> assertThat(cluster.list(Pod.class)).containsExactly(third));
     }
 
     @Test
