@@ -2,19 +2,24 @@ package io.davit.admission.check;
 
 import io.davit.admission.check.DryRunApiServer.Answer;
 import io.davit.admission.check.DryRunApiServer.Resource;
+import io.davit.admission.cluster.ClusterTypes;
 import io.davit.admission.known.KnownObjects;
+import io.davit.admission.known.RequiredObjects;
 import io.davit.admission.manifest.Manifest;
 import io.davit.admission.verdict.PolicyException;
 import io.davit.admission.verdict.PolicyObjects;
+import io.davit.admission.verdict.PolicySet;
 import io.davit.model.GroupVersionKind;
 import io.davit.model.json.Json;
 import io.davit.model.meta.Meta;
+import java.time.Clock;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -36,10 +41,48 @@ final class Admission {
     Admission(DryRunApiServer api, UnknownKinds unknown, List<Manifest> manifests) {
         this.api = api;
         this.manifests = manifests;
+        api.mutation().use(null);
         create(DEFINITION::equals);
         unknown.define(manifests.stream()
                 .filter(each -> !each.kind().equals(PolicyException.KIND))
                 .toList());
+        if (MutationStep.isNeededFor(manifests)) {
+            api.mutation().use(mutationSetup());
+        } else {
+            createMutatingPolicies();
+        }
+        create(KnownObjects.NAMESPACE::equals);
+    }
+
+    private static boolean isMutating(GroupVersionKind kind) {
+        return PolicyObjects.contain(kind) && kind.kind().startsWith(PolicyObjects.MUTATING);
+    }
+
+    /** Parameters and lookups are the objects among the manifests, before mutation. */
+    private MutationStep.Setup mutationSetup() {
+        PolicySet policies = new PolicySet(
+                defaulted(kind -> isMutating(kind) || kind.equals(PolicyException.KIND)), List.of(), Clock.systemUTC());
+        Set<GroupVersionKind> read =
+                policies.needed().stream().map(RequiredObjects::kind).collect(Collectors.toSet());
+        return new MutationStep.Setup(
+                policies,
+                KnownObjects.of(
+                        defaulted(read::contains).stream().map(Manifest::object).toList()),
+                name -> api.namespace(name).body(),
+                new ClusterTypes(api.reader(), Clock.systemUTC()));
+    }
+
+    /** Returns the valid manifests of some kinds, with their defaults. */
+    private List<Manifest> defaulted(Predicate<GroupVersionKind> kinds) {
+        return manifests.stream()
+                .filter(each -> kinds.test(each.kind()))
+                .flatMap(each -> Stream.of(send(each, true))
+                        .filter(Answer::isOk)
+                        .map(answer -> new Manifest(each.file(), each.line(), answer.body())))
+                .toList();
+    }
+
+    private void createMutatingPolicies() {
         Set<GroupVersionKind> parameters = manifests.stream()
                 .filter(each -> PolicyObjects.is(each.object(), PolicyObjects.MUTATING))
                 .map(each -> Manifest.kindOf(each.object().at("/spec/paramKind")))
@@ -48,8 +91,7 @@ final class Admission {
                         .contains(kind.group()))
                 .collect(Collectors.toSet());
         create(parameters::contains);
-        create(kind -> PolicyObjects.contain(kind) && kind.kind().startsWith(PolicyObjects.MUTATING));
-        create(KnownObjects.NAMESPACE::equals);
+        create(Admission::isMutating);
     }
 
     private void create(Predicate<GroupVersionKind> kinds) {

@@ -52,6 +52,7 @@ final class DryRunApiServer implements AutoCloseable {
 
     private final String token = UUID.randomUUID().toString();
     private final Store store = MemoryStore.create();
+    private final MutationStep mutation = new MutationStep();
     private final DavitServer server;
     private final HttpClient client;
     private final Map<GroupVersionKind, Resource> known = new HashMap<>();
@@ -61,6 +62,7 @@ final class DryRunApiServer implements AutoCloseable {
         server = DavitServer.start(DavitServerOptions.of(store, keyring)
                 .withTokens(List.of(
                         new StaticToken(token, new Caller("check", "", List.of(Keyring.ADMINISTRATORS), Map.of()))))
+                .withAdmissionSteps(List.of(mutation))
                 .withAdmissionPlugins(List.of(), OF_THE_CLUSTER));
         client = HttpClient.newBuilder()
                 .sslContext(ClientTls.trusting(List.of(keyring.authority()), null))
@@ -122,6 +124,10 @@ final class DryRunApiServer implements AutoCloseable {
     /** Returns the resources that can be listed, including those of CRDs. */
     List<ServedResource> served() {
         return ServedResource.discover(reader());
+    }
+
+    MutationStep mutation() {
+        return mutation;
     }
 
     ClusterReader reader() {

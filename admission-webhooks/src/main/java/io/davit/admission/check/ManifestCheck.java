@@ -20,7 +20,9 @@ import java.time.Clock;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -142,7 +144,15 @@ public final class ManifestCheck implements AutoCloseable {
         for (ServedResource other : evaluation.served()) {
             if (other.resource().groupResource().equals(resource.groupResource())
                     && !other.resource().equals(resource)) {
-                evaluation.policies().validating().forEach((name, constraints) -> {
+                Map<String, MatchConstraints> unconverted =
+                        new TreeMap<>(evaluation.policies().validating());
+                if (api.mutation().isInUse()) {
+                    evaluation
+                            .policies()
+                            .mutating()
+                            .forEach(each -> unconverted.putIfAbsent(each.name(), each.constraints()));
+                }
+                unconverted.forEach((name, constraints) -> {
                     if (matchesOnly(constraints, creating(other.resource(), object), creating(resource, object))) {
                         findings.add(Finding.partlyChecked("the policy " + name + " is written for "
                                 + other.kind().apiVersion() + ", and the check does not convert objects"));

@@ -5,6 +5,7 @@ import io.davit.admission.manifest.Manifest;
 import io.davit.admission.mutation.JsonPatchDiff;
 import io.davit.admission.verdict.Action;
 import io.davit.admission.verdict.PolicyObjects;
+import io.davit.admission.verdict.PolicyResources;
 import io.davit.model.json.Json;
 import io.davit.model.meta.Meta;
 import java.util.ArrayList;
@@ -30,9 +31,10 @@ public final class MutationCheck {
         if (expected.isEmpty()) {
             return List.of();
         }
-        List<Answer> actual = admitted(PolicyObjects.allBound(policies, Action.Deny), inputs);
+        List<Manifest> expanded = PolicyResources.expanded(policies, Action.Deny);
+        List<Answer> actual = admitted(PolicyObjects.allBound(expanded, Action.Deny), inputs);
         List<Answer> wanted = admitted(
-                policies.stream()
+                expanded.stream()
                         .filter(each -> !PolicyObjects.contain(each.kind()))
                         .toList(),
                 expected);

@@ -92,7 +92,7 @@ public final class PolicyController implements AutoCloseable {
             active.set(configured.with(loaded));
             read.retain(active.get().needed());
         }
-        Set<String> policies = active.get().validating().keySet();
+        Set<String> policies = active.get().names();
         all.forEach(each ->
                 statuses.write(each, readiness(each, policies), tracked(each).lastValid(each)));
     }
@@ -142,8 +142,7 @@ public final class PolicyController implements AutoCloseable {
                 .toList();
         if (!unknown.isEmpty()) {
             return new Readiness(
-                    Reason.UnknownPolicy,
-                    "spec.policies: no validating policy is named " + String.join(" or ", unknown));
+                    Reason.UnknownPolicy, "spec.policies: no policy is named " + String.join(" or ", unknown));
         }
         Stream<String> unserved = own.needed().stream()
                 .map(RequiredObjects::kind)

@@ -16,7 +16,6 @@ import io.davit.model.meta.Meta;
 import io.davit.model.name.Names;
 import io.davit.policy.PolicyExpression;
 import io.davit.policy.PolicyRequest;
-import io.davit.policy.ValidatingPolicy;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -73,9 +72,9 @@ record Lookups(Map<String, Lookup> byName) {
         return new Lookup(Manifest.kindOf(type), namespace);
     }
 
-    /** Returns a validating policy with the placeholders that it lacks, and any other manifest unchanged. */
+    /** Returns a policy with the placeholders that it lacks, and any other manifest unchanged. */
     static Manifest declared(Manifest manifest) {
-        Lookups lookups = PolicyObjects.is(manifest.object(), PolicyObjects.VALIDATING) ? of(manifest) : NONE;
+        Lookups lookups = PolicyObjects.isPolicy(manifest.object()) ? of(manifest) : NONE;
         if (lookups.byName.isEmpty()) {
             return manifest;
         }
@@ -100,19 +99,16 @@ record Lookups(Map<String, Lookup> byName) {
         variables.insert(0, placeholder);
     }
 
-    /** Returns the policy with variables that read the lookups of a {@linkplain #provided request}. */
-    ValidatingPolicy connected(ValidatingPolicy policy) {
-        if (byName.isEmpty()) {
-            return policy;
-        }
-        Map<String, PolicyExpression> variables = new LinkedHashMap<>(policy.variables());
+    /** Returns a policy's variables, whose placeholders now read the lookups of a {@linkplain #provided request}. */
+    Map<String, PolicyExpression> connected(Map<String, PolicyExpression> declared) {
+        Map<String, PolicyExpression> variables = new LinkedHashMap<>(declared);
         for (String name : byName.keySet()) {
             String text = VARIABLE + "[" + Json.quote(name) + "]";
             Compilation.Compiled compiled = (Compilation.Compiled)
                     Compiler.compile(text, Declarations.none().with(VARIABLE, Type.DYN));
             variables.put(name, new PolicyExpression.Compiled(text, compiled.program()));
         }
-        return policy.withVariables(variables);
+        return variables;
     }
 
     /** Returns the request with the objects that the policy may read for it. */

@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Exempts objects from validating policies until a given date.
+ * Exempts objects from policies until a given date.
  *
  * <pre>
  * apiVersion: davit.io/v1
@@ -173,10 +173,17 @@ public record PolicyException(
                 .anyMatch(each -> each.endsWith("*") ? object.startsWith(prefix(each)) : object.equals(each));
     }
 
-    /** Returns the object's name. The request has none if the name was generated. */
+    /**
+     * Returns the object's name. The request has none if the name is generated, and during mutation neither has the
+     * object. Its {@code generateName} then stands for a name that only a prefix can match.
+     */
     private static String name(PolicyRequest request) {
         ObjectNode object = request.object(request.itself());
-        return request.name().isEmpty() && object != null ? Meta.of(object).name() : request.name();
+        if (!request.name().isEmpty() || object == null) {
+            return request.name();
+        }
+        Meta meta = Meta.of(object);
+        return meta.name().isEmpty() ? meta.generateName() + "?" : meta.name();
     }
 
     /** Returns the stored labels only for a deletion, so that an update that removes a label is not exempt. */

@@ -34,7 +34,16 @@ public final class PolicyExport {
                 throw new UnreadableManifestException(
                         bound, "is written in Java, so only the webhook service can evaluate it");
             }
-            if (PolicyObjects.is(object, PolicyObjects.VALIDATING)) {
+            if (PolicyObjects.is(object, PolicyObjects.MUTATING)
+                    && exceptions.stream()
+                            .anyMatch(exception -> exception
+                                    .policies()
+                                    .contains(Meta.of(object).name()))) {
+                // A new object has no timestamp until it has been mutated.
+                throw each.refused(
+                        "an exception to a mutating policy cannot expire in an API server; use the webhook service");
+            }
+            if (PolicyObjects.isPolicy(object)) {
                 PolicyOptions.requireNone(
                         each, "has no effect in an API server; remove it, or use the webhook service");
                 exceptions.stream()

@@ -37,7 +37,7 @@ public final class PolicyFiles {
                 .toList();
         Set<String> titles = all.stream().map(Manifest::title).collect(Collectors.toCollection(HashSet::new));
         java.forEach(each -> titles.add(PolicyObjects.VALIDATING + " " + each.name()));
-        all.forEach(each -> named(each).stream()
+        all.forEach(each -> named(each, titles).stream()
                 .filter(policy -> !titles.contains(policy))
                 .findFirst()
                 .ifPresent(missing -> {
@@ -92,10 +92,13 @@ public final class PolicyFiles {
     }
 
     /** Returns the titles of the policies that a binding or exception references. */
-    private static List<String> named(Manifest manifest) {
+    private static List<String> named(Manifest manifest, Set<String> titles) {
         if (manifest.kind().equals(PolicyException.KIND)) {
             return PolicyException.of(manifest).policies().stream()
-                    .map(name -> PolicyObjects.VALIDATING + " " + name)
+                    .map(name -> (titles.contains(PolicyObjects.MUTATING + " " + name)
+                                    ? PolicyObjects.MUTATING
+                                    : PolicyObjects.VALIDATING)
+                            + " " + name)
                     .toList();
         }
         return Stream.of(PolicyObjects.VALIDATING, PolicyObjects.MUTATING)

@@ -20,7 +20,7 @@ public final class PolicyObjects {
     public static final String BINDING = "Binding";
 
     /**
-     * The annotation that applies a validating policy for pods to pod templates: {@code true}, or a comma-separated list
+     * The annotation that applies a policy for pods to pod templates: {@code true}, or a comma-separated list
      * of resources such as {@code deployments,cronjobs}.
      */
     public static final String POD_TEMPLATES = "davit.io/pod-templates";
@@ -39,6 +39,11 @@ public final class PolicyObjects {
     public static boolean contain(GroupVersionKind kind) {
         return kind.group().equals(GROUP)
                 && (kind.kind().startsWith(VALIDATING) || kind.kind().startsWith(MUTATING));
+    }
+
+    /** Returns whether an object is a validating or mutating policy. */
+    public static boolean isPolicy(ObjectNode object) {
+        return is(object, VALIDATING) || is(object, MUTATING);
     }
 
     public static boolean is(ObjectNode object, String kind) {

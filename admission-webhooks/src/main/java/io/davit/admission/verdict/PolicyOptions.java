@@ -2,6 +2,8 @@ package io.davit.admission.verdict;
 
 import io.davit.admission.manifest.Manifest;
 import io.davit.model.meta.Meta;
+import io.davit.policy.MatchConstraints;
+import io.davit.policy.ResourceRule;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -23,6 +25,9 @@ record PolicyOptions(List<Workload> workloads, boolean allowsExistingViolations,
             throw invalid(
                     policy, PolicyObjects.ALLOW_EXISTING_VIOLATIONS, "must be true or false, not '" + existing + "'");
         }
+        if (existing.equals("true") && PolicyObjects.is(policy.object(), PolicyObjects.MUTATING)) {
+            throw invalid(policy, PolicyObjects.ALLOW_EXISTING_VIOLATIONS, "is only for validating policies");
+        }
         List<Workload> workloads = workloads(policy, annotations.getOrDefault(PolicyObjects.POD_TEMPLATES, "false"));
         return new PolicyOptions(workloads, existing.equals("true"), Lookups.of(policy));
     }
@@ -43,6 +48,14 @@ record PolicyOptions(List<Workload> workloads, boolean allowsExistingViolations,
         if (!options.lookups.byName().isEmpty()) {
             throw invalid(policy, PolicyObjects.LOOKUPS, why);
         }
+    }
+
+    /** Returns a policy's constraints with additional rules for the workloads. */
+    MatchConstraints withWorkloads(MatchConstraints own) {
+        List<ResourceRule> rules = Stream.concat(
+                        own.rules().stream(), workloads.stream().map(Workload::rule))
+                .toList();
+        return new MatchConstraints(rules, own.excluded(), own.equivalent(), own.namespaces(), own.objects());
     }
 
     private static List<Workload> workloads(Manifest policy, String value) {

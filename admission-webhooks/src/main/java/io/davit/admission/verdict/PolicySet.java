@@ -38,9 +38,9 @@ import tools.jackson.databind.node.ObjectNode;
 public final class PolicySet {
 
     private final List<Validator> validators = new ArrayList<>();
-    private final List<BoundPolicy<MutatingPolicy>> mutators;
+    private final List<Mutator> mutators;
     private final PoliciesByResource<Validator> validatorsByResource;
-    private final PoliciesByResource<BoundPolicy<MutatingPolicy>> mutatorsByResource;
+    private final PoliciesByResource<Mutator> mutatorsByResource;
     private final Map<String, List<PolicyException>> exceptions = new HashMap<>();
     private final Map<String, String> warnings = new TreeMap<>();
     private final KnownObjects given;
@@ -58,7 +58,7 @@ public final class PolicySet {
         List<ObjectNode> objects =
                 manifests.stream().map(Lookups::declared).map(Manifest::object).toList();
         List<BoundPolicy<ValidatingPolicy>> inCel = bound(objects, PolicyObjects.VALIDATING, ValidatingPolicy::of);
-        Map<String, PolicyOptions> options = options(manifests);
+        Map<String, PolicyOptions> options = options(manifests, PolicyObjects.VALIDATING);
         inCel.forEach(each -> validators.add(
                 Validator.InCel.of(each, options.getOrDefault(each.policy().name(), PolicyOptions.NONE))));
         Map<String, List<PolicyBinding>> bindings = bindings(objects, PolicyObjects.VALIDATING);
@@ -71,10 +71,13 @@ public final class PolicySet {
             }
         }
         validators.sort(Comparator.comparing(Validator::name));
-        mutators = bound(objects, PolicyObjects.MUTATING, MutatingPolicy::of);
+        Map<String, PolicyOptions> ofMutators = options(manifests, PolicyObjects.MUTATING);
+        mutators = bound(objects, PolicyObjects.MUTATING, MutatingPolicy::of).stream()
+                .map(each ->
+                        new Mutator(each, ofMutators.getOrDefault(each.policy().name(), PolicyOptions.NONE)))
+                .toList();
         validatorsByResource = new PoliciesByResource<>(validators, Validator::constraints);
-        mutatorsByResource =
-                new PoliciesByResource<>(mutators, each -> each.policy().constraint());
+        mutatorsByResource = new PoliciesByResource<>(mutators, Mutator::constraints);
         manifests.stream()
                 .filter(each -> each.kind().equals(PolicyException.KIND))
                 .map(PolicyException::of)
@@ -92,7 +95,7 @@ public final class PolicySet {
     private PolicySet(List<PolicySet> parts) {
         mutators = parts.stream()
                 .flatMap(part -> part.mutators.stream())
-                .sorted(Comparator.comparing(each -> each.policy().name()))
+                .sorted(Comparator.comparing(Mutator::name))
                 .toList();
         for (PolicySet part : parts) {
             validators.addAll(part.validators);
@@ -102,8 +105,7 @@ public final class PolicySet {
         }
         validators.sort(Comparator.comparing(Validator::name));
         validatorsByResource = new PoliciesByResource<>(validators, Validator::constraints);
-        mutatorsByResource =
-                new PoliciesByResource<>(mutators, each -> each.policy().constraint());
+        mutatorsByResource = new PoliciesByResource<>(mutators, Mutator::constraints);
         given = parts.getFirst().given;
         clock = parts.getFirst().clock;
     }
@@ -113,14 +115,12 @@ public final class PolicySet {
         return new PolicySet(Stream.concat(Stream.of(this), others.stream()).toList());
     }
 
-    /** Validates the annotations of all policies, and returns those of the validating ones by name. */
-    private static Map<String, PolicyOptions> options(Collection<Manifest> manifests) {
+    /** Validates the annotations of the policies of a kind, and returns them by policy name. */
+    private static Map<String, PolicyOptions> options(Collection<Manifest> manifests, String kind) {
         Map<String, PolicyOptions> options = new HashMap<>();
         for (Manifest each : manifests) {
-            if (PolicyObjects.is(each.object(), PolicyObjects.VALIDATING)) {
+            if (PolicyObjects.is(each.object(), kind)) {
                 options.put(Meta.of(each.object()).name(), PolicyOptions.of(each));
-            } else if (PolicyObjects.is(each.object(), PolicyObjects.MUTATING)) {
-                PolicyOptions.requireNone(each, "is only for validating policies");
             }
         }
         return options;
@@ -169,7 +169,7 @@ public final class PolicySet {
                 results.add(new Result(
                         validator.name(),
                         passes ? said.violations() : tolerating(said.violations(), validator, request, params),
-                        passes ? "" : exception(validator, request, subject),
+                        passes ? "" : exception(validator.name(), request, subject),
                         said.annotations(),
                         System.nanoTime() - began));
             }
@@ -203,9 +203,12 @@ public final class PolicySet {
                         .toList();
     }
 
-    /** A pod template is exempt if its workload or its pods are. */
-    private String exception(Validator validator, PolicyRequest request, PolicyRequest subject) {
-        for (PolicyException each : exceptions.getOrDefault(validator.name(), List.of())) {
+    /**
+     * Returns the name of the exception that exempts a request from a policy, or an empty string. A pod template is
+     * exempt if its workload or its pods are.
+     */
+    public String exception(String policy, PolicyRequest request, PolicyRequest subject) {
+        for (PolicyException each : exceptions.getOrDefault(policy, List.of())) {
             if (each.covers(request, clock.instant()) || each.covers(subject, clock.instant())) {
                 return each.name();
             }
@@ -214,7 +217,7 @@ public final class PolicySet {
     }
 
     /** Returns the mutating policies that may match a resource, in invocation order. */
-    public List<BoundPolicy<MutatingPolicy>> mutators(GroupResource resource) {
+    public List<Mutator> mutators(GroupResource resource) {
         return mutatorsByResource.of(resource);
     }
 
@@ -230,8 +233,16 @@ public final class PolicySet {
     }
 
     /** Returns the mutating policies, in invocation order. */
-    public List<MutatingPolicy> mutating() {
-        return mutators.stream().map(BoundPolicy::policy).toList();
+    public List<Mutator> mutating() {
+        return mutators;
+    }
+
+    /** Returns the names of the validating and mutating policies. */
+    public Set<String> names() {
+        return Stream.concat(
+                        validators.stream().map(Validator::name),
+                        mutators.stream().map(Mutator::name))
+                .collect(Collectors.toSet());
     }
 
     /** Returns the ways in which valid policies can be bypassed, by policy name. */
@@ -256,7 +267,10 @@ public final class PolicySet {
                     java.policy().reads().forEach(kind -> needed.add(new RequiredObjects(kind, "")));
             }
         }
-        mutators.forEach(bound -> addParams(bound, needed));
+        for (Mutator mutator : mutators) {
+            addParams(mutator.bound(), needed);
+            mutator.options().lookups().byName().values().forEach(each -> needed.add(each.required()));
+        }
         Set<RequiredObjects> all = Set.copyOf(needed);
         needed.removeIf(each -> !each.namespace().isEmpty() && all.contains(new RequiredObjects(each.kind(), "")));
         return needed;

@@ -8,7 +8,7 @@ import java.util.Map;
  * The result of evaluating one policy against a matching request.
  *
  * @param violations empty if the request passes
- * @param exception the name of the exception that exempts the violations; empty if there is none
+ * @param exception the name of the exception that exempts the violations or skips the mutation; empty if there is none
  * @param annotations the policy's audit annotations, by key
  * @param nanos the evaluation time
  */
@@ -34,11 +34,11 @@ public record Result(
 
     /** Returns the strictest resulting action. */
     public Outcome outcome() {
-        if (violations.isEmpty()) {
-            return Outcome.ALLOW;
-        }
         if (!exception.isEmpty()) {
             return Outcome.EXCEPTED;
+        }
+        if (violations.isEmpty()) {
+            return Outcome.ALLOW;
         }
         return has(Action.Deny) ? Outcome.DENY : has(Action.Warn) ? Outcome.WARN : Outcome.AUDIT;
     }

@@ -52,14 +52,12 @@ sealed interface Validator {
             implements Validator {
 
         static InCel of(BoundPolicy<ValidatingPolicy> bound, PolicyOptions options) {
-            MatchConstraints own = bound.policy().constraint();
-            List<ResourceRule> rules = new ArrayList<>(own.rules());
-            options.workloads().forEach(workload -> rules.add(workload.rule()));
+            ValidatingPolicy policy = bound.policy();
             return new InCel(
-                    new BoundPolicy<>(options.lookups().connected(bound.policy()), bound.bindings()),
+                    new BoundPolicy<>(
+                            policy.withVariables(options.lookups().connected(policy.variables())), bound.bindings()),
                     options,
-                    new MatchConstraints(
-                            List.copyOf(rules), own.excluded(), own.equivalent(), own.namespaces(), own.objects()));
+                    options.withWorkloads(policy.constraint()));
         }
 
         @Override

@@ -44,6 +44,28 @@ enum Workload {
         return resource;
     }
 
+    JsonPointer template() {
+        return template;
+    }
+
+    /**
+     * Returns whether a request writes this resource, and its template may be mutated. That of an existing Job is
+     * immutable. A Deployment finds its ReplicaSet by comparing templates, and would keep creating new ones.
+     */
+    boolean isMutable(PolicyRequest request) {
+        ObjectNode workload = request.object(request.itself());
+        return workload != null
+                && request.itself().resource().equals(resource)
+                && switch (this) {
+                    case JOBS -> request.operation().equals("CREATE");
+                    case REPLICASETS, REPLICATIONCONTROLLERS ->
+                        workload.at("/metadata/ownerReferences")
+                                .valueStream()
+                                .noneMatch(owner -> owner.path("controller").asBoolean(false));
+                    default -> true;
+                };
+    }
+
     /** Returns the rule that matches the writes that can change a template. */
     ResourceRule rule() {
         return new ResourceRule(

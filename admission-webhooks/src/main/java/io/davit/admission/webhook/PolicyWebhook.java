@@ -4,6 +4,7 @@ import io.davit.admission.known.KnownObjects;
 import io.davit.admission.mutation.JsonPatchDiff;
 import io.davit.admission.mutation.MutatingPolicyChain;
 import io.davit.admission.verdict.ActivePolicies;
+import io.davit.admission.verdict.Mutator;
 import io.davit.admission.verdict.PolicySet;
 import io.davit.admission.verdict.Result;
 import io.davit.admission.verdict.ReviewedRequest;
@@ -11,7 +12,6 @@ import io.davit.cel.Authorizer;
 import io.davit.model.error.ApiException;
 import io.davit.operator.Webhook.FailurePolicy;
 import io.davit.policy.MatchConstraints;
-import io.davit.policy.MutatingPolicy;
 import io.davit.webhook.review.AdmissionReviews;
 import io.davit.webhook.review.ReviewEndpoint;
 import io.fabric8.kubernetes.api.model.admissionregistration.v1.ValidatingWebhook;
@@ -107,7 +107,7 @@ public final class PolicyWebhook implements ReviewEndpoint {
         }
         List<MatchConstraints> matched = policies.get().mutating().stream()
                 .filter(this::invokes)
-                .map(MutatingPolicy::constraint)
+                .map(Mutator::constraints)
                 .toList();
         return isReinvoked()
                 ? WebhookRules.of("reinvoked-", matched, FailurePolicy.Ignore)
@@ -119,8 +119,8 @@ public final class PolicyWebhook implements ReviewEndpoint {
         policies.onChange(listener);
     }
 
-    private boolean invokes(MutatingPolicy policy) {
-        return !isReinvoked() || policy.reinvoked();
+    private boolean invokes(Mutator mutator) {
+        return !isReinvoked() || mutator.bound().policy().reinvoked();
     }
 
     private List<Result> evaluate(ReviewedRequest request) {

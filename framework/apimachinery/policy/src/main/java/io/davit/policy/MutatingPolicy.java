@@ -51,6 +51,10 @@ public record MutatingPolicy(
                 mutations(spec, expressions));
     }
 
+    public MutatingPolicy withVariables(Map<String, PolicyExpression> others) {
+        return new MutatingPolicy(name, constraint, params, ignoresFailures, reinvoked, others, conditions, mutations);
+    }
+
     private static List<Mutation> mutations(JsonNode spec, PolicyExpressions expressions) {
         List<Mutation> mutations = new ArrayList<>();
         for (JsonNode each : spec.path("mutations")) {

@@ -1,0 +1,72 @@
+package io.davit.admission.check;
+
+import io.davit.admission.known.KnownObjects;
+import io.davit.admission.manifest.Manifest;
+import io.davit.admission.mutation.MutatingPolicyChain;
+import io.davit.admission.verdict.PolicyException;
+import io.davit.admission.verdict.PolicyObjects;
+import io.davit.admission.verdict.PolicySet;
+import io.davit.admission.verdict.Result;
+import io.davit.admission.verdict.ReviewedRequest;
+import io.davit.model.meta.Meta;
+import io.davit.registry.extension.AdmissionRequest;
+import io.davit.registry.extension.AdmissionStep;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.node.ObjectNode;
+
+/** Applies mutating policies in the API server as the webhook service does, with pod templates, lookups and exceptions. */
+final class MutationStep implements AdmissionStep {
+
+    private volatile @Nullable Setup setup;
+
+    /** The policies, and what they read. */
+    record Setup(
+            PolicySet policies,
+            KnownObjects known,
+            Function<String, ObjectNode> namespaces,
+            MutatingPolicyChain.Types types) {}
+
+    /** Returns whether a mutating policy needs more than the API server's own plugin, which can also convert objects. */
+    static boolean isNeededFor(List<Manifest> manifests) {
+        Set<String> excepted = manifests.stream()
+                .filter(each -> each.kind().equals(PolicyException.KIND))
+                .flatMap(each -> PolicyException.of(each).policies().stream())
+                .collect(Collectors.toSet());
+        return manifests.stream()
+                .filter(each -> PolicyObjects.is(each.object(), PolicyObjects.MUTATING))
+                .map(each -> Meta.of(each.object()))
+                .anyMatch(policy -> excepted.contains(policy.name())
+                        || policy.annotations().containsKey(PolicyObjects.POD_TEMPLATES)
+                        || policy.annotations().containsKey(PolicyObjects.LOOKUPS));
+    }
+
+    /** @param other null to mutate nothing */
+    void use(@Nullable Setup other) {
+        setup = other;
+    }
+
+    boolean isInUse() {
+        return setup != null;
+    }
+
+    @Override
+    public void mutate(AdmissionRequest write) {
+        Setup current = setup;
+        if (current == null) {
+            return;
+        }
+        ReviewedRequest request =
+                ReviewedRequest.creating(write.resource(), write.object().deepCopy(), current.namespaces());
+        for (Result result : MutatingPolicyChain.apply(current.policies(), request, current.known(), current.types())) {
+            if (result.outcome() == Result.Outcome.DENY) {
+                throw write.refusal(String.join("; ", result.messages()) + " (" + result.policy() + ")");
+            }
+        }
+        write.object().removeAll().setAll(Objects.requireNonNull(request.object(request.sent())));
+    }
+}

@@ -1,0 +1,57 @@
+package io.davit.admission.verdict;
+
+import io.davit.admission.known.ParamResolver;
+import io.davit.policy.BoundPolicy;
+import io.davit.policy.MatchConstraints;
+import io.davit.policy.MutatingPolicy;
+import io.davit.policy.PolicyRequest;
+import org.jspecify.annotations.Nullable;
+
+/** A mutating policy with its bindings and options. */
+public final class Mutator {
+
+    private final BoundPolicy<MutatingPolicy> bound;
+    private final PolicyOptions options;
+    private final MatchConstraints constraints;
+
+    Mutator(BoundPolicy<MutatingPolicy> bound, PolicyOptions options) {
+        MutatingPolicy policy = bound.policy();
+        this.bound = new BoundPolicy<>(
+                policy.withVariables(options.lookups().connected(policy.variables())), bound.bindings());
+        this.options = options;
+        this.constraints = options.withWorkloads(policy.constraint());
+    }
+
+    public String name() {
+        return bound.policy().name();
+    }
+
+    public BoundPolicy<MutatingPolicy> bound() {
+        return bound;
+    }
+
+    PolicyOptions options() {
+        return options;
+    }
+
+    /** Returns the policy's own constraints, plus the rules for the workloads whose templates it mutates. */
+    public MatchConstraints constraints() {
+        return constraints;
+    }
+
+    /** Returns the pod template to mutate, or null if the policy applies to the request's object itself, if at all. */
+    public @Nullable PodTemplate template(PolicyRequest request) {
+        for (Workload workload : options.workloads()) {
+            PolicyRequest pod = workload.isMutable(request) ? workload.podCreation(request) : null;
+            if (pod != null && bound.policy().constraint().match(request) == null) {
+                return new PodTemplate(workload, request, pod);
+            }
+        }
+        return null;
+    }
+
+    /** Returns the request with the objects that the policy may read for it. */
+    public PolicyRequest provided(PolicyRequest request, ParamResolver known) {
+        return options.lookups().provided(request, known);
+    }
+}

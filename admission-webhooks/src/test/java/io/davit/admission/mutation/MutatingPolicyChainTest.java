@@ -1,0 +1,216 @@
+package io.davit.admission.mutation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.davit.admission.check.Finding;
+import io.davit.admission.check.ManifestCheck;
+import io.davit.admission.known.KnownObjects;
+import io.davit.admission.manifest.Manifest;
+import io.davit.admission.manifest.Manifests;
+import io.davit.admission.verdict.Action;
+import io.davit.admission.verdict.DenyAllAuthorizer;
+import io.davit.admission.verdict.PolicyExport;
+import io.davit.admission.verdict.PolicyFiles;
+import io.davit.admission.verdict.PolicyResources;
+import io.davit.admission.verdict.PolicySet;
+import io.davit.admission.verdict.Result;
+import io.davit.admission.verdict.ReviewedRequest;
+import io.davit.model.GroupVersionKind;
+import io.davit.model.GroupVersionResource;
+import java.nio.charset.StandardCharsets;
+import java.time.Clock;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.node.ObjectNode;
+
+class MutatingPolicyChainTest {
+
+    private static final String TEMPLATES = "davit.io/pod-templates: 'true'";
+    private static final String ADD_TEAM = "JSONPatch{op: 'add', path: '/metadata/labels/team', value: 'blue'}";
+    private static final String TEAM = "/spec/template/metadata/labels/team";
+    private static final String EXCEPTION = """
+            ---
+            apiVersion: davit.io/v1
+            kind: PolicyException
+            metadata: {name: legacy}
+            spec: {policies: [team], namespaces: [shop], names: [%s], until: '%s', reason: legacy}
+            """;
+
+    private final KnownObjects known = new KnownObjects();
+    private List<Result> results = List.of();
+
+    @ParameterizedTest
+    @CsvSource({
+        "apps/v1,Deployment",
+        "apps/v1,ReplicaSet",
+        "apps/v1,StatefulSet",
+        "apps/v1,DaemonSet",
+        "batch/v1,Job",
+        "batch/v1,CronJob",
+        "v1,ReplicationController"
+    })
+    void mutatesTemplatesWithoutAddingTheDefaultsOfPods(String apiVersion, String kind) {
+        assertThat(changes(policy(TEMPLATES, ADD_TEAM), workload(apiVersion, kind), null))
+                .containsExactly((kind.equals("CronJob") ? "/spec/jobTemplate" : "") + TEAM + "=blue");
+        assertThat(changes(policy("", ADD_TEAM), workload(apiVersion, kind), null))
+                .isEmpty();
+    }
+
+    @Test
+    void keepsAChangedDefaultAndRemovesFields() {
+        String patch =
+                "JSONPatch{op: 'replace', path: '/spec/enableServiceLinks', value: false}, JSONPatch{op: 'remove', path: '/metadata/labels'}";
+        assertThat(changes(policy(TEMPLATES, patch), deployment(), null))
+                .containsExactlyInAnyOrder(
+                        "/spec/template/spec/enableServiceLinks=false", "/spec/template/metadata/labels=");
+    }
+
+    @Test
+    void neverStartsARolloutOrChangesWhatAControllerCompares() {
+        String policy = policy(TEMPLATES, ADD_TEAM);
+        assertThat(changes(policy, deployment(), deployment())).isEmpty();
+        assertThat(changes(policy, moved(deployment()), deployment())).containsExactly(TEAM + "=blue");
+        assertThat(changes(policy, moved(workload("batch/v1", "Job")), workload("batch/v1", "Job")))
+                .isEmpty();
+        ObjectNode owned = workload("apps/v1", "ReplicaSet");
+        owned.withArray("/metadata/ownerReferences").addObject().put("controller", true);
+        assertThat(changes(policy, owned, null)).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "JSONPatch{op: 'add', path: '/spec/containers/-', value: {'name': 'proxy', 'image': 'proxy'}}",
+                "JSONPatch{op: 'remove', path: '/spec/containers/0/resources/limits'}"
+            })
+    void leavesAMutationThatIsNotIdempotentToThePods(String patch) {
+        assertThat(changes(policy(TEMPLATES, patch), deployment(), null)).isEmpty();
+        assertThat(results).map(Result::outcome).containsExactly(Result.Outcome.WARN);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"web,2999-01-01,ALLOW", "web-,2999-01-01,ALLOW", "web-*,2999-01-01,EXCEPTED", "web-*,2020-01-01,ALLOW"})
+    void exemptsAPodBeforeItsNameIsGenerated(String name, String until, Result.Outcome outcome) {
+        ObjectNode pod = object(
+                "{apiVersion: v1, kind: Pod, metadata: {generateName: web-, namespace: shop, labels: {app: web}}, spec: {}}");
+        List<String> changes = changes(policy("", ADD_TEAM) + EXCEPTION.formatted(name, until), pod, null);
+        assertThat(results).map(Result::outcome).containsExactly(outcome);
+        assertThat(changes.isEmpty()).isEqualTo(outcome == Result.Outcome.EXCEPTED);
+    }
+
+    @Test
+    void defaultsALabelFromALookupBeforeTheCheckRequiresIt() {
+        String policies = policy(
+                        TEMPLATES + ", davit.io/lookups: 'maps: {apiVersion: v1, kind: ConfigMap}'",
+                        ADD_TEAM.replace("'blue'", "variables.maps.owner.data.team"))
+                + """
+                ---
+                apiVersion: davit.io/v1
+                kind: ValidatingPolicy
+                metadata: {name: required, annotations: {davit.io/pod-templates: 'true'}}
+                spec:
+                  matchConstraints:
+                    resourceRules: [{apiGroups: [""], apiVersions: [v1], operations: [CREATE], resources: [pods]}]
+                  validations: [{expression: "object.metadata.labels.?team.orValue('') == 'red'", message: no team}]
+                """;
+        String owner =
+                "\n---\n{apiVersion: v1, kind: ConfigMap, metadata: {name: owner, namespace: shop}, data: {team: red}}";
+        try (ManifestCheck check = new ManifestCheck()) {
+            assertThat(findings(check, policies, owner)).isEmpty();
+            assertThat(findings(check, policies, ""))
+                    .singleElement()
+                    .asString()
+                    .contains("no such key: owner", "(team)");
+            assertThat(findings(check, policies + EXCEPTION.formatted("web", "2999-01-01"), owner))
+                    .containsExactly("no team");
+        }
+    }
+
+    @Test
+    void exportsNothingThatAnApiServerWouldIgnore() {
+        for (String yaml :
+                List.of(policy(TEMPLATES, ADD_TEAM), policy("", ADD_TEAM) + EXCEPTION.formatted("web", "2999-01-01"))) {
+            assertThatThrownBy(() -> PolicyExport.of(validated(yaml), List.of(), Clock.systemUTC()))
+                    .hasMessageContaining("use the webhook service");
+        }
+    }
+
+    private static List<String> findings(ManifestCheck check, String policies, String more) {
+        return check.check(manifests(policies), manifests("---\n" + deployment() + more)).stream()
+                .flatMap(each -> each.findings().stream())
+                .map(Finding::message)
+                .toList();
+    }
+
+    private static String policy(String annotations, String patch) {
+        return """
+                apiVersion: davit.io/v1
+                kind: MutatingPolicy
+                metadata: {name: team, annotations: {%s}}
+                spec:
+                  reinvocationPolicy: Never
+                  matchConstraints:
+                    resourceRules: [{apiGroups: [""], apiVersions: [v1], operations: [CREATE], resources: [pods]}]
+                    objectSelector: {matchLabels: {app: web}}
+                  mutations: [{patchType: JSONPatch, jsonPatch: {expression: "[%s]"}}]
+                """.formatted(annotations, patch);
+    }
+
+    private static ObjectNode workload(String apiVersion, String kind) {
+        String spec = """
+                {selector: {matchLabels: {app: web}}, template: {metadata: {labels: {app: web}},
+                  spec: {containers: [{name: a, image: a, resources: {limits: {cpu: '1'}}}]}}}""";
+        return object("{apiVersion: %s, kind: %s, metadata: {name: web, namespace: shop}, spec: %s}"
+                .formatted(apiVersion, kind, kind.equals("CronJob") ? "{jobTemplate: {spec: " + spec + "}}" : spec));
+    }
+
+    private static ObjectNode deployment() {
+        return workload("apps/v1", "Deployment");
+    }
+
+    private static ObjectNode moved(ObjectNode workload) {
+        workload.withObject("/spec/template/spec/nodeSelector").put("zone", "b");
+        return workload;
+    }
+
+    private List<String> changes(String policies, ObjectNode object, @Nullable ObjectNode old) {
+        GroupVersionKind kind = Manifest.kindOf(object);
+        ObjectNode review = ReviewedRequest.about(
+                        new GroupVersionResource(
+                                kind.group(), kind.version(), kind.kind().toLowerCase(Locale.ROOT) + "s"),
+                        object)
+                .put("operation", old == null ? "CREATE" : "UPDATE");
+        review.set("object", object).set("oldObject", old);
+        ReviewedRequest request = new ReviewedRequest(review, known::namespace, _ -> new DenyAllAuthorizer());
+        results = MutatingPolicyChain.apply(
+                new PolicySet(validated(policies), List.of(), Clock.systemUTC()),
+                request,
+                known,
+                _ -> Optional.empty());
+        return JsonPatchDiff.between(object, Objects.requireNonNull(request.object(request.sent())))
+                .valueStream()
+                .map(each ->
+                        each.path("path").asString() + "=" + each.path("value").asString(""))
+                .toList();
+    }
+
+    private static List<Manifest> validated(String yaml) {
+        return PolicyFiles.validated(PolicyResources.expanded(manifests(yaml), Action.Deny), List.of());
+    }
+
+    private static ObjectNode object(String yaml) {
+        return manifests(yaml).getFirst().object();
+    }
+
+    private static List<Manifest> manifests(String yaml) {
+        return Manifests.read("test.yaml", yaml.getBytes(StandardCharsets.UTF_8));
+    }
+}
