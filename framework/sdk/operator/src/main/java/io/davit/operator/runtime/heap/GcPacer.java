@@ -1,18 +1,25 @@
 package io.davit.operator.runtime.heap;
 
+import java.time.Duration;
+
 /**
  * Decides when a full GC is worth its pause. The heap must grow by a fixed factor between two of them, so their cost is
  * proportional to the allocation that caused it.
  */
 final class GcPacer {
 
-    private static final double GROWTH_WHILE_BUSY = 1.75;
+    private static final double GROWTH_DURING_BURST = 1.75;
+    private static final double GROWTH_WHILE_BUSY = 1.3;
     private static final double GROWTH_WHILE_IDLE = 1.15;
 
     /** The share of one core below which the process is idle. */
     private static final double IDLE_CPU = 0.05;
 
+    /** Growth within this many pause durations of the last GC is a burst. Slower growth costs at most 2% of the time in pauses. */
+    private static final int BURST_PAUSES = 50;
+
     private long baseline;
+    private Duration burst = Duration.ofSeconds(10);
 
     /** @param committed the current heap size */
     GcPacer(long committed) {
@@ -22,14 +29,18 @@ final class GcPacer {
     /**
      * @param committed the current heap size
      * @param cpu the cores that the process has used since the last call
+     * @param elapsed the time since the last call
      */
-    boolean isDue(long committed, double cpu) {
+    boolean isDue(long committed, double cpu, Duration elapsed) {
         baseline = Math.min(baseline, committed); // the JVM may have shrunk the heap itself
-        return committed >= baseline * (cpu < IDLE_CPU ? GROWTH_WHILE_IDLE : GROWTH_WHILE_BUSY);
+        burst = burst.minus(elapsed);
+        double growthUnderLoad = burst.isPositive() ? GROWTH_DURING_BURST : GROWTH_WHILE_BUSY;
+        return committed >= baseline * (cpu < IDLE_CPU ? GROWTH_WHILE_IDLE : growthUnderLoad);
     }
 
-    /** Records the heap size after a full GC. */
-    void collected(long committed) {
+    /** Records the heap size after a full GC, and its duration. */
+    void collected(long committed, Duration pause) {
         baseline = committed;
+        burst = pause.multipliedBy(BURST_PAUSES);
     }
 }

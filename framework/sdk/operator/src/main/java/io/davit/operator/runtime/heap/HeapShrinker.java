@@ -49,9 +49,10 @@ public final class HeapShrinker implements SmartLifecycle {
         Duration before = cpuTime;
         cpuTime = ProcessHandle.current().info().totalCpuDuration().orElse(before.plus(INTERVAL));
         double cores = (double) cpuTime.minus(before).toMillis() / INTERVAL.toMillis();
-        if (pacer.isDue(runtime.totalMemory(), cores)) {
+        if (pacer.isDue(runtime.totalMemory(), cores, INTERVAL)) {
+            long start = System.nanoTime();
             runtime.gc();
-            pacer.collected(runtime.totalMemory());
+            pacer.collected(runtime.totalMemory(), Duration.ofNanos(System.nanoTime() - start));
         }
     }
 

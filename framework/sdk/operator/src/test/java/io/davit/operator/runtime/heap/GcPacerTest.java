@@ -2,38 +2,49 @@ package io.davit.operator.runtime.heap;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
 class GcPacerTest {
 
     private static final double IDLE = 0.01;
     private static final double BUSY = 0.5;
+    private static final Duration SECOND = Duration.ofSeconds(1);
 
     private final GcPacer pacer = new GcPacer(100);
 
     @Test
     void neverCollectsAHeapThatHasNotGrown() {
-        assertThat(pacer.isDue(100, IDLE)).isFalse();
-        assertThat(pacer.isDue(110, IDLE)).isFalse();
+        assertThat(pacer.isDue(100, IDLE, SECOND)).isFalse();
+        assertThat(pacer.isDue(110, IDLE, SECOND)).isFalse();
     }
 
     @Test
     void toleratesMoreGrowthWhileTheProcessIsBusy() {
-        assertThat(pacer.isDue(150, BUSY)).isFalse();
-        assertThat(pacer.isDue(150, IDLE)).isTrue();
-        assertThat(pacer.isDue(200, BUSY)).isTrue();
+        assertThat(pacer.isDue(150, BUSY, SECOND)).isFalse();
+        assertThat(pacer.isDue(150, IDLE, SECOND)).isTrue();
+        assertThat(pacer.isDue(200, BUSY, SECOND)).isTrue();
+    }
+
+    @Test
+    void toleratesLessGrowthOnceThePauseIsAmortized() {
+        pacer.collected(100, Duration.ofMillis(400));
+
+        assertThat(pacer.isDue(140, BUSY, Duration.ofSeconds(19))).isFalse();
+        assertThat(pacer.isDue(140, BUSY, SECOND)).isTrue();
+        assertThat(pacer.isDue(120, BUSY, SECOND)).isFalse();
     }
 
     @Test
     void doesNotRepeatACollectionThatFreedNothing() {
-        pacer.collected(200);
+        pacer.collected(200, SECOND);
 
-        assertThat(pacer.isDue(200, IDLE)).isFalse();
+        assertThat(pacer.isDue(200, IDLE, SECOND)).isFalse();
     }
 
     @Test
     void measuresGrowthFromWhereTheJvmHasShrunkTheHeap() {
-        assertThat(pacer.isDue(50, BUSY)).isFalse();
-        assertThat(pacer.isDue(100, BUSY)).isTrue();
+        assertThat(pacer.isDue(50, BUSY, SECOND)).isFalse();
+        assertThat(pacer.isDue(100, BUSY, SECOND)).isTrue();
     }
 }
