@@ -122,6 +122,12 @@ public final class ClusterClient {
         return new Reflector<>(api, path, type, transform, listener);
     }
 
+    /** Like {@link #informer}, but reads lists one object at a time, for collections of which a page may not fit into memory. */
+    public <T extends HasMetadata> Informer<T> streamingInformer(
+            String path, Class<T> type, UnaryOperator<T> transform, Consumer<ObjectChange<T>> listener) {
+        return new Reflector<>(api, path, type, transform, listener).streamingLists();
+    }
+
     /** Returns a new recorder that sends Events with this client. Keep it, because it holds the counts and rate limits. */
     public Events eventRecorder(String component, InstantSource clock) {
         return new EventRecorder(api, clock).from(component);

@@ -5,12 +5,14 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fabric8.kubernetes.api.model.DeleteOptions;
 import io.fabric8.kubernetes.api.model.DeletionPropagation;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.ListMeta;
 import io.fabric8.kubernetes.api.model.ManagedFieldsEntry;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.PartialObjectMetadata;
 import io.fabric8.kubernetes.api.model.Preconditions;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.io.IOException;
 import java.io.InputStream;
 import java.net.URLEncoder;
 import java.nio.ByteBuffer;
@@ -260,7 +262,7 @@ public final class ApiClient {
         String next = "";
         ListPage<T> page;
         do {
-            String part = with(path, "limit=" + limit + (next.isEmpty() ? "" : "&continue=" + encoded(next)));
+            String part = page(path, limit, next);
             page = requests.read(part, form(type, "List"), body -> ListPage.read(body, json.mapper(), type));
             long bytes = 1;
             for (int i = 0; i < page.items().size(); i++) {
@@ -273,6 +275,24 @@ public final class ApiClient {
             next = Objects.requireNonNullElse(page.metadata().getContinue(), "");
         } while (!next.isEmpty());
         return page.metadata().getResourceVersion();
+    }
+
+    /** Like {@link #forEach}, but slower, and in constant memory however the sizes of the objects vary. */
+    public <T extends HasMetadata> String stream(String path, Class<T> type, BiConsumer<T, ByteBuffer> action)
+            throws IOException {
+        String next = "";
+        ListMeta metadata;
+        do {
+            try (InputStream body = open(page(path, PAGE, next), form(type, "List"))) {
+                metadata = ListStream.read(body, json.mapper(), type, action);
+            }
+            next = Objects.requireNonNullElse(metadata.getContinue(), "");
+        } while (!next.isEmpty());
+        return metadata.getResourceVersion();
+    }
+
+    private static String page(String path, long limit, String next) {
+        return with(path, "limit=" + limit + (next.isEmpty() ? "" : "&continue=" + encoded(next)));
     }
 
     /**

@@ -21,6 +21,11 @@ import java.util.List;
  */
 record ListPage<T>(ListMeta metadata, List<T> items, List<ByteBuffer> sources) {
 
+    /** Consumes the item at the parser's current token. */
+    interface ItemAction {
+        void run() throws IOException;
+    }
+
     private interface ItemReader<T> {
         T read() throws IOException;
     }
@@ -39,9 +44,19 @@ record ListPage<T>(ListMeta metadata, List<T> items, List<ByteBuffer> sources) {
 
     private static <T> ListPage<T> read(JsonParser from, byte[] body, ObjectMapper json, ItemReader<T> item)
             throws IOException {
-        ListMeta metadata = new ListMeta();
         List<T> items = new ArrayList<>();
         List<ByteBuffer> sources = new ArrayList<>();
+        ListMeta metadata = forEachItem(from, json, () -> {
+            JsonLocation start = from.currentTokenLocation();
+            items.add(item.read());
+            sources.add(ObjectDecoder.since(start, from, body));
+        });
+        return new ListPage<>(metadata, items, sources);
+    }
+
+    /** Returns the metadata of the list. */
+    static ListMeta forEachItem(JsonParser from, ObjectMapper json, ItemAction action) throws IOException {
+        ListMeta metadata = new ListMeta();
         if (from.nextToken() != JsonToken.START_OBJECT) {
             throw new IOException("not a list");
         }
@@ -52,14 +67,12 @@ record ListPage<T>(ListMeta metadata, List<T> items, List<ByteBuffer> sources) {
                 case "items" -> {
                     // Go writes an empty list as null in some places.
                     while (value == JsonToken.START_ARRAY && from.nextToken() != JsonToken.END_ARRAY) {
-                        JsonLocation start = from.currentTokenLocation();
-                        items.add(item.read());
-                        sources.add(ObjectDecoder.since(start, from, body));
+                        action.run();
                     }
                 }
                 default -> from.skipChildren();
             }
         }
-        return new ListPage<>(metadata, items, sources);
+        return metadata;
     }
 }

@@ -18,6 +18,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -59,6 +60,10 @@ final class ObjectDecoder<T extends HasMetadata> {
     /** A parser that can {@linkplain #next find the end} of any object. */
     static JsonParser parser(byte[] source, int length) throws IOException {
         return UNLIMITED.createParser(source, 0, length);
+    }
+
+    static JsonParser parser(InputStream source) throws IOException {
+        return UNLIMITED.createParser(source);
     }
 
     /** Decodes the object that starts at the parser's current token, and moves the parser to its end. */

@@ -19,6 +19,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -72,6 +73,7 @@ public final class Reflector<T extends HasMetadata> implements Informer<T> {
     private volatile String revision = "";
     private volatile @Nullable String problem = "the cache has not synced yet";
     private volatile boolean closed;
+    private volatile boolean streamsLists;
     private volatile boolean forbidden;
     private volatile @Nullable Runnable accessListener;
 
@@ -105,6 +107,12 @@ public final class Reflector<T extends HasMetadata> implements Informer<T> {
         this.type = type;
         this.reduction = reduction;
         this.listener = listener;
+    }
+
+    /** Reads lists one object at a time instead of one page at a time, and returns this reflector. */
+    public Reflector<T> streamingLists() {
+        streamsLists = true;
+        return this;
     }
 
     @Override
@@ -343,12 +351,14 @@ public final class Reflector<T extends HasMetadata> implements Informer<T> {
         }
     }
 
-    private void list() {
+    private void list() throws IOException {
         Set<Key> absent = new HashSet<>(objects.keys());
-        String listed = api.forEach(path, type, storage.firstPage(), (object, json) -> {
+        BiConsumer<T, ByteBuffer> action = (object, json) -> {
             absent.remove(Key.of(object));
             put(object, json);
-        });
+        };
+        String listed =
+                streamsLists ? api.stream(path, type, action) : api.forEach(path, type, storage.firstPage(), action);
         absent.forEach(this::remove);
         listListener.accept(object -> RecentWrites.revision(object) <= RecentWrites.revision(listed)
                 && filter.test(object)
