@@ -10,6 +10,7 @@ import io.davit.webhook.server.WebhookRequest;
 import io.davit.webhook.server.WebhookResponse;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
@@ -45,6 +46,7 @@ public final class Webhooks implements SmartLifecycle {
     private volatile CountDownLatch registered = new CountDownLatch(1);
     private volatile @Nullable Thread thread;
     private volatile @Nullable String problem;
+    private volatile @Nullable Registration current;
     private @Nullable String told;
 
     /**
@@ -56,9 +58,22 @@ public final class Webhooks implements SmartLifecycle {
      * @param startTimeout how long startup waits for the registration
      * @param interval the interval between checks of certificates and configurations
      * @param silence how long the server must be idle before it closes the last connection
+     * @param unregisters whether the last replica unregisters the webhooks on shutdown
      */
     public record Settings(
-            boolean needed, String host, int port, Duration startTimeout, Duration interval, Duration silence) {}
+            boolean needed,
+            String host,
+            int port,
+            Duration startTimeout,
+            Duration interval,
+            Duration silence,
+            boolean unregisters) {
+
+        public Settings(
+                boolean needed, String host, int port, Duration startTimeout, Duration interval, Duration silence) {
+            this(needed, host, port, startTimeout, interval, silence, true);
+        }
+    }
 
     /**
      * Performs no I/O until it is started.
@@ -150,6 +165,11 @@ public final class Webhooks implements SmartLifecycle {
         return Optional.ofNullable(problem);
     }
 
+    /** Returns when a watchdog last unregistered the webhooks, which may have been before this process started. */
+    public Optional<Instant> lastUnregistered() {
+        return Optional.ofNullable(current).flatMap(Registration::lastUnregistered);
+    }
+
     private void run() {
         Certificates shown = retry(certificates::get);
         ReviewServer server = shown == null ? null : retry(() -> serve(shown));
@@ -157,6 +177,7 @@ public final class Webhooks implements SmartLifecycle {
             return;
         }
         Registration registry = registration.apply(server.port());
+        current = registry;
         try {
             while (isRunning()) {
                 retry(() -> {
@@ -171,7 +192,7 @@ public final class Webhooks implements SmartLifecycle {
             // The application is shutting down.
         } finally {
             Thread.interrupted();
-            end(server, registry);
+            end(server, settings.unregisters() ? registry : null);
         }
     }
 

@@ -28,7 +28,6 @@ import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -80,7 +79,8 @@ record WebhookFactory(
                         properties.port(),
                         properties.startTimeout(),
                         properties.interval(),
-                        inCluster ? SILENCE : Duration.ZERO),
+                        inCluster ? SILENCE : Duration.ZERO,
+                        properties.unregisterOnShutdown()),
                 this::certificates,
                 new WebhookDispatcher(webhooks, endpoints, reviews, conversions, meters),
                 port -> !properties.register()
@@ -98,11 +98,7 @@ record WebhookFactory(
     }
 
     private List<WebhookEntry> entries(List<AdmissionWebhook> webhooks, List<ReviewEndpoint> endpoints) {
-        Set<String> excluded = new HashSet<>(properties.excludedNamespaces());
-        if (properties.service() != null) {
-            excluded.add(namespace());
-        }
-        NamespaceScope scope = NamespaceScope.of(operators.namespaces(), excluded);
+        NamespaceScope scope = NamespaceScope.of(operators.namespaces(), properties.uncheckedNamespaces(namespace()));
         List<WebhookEntry> entries = new ArrayList<>();
         webhooks.forEach(webhook -> entries.addAll(WebhookEntries.of(webhook, scope)));
         endpoints.forEach(endpoint -> entries.addAll(WebhookEntries.of(endpoint, scope)));

@@ -1,7 +1,9 @@
 package io.davit.webhook.boot;
 
+import io.davit.webhook.registration.NamespaceScope;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationProperties;
@@ -27,9 +29,12 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param interval Interval between checks of certificates and webhook configurations.
  * @param excludedNamespaces Namespaces exempt from the webhooks, in addition to the system namespaces and the
  *     application's own.
- * @param watchdog Whether to register the probe webhook that a watchdog needs.
+ * @param watchdog Whether to register the probe webhook that a watchdog needs. Each check then also verifies that
+ *     the API server reaches the webhooks.
  * @param register Whether the application registers its webhooks. Disable it if an installer such as Operator Lifecycle
  *     Manager does, and set the certificates directory, which then needs no ca.crt.
+ * @param unregisterOnShutdown Whether the last replica unregisters the admission webhooks when it stops. Disable it to
+ *     keep rejecting the writes of webhooks with the failure policy Fail.
  */
 @ConfigurationProperties("davit.webhook")
 public record WebhookProperties(
@@ -45,4 +50,19 @@ public record WebhookProperties(
         @DefaultValue("30s") Duration interval,
         @DefaultValue Set<String> excludedNamespaces,
         @DefaultValue("false") boolean watchdog,
-        @DefaultValue("true") boolean register) {}
+        @DefaultValue("true") boolean register,
+        @DefaultValue("true") boolean unregisterOnShutdown) {
+
+    /**
+     * Returns all namespaces that are exempt from the webhooks.
+     *
+     * @param own the application's namespace
+     */
+    public Set<String> uncheckedNamespaces(String own) {
+        Set<String> excluded = new HashSet<>(excludedNamespaces);
+        if (service != null) {
+            excluded.add(own);
+        }
+        return NamespaceScope.of(Set.of(), excluded).never();
+    }
+}

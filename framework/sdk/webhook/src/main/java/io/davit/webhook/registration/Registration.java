@@ -8,8 +8,10 @@ import io.fabric8.kubernetes.client.RequestConfig;
 import io.fabric8.kubernetes.client.RequestConfigBuilder;
 import java.nio.charset.StandardCharsets;
 import java.security.cert.X509Certificate;
+import java.time.Instant;
 import java.util.Base64;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 
@@ -30,6 +32,8 @@ public final class Registration {
     private final ConnectivityCheck check;
     private final WebhookConfigurations configurations;
     private final ConversionRegistration converted;
+    private final Probe probe;
+    private volatile Optional<Instant> lastUnregistered = Optional.empty();
     private boolean tried;
     private List<WebhookEntry> previous = List.of();
 
@@ -61,6 +65,7 @@ public final class Registration {
         this.client = once(client);
         this.webhookLocation = webhookLocation;
         this.wanted = entries;
+        this.probe = Probe.ofWatchdog(name, namespace);
         this.configurations = new WebhookConfigurations(this.client, name);
         this.check =
                 new ConnectivityCheck(this.client, configurations, Probe.ofTrial(name, namespace), webhookLocation);
@@ -83,14 +88,14 @@ public final class Registration {
      * Registers the webhooks with this CA bundle. Called periodically, because others may change or delete the
      * configurations. Unregistered webhooks are registered again only after another connectivity check.
      *
-     * @throws RuntimeException if the registration fails or the API server cannot reach the webhooks, in which case
-     *     nothing has changed
+     * @throws RuntimeException if the registration fails or the API server cannot reach the webhooks
      */
     public void keep(List<X509Certificate> authorities) throws InterruptedException {
         String bundle =
                 Base64.getEncoder().encodeToString(Pem.certificates(authorities).getBytes(StandardCharsets.US_ASCII));
         List<WebhookEntry> entries = wanted.get();
         WebhookConfigurations.Present present = configurations.read();
+        lastUnregistered = present.unregistered();
         if (!present.complete()) {
             configurations.createMissing(webhookLocation);
         }
@@ -115,6 +120,14 @@ public final class Registration {
         if (!converted.trust(bundle)) {
             converted.write(bundle);
         }
+        if (entries.contains(probe.entry()) && probe.send(client) instanceof Probe.Unanswered(String why)) {
+            throw new ConnectivityCheckException("the connectivity check failed: " + why);
+        }
+    }
+
+    /** Returns when a {@link Watchdog} last unregistered the webhooks. */
+    public Optional<Instant> lastUnregistered() {
+        return lastUnregistered;
     }
 
     /** During an upgrade the newest replica has written the entries, and an older one must not revert them. */

@@ -6,6 +6,8 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -26,6 +28,7 @@ public final class Watchdog {
     private final Probe probe;
     private final Duration patience;
     private final Clock clock;
+    private Consumer<String> listener = message -> {};
     private @Nullable Instant unansweredSince;
 
     /**
@@ -39,6 +42,24 @@ public final class Watchdog {
         this.probe = Probe.ofWatchdog(name, namespace);
         this.patience = patience;
         this.clock = clock;
+    }
+
+    /** Sets the listener that receives a message each time the webhooks have been unregistered. */
+    public void onUnregistered(Consumer<String> listener) {
+        this.listener = listener;
+    }
+
+    /**
+     * Probes the webhooks once without changing anything. Returns empty if the API server calls them, and otherwise the reason.
+     *
+     * @throws KubernetesClientException if the probe cannot be sent
+     */
+    public Optional<String> problem() {
+        return switch (probe.send(client)) {
+            case Probe.Answered ignored -> Optional.empty();
+            case Probe.NotAsked ignored -> Optional.of("the webhooks are not registered");
+            case Probe.Unanswered(String why) -> Optional.of(why);
+        };
     }
 
     /**
@@ -61,13 +82,12 @@ public final class Watchdog {
         Instant since = Objects.requireNonNullElseGet(unansweredSince, clock::instant);
         unansweredSince = since;
         if (!clock.instant().isBefore(since.plus(patience))) {
-            configurations.empty();
+            configurations.empty(clock.instant());
             unansweredSince = null;
-            LOG.warn(
-                    "Unregistered the webhooks of {}, which have not responded since {}: {}",
-                    configurations.name(),
-                    since,
-                    why);
+            String message = "Unregistered the webhooks of %s, which have not responded since %s: %s"
+                    .formatted(configurations.name(), since, why);
+            LOG.warn("{}", message);
+            listener.accept(message);
         }
     }
 }

@@ -1,6 +1,7 @@
 package io.davit.webhook.registration;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.admissionregistration.v1.MatchCondition;
 import io.fabric8.kubernetes.api.model.admissionregistration.v1.MutatingWebhook;
 import io.fabric8.kubernetes.api.model.admissionregistration.v1.MutatingWebhookConfiguration;
 import io.fabric8.kubernetes.api.model.admissionregistration.v1.MutatingWebhookConfigurationBuilder;
@@ -12,8 +13,11 @@ import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import java.net.HttpURLConnection;
+import java.time.Instant;
+import java.time.format.DateTimeParseException;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -26,6 +30,9 @@ record WebhookConfigurations(KubernetesClient client, String name) {
     /** Names the replica that wrote the entries. */
     private static final String WRITER = "webhook.davit.io/registered-by";
 
+    /** The time at which a watchdog last removed the entries. */
+    private static final String UNREGISTERED = "webhook.davit.io/unregistered-at";
+
     /**
      * The live state of the configurations.
      *
@@ -34,7 +41,11 @@ record WebhookConfigurations(KubernetesClient client, String name) {
      * @param validating the validating entries, excluding that of a connectivity check
      */
     record Present(
-            boolean complete, String writer, List<ValidatingWebhook> mutating, List<ValidatingWebhook> validating) {
+            boolean complete,
+            String writer,
+            Optional<Instant> unregistered,
+            List<ValidatingWebhook> mutating,
+            List<ValidatingWebhook> validating) {
 
         boolean isWithdrawn() {
             return mutating.isEmpty() && validating.isEmpty();
@@ -47,7 +58,19 @@ record WebhookConfigurations(KubernetesClient client, String name) {
 
         boolean has(List<WebhookEntry> entries) {
             return essentials(mutating.stream()).equals(essentials(webhooks(entries, true)))
-                    && essentials(validating.stream()).equals(essentials(webhooks(entries, false)));
+                    && essentials(validating.stream()).equals(essentials(webhooks(entries, false)))
+                    && entries.stream().allMatch(this::hasConditions);
+        }
+
+        /** An API server older than 1.28 drops all match conditions. */
+        private boolean hasConditions(WebhookEntry wanted) {
+            Set<MatchCondition> conditions = Set.copyOf(wanted.webhook().getMatchConditions());
+            return (wanted.mutates() ? mutating : validating)
+                    .stream()
+                            .filter(entry ->
+                                    entry.getName().equals(wanted.webhook().getName()))
+                            .map(entry -> Set.copyOf(entry.getMatchConditions()))
+                            .allMatch(present -> present.isEmpty() || present.equals(conditions));
         }
 
         private static Stream<ValidatingWebhook> webhooks(List<WebhookEntry> entries, boolean mutates) {
@@ -71,6 +94,7 @@ record WebhookConfigurations(KubernetesClient client, String name) {
                 validating == null
                         ? ""
                         : validating.getMetadata().getAnnotations().getOrDefault(WRITER, ""),
+                Optional.ofNullable(validating).flatMap(WebhookConfigurations::unregistered),
                 mutating == null
                         ? List.of()
                         : mutating.getWebhooks().stream()
@@ -81,6 +105,16 @@ record WebhookConfigurations(KubernetesClient client, String name) {
                         : validating.getWebhooks().stream()
                                 .filter(entry -> !entry.getName().equals(Probe.trialOf(name)))
                                 .toList());
+    }
+
+    private static Optional<Instant> unregistered(HasMetadata configuration) {
+        try {
+            return Optional.ofNullable(
+                            configuration.getMetadata().getAnnotations().get(UNREGISTERED))
+                    .map(Instant::parse);
+        } catch (DateTimeParseException e) {
+            return Optional.empty();
+        }
     }
 
     void write(List<WebhookEntry> entries, WebhookLocation webhookLocation, String bundle) {
@@ -116,9 +150,18 @@ record WebhookConfigurations(KubernetesClient client, String name) {
      * cover only them.
      */
     void empty() {
+        patch("{\"webhooks\":null}");
+    }
+
+    /** Also records the time, which the replicas report when they are back. */
+    void empty(Instant now) {
+        patch("{\"metadata\":{\"annotations\":{\"%s\":\"%s\"}},\"webhooks\":null}".formatted(UNREGISTERED, now));
+    }
+
+    private void patch(String patch) {
         for (HasMetadata each : List.<HasMetadata>of(mutating(List.of()), validating(List.of()))) {
             try {
-                client.resource(each).patch(PatchContext.of(PatchType.JSON_MERGE), "{\"webhooks\":null}");
+                client.resource(each).patch(PatchContext.of(PatchType.JSON_MERGE), patch);
             } catch (KubernetesClientException e) {
                 if (e.getCode() != HttpURLConnection.HTTP_NOT_FOUND) {
                     throw e;

@@ -4,6 +4,7 @@ import io.davit.operator.runtime.match.Selectors;
 import io.davit.webhook.review.AdmissionWebhook;
 import io.davit.webhook.review.ReviewEndpoint;
 import io.fabric8.kubernetes.api.model.LabelSelector;
+import io.fabric8.kubernetes.api.model.LabelSelectorBuilder;
 import io.fabric8.kubernetes.api.model.admissionregistration.v1.ValidatingWebhook;
 import io.fabric8.kubernetes.api.model.admissionregistration.v1.ValidatingWebhookBuilder;
 import java.util.List;
@@ -73,8 +74,12 @@ public final class WebhookEntries {
     }
 
     private static ValidatingWebhook scoped(ValidatingWebhookBuilder entry, NamespaceScope scope, String notDeleted) {
+        LabelSelector namespaces = new LabelSelectorBuilder(
+                        Objects.requireNonNullElseGet(entry.buildNamespaceSelector(), LabelSelector::new))
+                .addAllToMatchExpressions(scope.selector().getMatchExpressions())
+                .build();
         return usual(entry)
-                .withNamespaceSelector(scope.selector())
+                .withNamespaceSelector(namespaces)
                 .addNewMatchCondition()
                 .withName("is-not-deleted")
                 .withExpression(notDeleted)

@@ -20,7 +20,8 @@ public interface ReviewEndpoint {
 
     /**
      * Returns its entries in the webhook configuration, each with a name, rules, a {@code matchPolicy}, a {@code
-     * failurePolicy} and any {@code matchConditions}. {@code sideEffects} defaults to {@code None}.
+     * failurePolicy} and any {@code matchConditions}. {@code sideEffects} defaults to {@code None}. A {@code
+     * namespaceSelector} further restricts the application's namespaces; rename the entry when it changes.
      */
     List<ValidatingWebhook> entries();
 

@@ -28,6 +28,7 @@ class WebhookPropertiesTest {
                         Duration.ofSeconds(30),
                         Set.of(),
                         false,
+                        true,
                         true));
     }
 }
