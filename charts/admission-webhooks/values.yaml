@@ -40,6 +40,9 @@ crds:
 
 # What happens to a write while the webhook is unreachable: Ignore admits it; Fail rejects it until the watchdog unregisters the webhook.
 failurePolicy: Ignore
+# Never admit a write unchecked that a Deny policy could reject. Recommended for security policies. Implies failurePolicy Fail and no watchdog,
+# and the webhooks stay registered when the last replica stops.
+failClosed: false
 # Namespaces to exempt, in addition to kube-system, kube-node-lease and the release's own. Add those of the CNI plugin and anything else that pods need to start.
 excludedNamespaces: []
 
@@ -52,7 +55,7 @@ scan:
   # Also store the results as PolicyReports: one per namespace, with one result per workload and policy.
   policyReports: false
 
-# Unregisters the webhooks if the API server cannot reach them for longer than patience.
+# Unregisters the webhooks if the API server cannot reach them for longer than patience. Policies are then not enforced, even with failurePolicy Fail.
 watchdog:
   enabled: true
   patience: 30s
@@ -68,12 +71,17 @@ watchdog:
 webhooks:
   # Set to false to run only the scan.
   enabled: true
+  # The API server must reach the pods at this port. The firewall of a private GKE cluster allows 10250.
   port: 9443
   # Use cert-manager for the serving certificate. By default the service generates and renews its own.
   certManager:
     enabled: false
     # Defaults to an Issuer that the release creates.
     issuerRef: {}
+
+# Run the replicas in the node's network, for an API server that cannot reach pod addresses, as on EKS with a custom CNI plugin.
+# Each replica needs its own node, on which webhooks.port and managementPort are free.
+hostNetwork: false
 
 # Shared with a parent chart and its other subcharts.
 global:

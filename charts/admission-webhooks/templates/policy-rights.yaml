@@ -23,6 +23,18 @@ rules:
   resources: [{{ $parts._0 }}]
   verbs: [list]
 {{- end }}
+{{- if or $resources .Values.policies.allowExistingViolations (contains "PolicyException" $own) (contains "davit.io/allow-existing-violations" $own) }}
+# Pods inherit the exceptions and existing violations of their owners.
+- apiGroups: [""]
+  resources: [replicationcontrollers]
+  verbs: [get]
+- apiGroups: [apps]
+  resources: [daemonsets, deployments, replicasets, statefulsets]
+  verbs: [get]
+- apiGroups: [batch]
+  resources: [cronjobs, jobs]
+  verbs: [get]
+{{- end }}
 {{- if get .Values.policies.ready "ingress-hosts" }}
 - apiGroups: [networking.k8s.io]
   resources: [ingresses]

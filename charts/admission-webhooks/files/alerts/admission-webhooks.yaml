@@ -2,11 +2,30 @@
   rules:
   - alert: AdmissionWebhooksNotRegistered
     expr: absent(davit_webhook_registered == 1 and on (job, instance) davit_admission_scan_timestamp_seconds)
-    for: 5m
+    for: 1m
     labels: {severity: critical}
     annotations:
       summary: Admission policies are not being enforced.
       description: No replica is running, or the API server cannot reach any. See the replicas' logs for the API server's error.
+  - alert: AdmissionWebhooksUnregisteredByWatchdog
+    expr: time() - max(davit_admission_unregistered_timestamp_seconds) < 3600
+    labels: {severity: critical}
+    annotations:
+      summary: The watchdog unregistered the webhooks within the last hour, so writes were admitted unchecked.
+      description: See the Event WebhooksUnregistered for the cause, and the policy reports for violations.
+  - alert: AdmissionPolicyNotReady
+    expr: max(davit_admission_resources_not_ready) > 0
+    for: 15m
+    labels: {severity: warning}
+    annotations:
+      summary: A policy or exception does not work as written.
+      description: Run kubectl get validatingpolicies.davit.io,mutatingpolicies.davit.io,policyexceptions.davit.io.
+  - alert: AdmissionCacheOverBudget
+    expr: max(davit_admission_cache_evicted_collections) > 0
+    labels: {severity: warning}
+    annotations:
+      summary: Some policies fail because the objects that they read do not fit into memory.
+      description: See the replicas' logs for the kind and namespace.
   - alert: AdmissionWebhooksFailOpen
     expr: sum by (name) (increase(apiserver_admission_webhook_fail_open_count{name=~".*policies.admission.davit.io"}[10m])) > 0
     labels: {severity: warning}

@@ -1,4 +1,4 @@
-# DenialRecorder, @RbacRule
+# ViolationRecorder, @RbacRule
 - apiGroups: ['']
   resources: [events]
   verbs: [create, patch]

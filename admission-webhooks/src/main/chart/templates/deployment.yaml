@@ -7,10 +7,10 @@
 {{- end }}
 {{- end }}
 {{- $admission := dict "action" .Values.policies.action "ready" .Values.policies.ready "parameters" .Values.policies.parameters
-  "directory" "/etc/davit/policies" "failure-policy" .Values.failurePolicy "scan" .Values.scan
+  "directory" "/etc/davit/policies" "failure-policy" (empty .Values.failClosed | ternary .Values.failurePolicy "Fail") "scan" .Values.scan
   "resources" (not (empty (include "davit.policyResources" .))) "allow-existing-violations" (.Values.policies.allowExistingViolations | default false) }}
 {{- $webhook := dict "enabled" $webhooks.enabled "name" (include "davit.clusterName" .) "service" (printf "%s-webhook" $name) "port" $webhooks.port
-  "interval" "10s" "excluded-namespaces" .Values.excludedNamespaces "watchdog" .Values.watchdog.enabled }}
+  "interval" "10s" "excluded-namespaces" .Values.excludedNamespaces "watchdog" true "unregister-on-shutdown" (empty .Values.failClosed) }}
 {{- if $certManager }}
 {{- $_ := set $webhook "certificates" "/etc/davit/webhook" }}
 {{- end }}
@@ -41,7 +41,8 @@ spec:
     {{- else }}
     # A replica with an invalid policy fails to start, so the old replicas keep running.
     rollingUpdate:
-      maxUnavailable: 0
+      {{- /* On the host network, there may be no node with free ports for an additional replica. */}}
+      maxUnavailable: {{ empty .Values.hostNetwork | ternary 0 1 }}
       maxSurge: 1
     {{- end }}
   selector:
@@ -56,6 +57,10 @@ spec:
         {{- end }}
     spec:
       serviceAccountName: {{ include "davit.serviceAccount" . }}
+      {{- if .Values.hostNetwork }}
+      hostNetwork: true
+      dnsPolicy: ClusterFirstWithHostNet
+      {{- end }}
       {{- include "davit.pod" . | nindent 6 }}
       containers:
       - name: service
@@ -63,6 +68,11 @@ spec:
         env:
         - name: JAVA_TOOL_OPTIONS
           value: {{ .Values.javaOptions | quote }}
+        {{- if .Values.hostNetwork }}
+        # Identifies the replica among the Service's endpoints, and would be the node's name.
+        - name: HOSTNAME
+          valueFrom: {fieldRef: {fieldPath: metadata.name}}
+        {{- end }}
         - name: SERVER_PORT
           value: {{ .Values.managementPort | quote }}
         {{- include "davit.exposure" (list . (empty (include "davit.servesMetrics" .) | ternary "health" "health,prometheus")) | nindent 8 }}

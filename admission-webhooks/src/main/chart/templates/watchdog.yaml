@@ -1,4 +1,4 @@
-{{- if and .Values.webhooks.enabled .Values.watchdog.enabled }}
+{{- if and .Values.webhooks.enabled .Values.watchdog.enabled (not .Values.failClosed) }}
 {{- $name := printf "%s-watchdog" (include "davit.name" .) }}
 {{- $clusterName := include "davit.clusterName" . }}
 {{- $labels := include "davit.labels" . }}
@@ -29,6 +29,8 @@ spec:
           value: -XX:MaxRAMPercentage=35 -XX:+UseSerialGC -XX:TieredStopAtLevel=1
         - name: DAVIT_WEBHOOK_NAME
           value: {{ $clusterName }}
+        - name: DAVIT_WEBHOOK_SERVICE
+          value: {{ include "davit.name" . }}-webhook
         - name: DAVIT_ADMISSION_WATCHDOG_PATIENCE
           value: {{ .Values.watchdog.patience | quote }}
         resources: {{- toYaml .Values.watchdog.resources | nindent 10 }}
@@ -98,6 +100,9 @@ rules:
 # A dry-run request checks that the API server can reach the webhooks.
 - apiGroups: [coordination.k8s.io]
   resources: [leases]
+  verbs: [create]
+- apiGroups: [""]
+  resources: [events]
   verbs: [create]
 ---
 apiVersion: rbac.authorization.k8s.io/v1

@@ -3,22 +3,32 @@ package io.davit.admission.application;
 import io.davit.admission.cluster.AccessReviews;
 import io.davit.admission.cluster.ClusterReader;
 import io.davit.admission.cluster.ClusterTypes;
+import io.davit.admission.cluster.StoredWorkloads;
 import io.davit.admission.cluster.WatchedObjects;
 import io.davit.admission.library.BuiltInPolicies;
 import io.davit.admission.resource.PolicyController;
+import io.davit.admission.resource.PolicyDiagnostics;
 import io.davit.admission.scan.PolicyReportWriter;
 import io.davit.admission.scan.ScanReports;
 import io.davit.admission.verdict.ActivePolicies;
 import io.davit.admission.verdict.JavaPolicy;
+import io.davit.admission.verdict.Owners;
 import io.davit.admission.verdict.PolicySet;
-import io.davit.admission.webhook.DenialRecorder;
 import io.davit.admission.webhook.PolicyWebhook;
 import io.davit.admission.webhook.PolicyWebhook.Phase;
+import io.davit.admission.webhook.ViolationRecorder;
 import io.davit.operator.client.ClusterClient;
+import io.davit.webhook.Webhooks;
+import io.davit.webhook.boot.WebhookProperties;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
+import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.ObjectProvider;
@@ -34,14 +44,14 @@ import org.springframework.context.annotation.Import;
 
 /**
  * Evaluates admission policies as a webhook, and scans a cluster's existing objects. With the argument {@code
- * watchdog}, runs the {@linkplain WatchdogApplication watchdog} instead.
+ * watchdog}, runs the {@linkplain WatchdogApplication watchdog} instead, and with {@code test NAME}, the {@link ConnectionCheck}.
  *
  * <p>An application that imports this class may add beans: {@link JavaPolicy Java policies}, and any {@code @Webhook}.
  */
 @SpringBootConfiguration(proxyBeanMethods = false)
 @EnableAutoConfiguration
 @EnableConfigurationProperties(AdmissionProperties.class)
-@Import({ReportRoutes.class, AdmissionApplication.PolicyWebhooks.class})
+@Import({ReportRoutes.class, ServiceEvents.class, AdmissionApplication.PolicyWebhooks.class})
 public class AdmissionApplication {
 
     static final String NAME = "spring.application.name=davit-admission-webhooks";
@@ -51,6 +61,9 @@ public class AdmissionApplication {
     private static final Duration SHORTEST_SCAN_INTERVAL = Duration.ofSeconds(30);
 
     public static void main(String... arguments) {
+        if (arguments.length == 2 && arguments[0].equals("test")) {
+            System.exit(ConnectionCheck.run(arguments[1]));
+        }
         (List.of(arguments).contains("watchdog") ? WatchdogApplication.builder() : builder()).run(arguments);
     }
 
@@ -85,8 +98,18 @@ public class AdmissionApplication {
 
     /** Syncs the caches before any review is served, because a missing parameter would change the results. */
     @Bean
-    WatchedObjects watchedObjects(ClusterClient api, ActivePolicies policies) {
-        WatchedObjects watched = new WatchedObjects(api);
+    WatchedObjects watchedObjects(
+            ClusterClient api, ActivePolicies policies, AdmissionProperties properties, MeterRegistry meters) {
+        WatchedObjects watched = new WatchedObjects(api, properties.cacheBytes(), Clock.systemUTC());
+        Gauge.builder("davit.admission.cache", watched::bytes)
+                .description("Estimated size of the objects that policies read")
+                .baseUnit("bytes")
+                .register(meters);
+        Gauge.builder(
+                        "davit.admission.cache.evicted.collections",
+                        () -> watched.known().evicted().size())
+                .description("Collections that policies cannot read because they exceed the memory budget")
+                .register(meters);
         try {
             watched.watch(policies.get().needed());
             return watched;
@@ -103,20 +126,60 @@ public class AdmissionApplication {
         return new PeriodicTask(
                 "parameter discovery",
                 DISCOVERY_INTERVAL,
-                () -> watched.watch(policies.get().needed()));
+                () -> watched.refresh(policies.get().needed()));
+    }
+
+    @Bean
+    WebhookMonitor webhookMonitor(ObjectProvider<Webhooks> webhooks, ServiceEvents events, MeterRegistry meters) {
+        WebhookMonitor monitor = new WebhookMonitor(webhooks::getIfAvailable, events, Clock.systemUTC());
+        Gauge.builder("davit.admission.unregistered.timestamp", monitor::lastUnregistered)
+                .description("Time at which the watchdog last unregistered the webhooks")
+                .baseUnit("seconds")
+                .register(meters);
+        return monitor;
+    }
+
+    @Bean
+    PeriodicTask webhookMonitoring(WebhookMonitor monitor, ObjectProvider<PolicyController> controller) {
+        return new PeriodicTask("webhook monitoring", Duration.ofSeconds(1), () -> {
+            monitor.update();
+            controller.ifAvailable(policies -> policies.observe(monitor.state()));
+        });
+    }
+
+    @Bean
+    PolicyDiagnostics policyDiagnostics(
+            KubernetesClient client,
+            ClusterClient api,
+            WatchedObjects watched,
+            ObjectProvider<WebhookProperties> webhook) {
+        Set<String> excluded = new HashSet<>();
+        webhook.ifAvailable(properties -> excluded.addAll(
+                properties.uncheckedNamespaces(Objects.requireNonNullElse(client.getNamespace(), "default"))));
+        return new PolicyDiagnostics(WatchedObjects.reader(api), watched, excluded, Clock.systemUTC());
     }
 
     /** Activates the cluster's policies before any review is served. */
     @Bean
     @ConditionalOnBooleanProperty(name = "davit.admission.resources", matchIfMissing = true)
     PolicyController policyController(
-            ClusterClient api, ActivePolicies policies, WatchedObjects watched, AdmissionProperties properties) {
+            ClusterClient api,
+            ActivePolicies policies,
+            WatchedObjects watched,
+            AdmissionProperties properties,
+            PolicyDiagnostics diagnostics,
+            MeterRegistry meters) {
         PolicyController controller = new PolicyController(
                 api,
                 policies,
                 resource -> ConfiguredPolicies.compile(resource, properties, Clock.systemUTC()),
                 watched,
+                diagnostics,
+                properties.failurePolicy(),
                 Clock.systemUTC());
+        Gauge.builder("davit.admission.resources.not.ready", controller::notReady)
+                .description("Policies and exceptions whose Ready condition is false")
+                .register(meters);
         try {
             controller.reconcile();
             return controller;
@@ -142,7 +205,8 @@ public class AdmissionApplication {
                 watched.known(),
                 watched::namespace,
                 user -> new AccessReviews(api, user),
-                new ClusterTypes(WatchedObjects.reader(api), Clock.systemUTC()));
+                new ClusterTypes(WatchedObjects.reader(api), Clock.systemUTC()),
+                Owners.forAdmission(new StoredWorkloads(WatchedObjects.reader(api))));
     }
 
     /** Creates the webhooks, which share everything but their phase. */
@@ -150,17 +214,17 @@ public class AdmissionApplication {
             ActivePolicies policies,
             PolicyWebhook.Lookups lookups,
             AdmissionProperties properties,
-            DenialRecorder denials,
+            ViolationRecorder violations,
             MeterRegistry meters) {
 
         PolicyWebhook of(Phase phase) {
-            return new PolicyWebhook(phase, policies, lookups, properties.failurePolicy(), denials, meters);
+            return new PolicyWebhook(phase, policies, lookups, properties.failurePolicy(), violations, meters);
         }
     }
 
     @Bean
-    DenialRecorder denialRecorder(ClusterClient api) {
-        return new DenialRecorder(api.eventRecorder("davit-admission-webhooks", Clock.systemUTC()));
+    ViolationRecorder violationRecorder(ClusterClient api) {
+        return new ViolationRecorder(api.eventRecorder("davit-admission-webhooks", Clock.systemUTC()));
     }
 
     @Bean
@@ -182,6 +246,7 @@ public class AdmissionApplication {
     @Bean
     BackgroundScan scan(
             ActivePolicies policies,
+            WatchedObjects watched,
             ClusterClient api,
             AdmissionProperties properties,
             MeterRegistry meters,
@@ -189,7 +254,8 @@ public class AdmissionApplication {
         ScanReports.Limits limits = new ScanReports.Limits(
                 properties.scan().maxResultsPerNamespace(), properties.scan().maxResults());
         PolicyReportWriter writer = properties.scan().policyReports() ? new PolicyReportWriter(api, name) : null;
-        return new BackgroundScan(policies, WatchedObjects.reader(api), writer, limits, Clock.systemUTC(), meters);
+        return new BackgroundScan(
+                policies, WatchedObjects.reader(api), watched, writer, limits, Clock.systemUTC(), meters);
     }
 
     @Bean

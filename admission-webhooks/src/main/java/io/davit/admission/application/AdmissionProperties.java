@@ -8,6 +8,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
+import org.springframework.util.unit.DataSize;
 
 /**
  * Configuration properties of the admission webhook service.
@@ -19,6 +20,8 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param resources Whether to evaluate the cluster's ValidatingPolicy, MutatingPolicy and PolicyException resources.
  * @param allowExistingViolations Default of the annotation davit.io/allow-existing-violations.
  * @param failurePolicy How the API server treats a request if the webhook is unavailable.
+ * @param cacheSize Memory budget for the namespaces, parameters and lookups that policies read. Defaults to a quarter
+ *     of the maximum heap size.
  * @param scan Background scan of existing objects.
  * @param watchdog Watchdog that unregisters unresponsive webhooks.
  */
@@ -31,8 +34,13 @@ public record AdmissionProperties(
         @DefaultValue("true") boolean resources,
         @DefaultValue("false") boolean allowExistingViolations,
         @DefaultValue("Ignore") FailurePolicy failurePolicy,
+        @Nullable DataSize cacheSize,
         @DefaultValue Scanning scan,
         @DefaultValue Watching watchdog) {
+
+    long cacheBytes() {
+        return cacheSize == null ? Runtime.getRuntime().maxMemory() / 4 : Math.max(0, cacheSize.toBytes());
+    }
 
     /**
      * The background scan.

@@ -1,11 +1,13 @@
 package io.davit.admission.application;
 
 import io.davit.admission.cluster.ClusterReader;
+import io.davit.admission.cluster.WatchedObjects;
 import io.davit.admission.scan.ClusterScan;
 import io.davit.admission.scan.PolicyReportWriter;
 import io.davit.admission.scan.ScanReports;
 import io.davit.admission.scan.WorkloadResults;
 import io.davit.admission.verdict.ActivePolicies;
+import io.davit.model.error.ApiException;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.MultiGauge;
@@ -16,6 +18,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Scans the cluster periodically and keeps the latest reports in memory. */
 final class BackgroundScan implements Runnable {
@@ -25,6 +28,7 @@ final class BackgroundScan implements Runnable {
     private final ActivePolicies policies;
     private final @Nullable PolicyReportWriter writer;
     private final ClusterReader cluster;
+    private final WatchedObjects watched;
     private final ScanReports.Limits limits;
     private final Clock clock;
     private final MultiGauge results;
@@ -35,12 +39,14 @@ final class BackgroundScan implements Runnable {
     BackgroundScan(
             ActivePolicies policies,
             ClusterReader cluster,
+            WatchedObjects watched,
             @Nullable PolicyReportWriter writer,
             ScanReports.Limits limits,
             Clock clock,
             MeterRegistry meters) {
         this.policies = policies;
         this.cluster = cluster;
+        this.watched = watched;
         this.writer = writer;
         this.limits = limits;
         this.clock = clock;
@@ -68,7 +74,13 @@ final class BackgroundScan implements Runnable {
     public void run() {
         ScanReports reports = new ScanReports(limits, clock.instant());
         WorkloadResults workloads = new WorkloadResults();
-        ClusterScan.run(policies.get(), cluster, reports, writer == null ? (_, _) -> {} : workloads::add);
+        ClusterScan.run(
+                policies.get(),
+                cluster,
+                watched.known(),
+                this::namespace,
+                reports,
+                writer == null ? (_, _) -> {} : workloads::add);
         last = reports;
         tallies = reports.tallies();
         // Reuse gauges across scans: a scrape during a replacement would see a duplicate and fail.
@@ -81,6 +93,14 @@ final class BackgroundScan implements Runnable {
         LOG.info("Scanned {} objects", reports.objects());
         if (writer != null) {
             writer.write(workloads.reports(reports));
+        }
+    }
+
+    private ObjectNode namespace(String name) {
+        try {
+            return watched.namespace(name);
+        } catch (ApiException deletedDuringScan) {
+            return watched.known().namespace(name);
         }
     }
 }

@@ -12,10 +12,12 @@ import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.diagnostics.FailureAnalyzedException;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Import;
 
 /** Unregisters the service's webhooks when they stop responding. It runs no server and loads no policies. */
 @ImportAutoConfiguration(OperatorAutoConfiguration.class)
 @EnableConfigurationProperties(AdmissionProperties.class)
+@Import(ServiceEvents.class)
 final class WatchdogApplication {
 
     static SpringApplicationBuilder builder() {
@@ -26,7 +28,10 @@ final class WatchdogApplication {
 
     @Bean
     PeriodicTask watchdog(
-            KubernetesClient client, @Value("${davit.webhook.name:}") String name, AdmissionProperties properties) {
+            KubernetesClient client,
+            @Value("${davit.webhook.name:}") String name,
+            AdmissionProperties properties,
+            ServiceEvents events) {
         if (name.isEmpty()) {
             throw new FailureAnalyzedException(
                     "No webhook is configured for the watchdog to monitor.", "Set davit.webhook.name.");
@@ -37,6 +42,8 @@ final class WatchdogApplication {
                 Objects.requireNonNullElse(client.getNamespace(), "default"),
                 properties.watchdog().patience(),
                 Clock.systemUTC());
+        watchdog.onUnregistered(
+                message -> events.warning("WebhooksUnregistered", "Policies are not enforced. " + message));
         return new PeriodicTask("watchdog", properties.watchdog().interval(), watchdog::look);
     }
 }

@@ -56,10 +56,17 @@ public interface ClusterReader {
                 : "&fieldSelector=" + URLEncoder.encode(fieldSelector, StandardCharsets.UTF_8);
         String next = "";
         do {
-            ObjectNode page = get(resource.path(namespace) + "?limit=250&continue="
-                    + URLEncoder.encode(next, StandardCharsets.UTF_8) + selection);
-            page.path("items").forEach(item -> action.accept(resource.typed((ObjectNode) item)));
-            next = page.at("/metadata/continue").asString("");
+            next = page(
+                    resource.path(namespace) + "?limit=250&continue=" + URLEncoder.encode(next, StandardCharsets.UTF_8)
+                            + selection,
+                    item -> action.accept(resource.typed(item)));
         } while (!next.isEmpty());
+    }
+
+    /** Passes the items of one page to the action, and returns the continue token, which is empty for the last page. */
+    default String page(String path, Consumer<ObjectNode> action) {
+        ObjectNode page = get(path);
+        page.path("items").forEach(item -> action.accept((ObjectNode) item));
+        return page.at("/metadata/continue").asString("");
     }
 }

@@ -9,14 +9,20 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** One version of a listable resource. */
+/** One version of a resource. */
 public record ServedResource(GroupVersionResource resource, GroupVersionKind kind, boolean namespaced) {
 
     /** Discovers the cluster's resources, with each group's preferred version first. */
     public static List<ServedResource> discover(ClusterReader cluster) {
+        return discover(cluster, "list"::equals);
+    }
+
+    /** Discovers the resources that support any of some verbs. */
+    public static List<ServedResource> discover(ClusterReader cluster, Predicate<String> verbs) {
         List<ServedResource> all = new ArrayList<>();
         for (String root : List.of("/api", "/apis")) {
             ObjectNode groups = cluster.get(root, ApiResources.ACCEPT);
@@ -28,9 +34,8 @@ public record ServedResource(GroupVersionResource resource, GroupVersionKind kin
                             version.path("version").asString(""));
                     version.path("resources")
                             .valueStream()
-                            .filter(each -> each.path("verbs")
-                                    .valueStream()
-                                    .anyMatch(verb -> verb.asString("").equals("list")))
+                            .filter(each ->
+                                    each.path("verbs").valueStream().anyMatch(verb -> verbs.test(verb.asString(""))))
                             .forEach(each -> all.add(new ServedResource(
                                     in.resource(each.path("resource").asString("")),
                                     in.kind(each.at("/responseKind/kind").asString("")),
@@ -47,11 +52,13 @@ public record ServedResource(GroupVersionResource resource, GroupVersionKind kin
 
     /** @param namespace empty for all */
     public String path(String namespace) {
+        return path(resource, namespaced ? namespace : "");
+    }
+
+    static String path(GroupVersionResource resource, String namespace) {
         return (resource.group().isEmpty() ? "/api/" : "/apis/")
                 + resource.groupVersion()
-                + (namespaced && !namespace.isEmpty()
-                        ? "/namespaces/" + URLEncoder.encode(namespace, StandardCharsets.UTF_8)
-                        : "")
+                + (!namespace.isEmpty() ? "/namespaces/" + URLEncoder.encode(namespace, StandardCharsets.UTF_8) : "")
                 + "/" + resource.resource();
     }
 

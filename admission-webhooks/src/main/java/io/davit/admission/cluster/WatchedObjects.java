@@ -1,26 +1,29 @@
 package io.davit.admission.cluster;
 
+import io.davit.admission.known.CacheBudget;
 import io.davit.admission.known.KnownObjects;
 import io.davit.admission.known.RequiredObjects;
 import io.davit.model.GroupResource;
 import io.davit.model.GroupVersionKind;
 import io.davit.model.error.ApiException;
 import io.davit.model.json.Json;
+import io.davit.model.meta.Meta;
 import io.davit.model.name.Names;
 import io.davit.operator.RbacRule;
 import io.davit.operator.cache.Informer;
 import io.davit.operator.client.ClusterClient;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
+import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.time.Clock;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Collection;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionException;
@@ -38,27 +41,33 @@ public final class WatchedObjects implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(WatchedObjects.class);
     private static final Duration FIRST_LIST = Duration.ofMinutes(2);
+    private static final Duration RETRY_UNTRACKED = Duration.ofMinutes(5);
 
     private final ClusterClient api;
     private final ClusterReader cluster;
     private final KnownObjects known = new KnownObjects();
-    private final Map<RequiredObjects, Informer<GenericKubernetesResource>> watches = new HashMap<>();
+    private final Map<RequiredObjects, Informer<GenericKubernetesResource>> watches = new ConcurrentHashMap<>();
+    private final Map<GroupVersionKind, Instant> suspended = new ConcurrentHashMap<>();
+    private final CacheBudget budget;
+    private final Clock clock;
     private final Set<GroupVersionKind> unserved = ConcurrentHashMap.newKeySet();
     private volatile Runnable listener = () -> {};
 
-    public WatchedObjects(ClusterClient api) {
+    /** @param maxBytes the {@linkplain CacheBudget memory budget} */
+    public WatchedObjects(ClusterClient api, long maxBytes, Clock clock) {
+        this.budget = new CacheBudget(known, maxBytes);
+        this.clock = clock;
         this.api = api;
         this.cluster = reader(api);
     }
 
     public static ClusterReader reader(ClusterClient api) {
-        return (path, accept) -> {
-            try {
-                return Json.parseObject(api.readBytes(path, accept));
-            } catch (KubernetesClientException e) {
-                throw new ClusterReader.Refused(e.getCode(), String.valueOf(e.getMessage()));
-            }
-        };
+        return new StreamingReader(api);
+    }
+
+    /** Returns the estimated heap usage of the cache. */
+    public long bytes() {
+        return budget.bytes();
     }
 
     public KnownObjects known() {
@@ -82,8 +91,9 @@ public final class WatchedObjects implements AutoCloseable {
      * @throws ClusterReader.Refused if the cluster is unreachable or a permission is missing
      */
     public synchronized void watch(Collection<RequiredObjects> needed) {
-        List<RequiredObjects> missing =
-                needed.stream().filter(each -> !watches.containsKey(each)).toList();
+        List<RequiredObjects> missing = needed.stream()
+                .filter(each -> !watches.containsKey(each) && !suspended.containsKey(each.kind()))
+                .toList();
         if (missing.isEmpty()) {
             return;
         }
@@ -99,9 +109,26 @@ public final class WatchedObjects implements AutoCloseable {
             }
         }
         found.forEach((each, resource) -> {
-            watches.put(each, watch(resource, each.namespace()));
+            watch(each, resource);
             unserved.remove(each.kind());
         });
+    }
+
+    /** Like {@link #watch}, and also reloads the evicted objects that may fit again. */
+    public synchronized void refresh(Collection<RequiredObjects> needed) {
+        suspended.forEach((kind, until) -> {
+            if (!clock.instant().isBefore(until)) {
+                budget.track(kind);
+                suspended.remove(kind);
+            }
+        });
+        watch(needed);
+        List.copyOf(known.evicted()).forEach(each -> budget.synced(each.kind()));
+        budget.restore((collection, action) -> ServedResource.of(collection.kind(), ServedResource.discover(cluster))
+                .ifPresent(resource -> cluster.list(resource, collection.namespace(), object -> {
+                    Meta.of(object).node().remove("managedFields");
+                    action.accept(object);
+                })));
     }
 
     /** Stops all other watches, and drops the objects that only they cached. */
@@ -118,12 +145,17 @@ public final class WatchedObjects implements AutoCloseable {
                     LOG.warn("Failed to narrow the watch of kind {}: {}", each.kind(), e.getMessage());
                     continue;
                 }
-                Objects.requireNonNull(watches.remove(each)).close();
-                known.all(each.kind()).stream()
-                        .filter(object -> watches.keySet().stream().noneMatch(other -> other.contains(object)))
-                        .forEach(known::remove);
+                stop(each);
             }
         }
+    }
+
+    private void stop(RequiredObjects objects) {
+        Informer<?> watch = watches.remove(objects);
+        if (watch != null) {
+            watch.close();
+        }
+        budget.forget(collection -> watches.keySet().stream().noneMatch(collection::overlaps));
     }
 
     /** Fails fast on a missing permission, which a reflector would retry forever. */
@@ -140,28 +172,54 @@ public final class WatchedObjects implements AutoCloseable {
         }
     }
 
-    private Informer<GenericKubernetesResource> watch(ServedResource resource, String namespace) {
-        Informer<GenericKubernetesResource> watch = api.informer(
-                resource.path(namespace),
+    private void watch(RequiredObjects objects, ServedResource resource) {
+        String path = resource.path(objects.namespace());
+        Informer<GenericKubernetesResource> watch = api.streamingInformer(
+                path,
                 GenericKubernetesResource.class,
                 WatchedObjects::withoutManagedFields,
-                change -> {
-                    ObjectNode object = resource.typed(Json.parseObject(
-                            api.toTree(change.object()).toString().getBytes(StandardCharsets.UTF_8)));
-                    if (change.after() == null) {
-                        known.remove(object);
-                    } else {
-                        known.put(object);
-                    }
-                    listener.run();
-                });
+                change -> store(resource, change.object(), change.after() == null));
+        watches.put(objects, watch);
         try {
             watch.start().orTimeout(FIRST_LIST.toSeconds(), TimeUnit.SECONDS).join();
-            return watch;
         } catch (CompletionException e) {
-            watch.close();
-            throw new ClusterReader.Refused(0, resource.path(namespace) + " cannot be watched: " + watch.problem());
+            stop(objects);
+            if (!suspended.containsKey(objects.kind())) {
+                throw new ClusterReader.Refused(0, path + " cannot be watched: " + watch.problem());
+            }
         }
+    }
+
+    private void store(ServedResource resource, GenericKubernetesResource read, boolean deleted) {
+        byte[] json;
+        try {
+            json = api.toTree(read).toString().getBytes(StandardCharsets.UTF_8);
+        } finally {
+            keepOnlyIdentity(read);
+        }
+        ObjectNode object = resource.typed(Json.parseObject(json));
+        if (deleted) {
+            budget.remove(object);
+        } else {
+            budget.put(object);
+        }
+        budget.untracked().forEach(this::suspend);
+        listener.run();
+    }
+
+    /** The informer needs no more to detect changes, and its copy would be outside the budget. */
+    private static void keepOnlyIdentity(GenericKubernetesResource object) {
+        ObjectMeta identity = new ObjectMeta();
+        identity.setNamespace(object.getMetadata().getNamespace());
+        identity.setName(object.getMetadata().getName());
+        identity.setResourceVersion(object.getMetadata().getResourceVersion());
+        object.setMetadata(identity);
+        object.setAdditionalProperties(Map.of());
+    }
+
+    private void suspend(GroupVersionKind kind) {
+        suspended.putIfAbsent(kind, clock.instant().plus(RETRY_UNTRACKED));
+        watches.keySet().stream().filter(each -> each.kind().equals(kind)).forEach(this::stop);
     }
 
     private static GenericKubernetesResource withoutManagedFields(GenericKubernetesResource object) {

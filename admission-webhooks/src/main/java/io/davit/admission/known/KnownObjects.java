@@ -14,6 +14,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
@@ -23,7 +24,12 @@ public final class KnownObjects {
 
     public static final GroupVersionKind NAMESPACE = new GroupVersionKind("", "v1", "Namespace");
 
+    /** The end of each message of {@link #unavailable}. */
+    public static final String OVER_BUDGET = " exceed the memory budget of the policy cache";
+
     private final Map<GroupVersionKind, OfKind> kinds = new ConcurrentHashMap<>();
+    private final Set<RequiredObjects> evicted = ConcurrentHashMap.newKeySet();
+    private final AtomicInteger evictions = new AtomicInteger();
 
     /**
      * A secondary index on a kind. It is built on first use, so declare it as a constant.
@@ -85,6 +91,35 @@ public final class KnownObjects {
         ObjectNode assumed = Json.object().put("apiVersion", "v1").put("kind", "Namespace");
         assumed.putObject("metadata").put("name", name).putObject("labels").put("kubernetes.io/metadata.name", name);
         return assumed;
+    }
+
+    /** Removes objects that still exist. Policies that read them fail until they are {@linkplain #restored restored}. */
+    void evict(RequiredObjects objects) {
+        evicted.add(objects);
+        evictions.incrementAndGet();
+        (objects.namespace().isEmpty() ? all(objects.kind()) : in(objects.kind(), objects.namespace()))
+                .forEach(this::remove);
+    }
+
+    void restored(RequiredObjects objects) {
+        evicted.remove(objects);
+    }
+
+    /** Returns the objects that are missing because they do not fit into memory. */
+    public Set<RequiredObjects> evicted() {
+        return Collections.unmodifiableSet(evicted);
+    }
+
+    /** Returns the number of evictions so far. If it changes during a read, the read may have missed objects. */
+    public int evictions() {
+        return evictions.get();
+    }
+
+    /** Returns the error for a policy that reads the objects, or empty if none of them is evicted. */
+    public Optional<String> unavailable(RequiredObjects objects) {
+        return evicted.isEmpty() || evicted.stream().noneMatch(objects::overlaps)
+                ? Optional.empty()
+                : Optional.of("the " + objects + OVER_BUDGET);
     }
 
     private OfKind kind(GroupVersionKind kind) {

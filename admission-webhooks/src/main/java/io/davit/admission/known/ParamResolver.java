@@ -3,11 +3,13 @@ package io.davit.admission.known;
 import io.davit.model.GroupVersionKind;
 import io.davit.model.meta.Meta;
 import io.davit.model.selector.LabelSelector;
+import io.davit.policy.MisconfiguredPolicyException;
 import io.davit.policy.ParamKind;
 import io.davit.policy.ParamReference;
 import io.davit.policy.ParamSource;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -24,7 +26,15 @@ public record ParamResolver(KnownObjects given, KnownObjects others) implements 
         return (reference, namespace) -> {
             String where = reference.in(isNamespaced(kind, reference), namespace);
             List<ObjectNode> found = find(given, kind, reference, where);
-            return reference.checked(found.isEmpty() ? find(others, kind, reference, where) : found);
+            if (!found.isEmpty()) {
+                return found;
+            }
+            Optional<String> unavailable =
+                    others.unavailable(new RequiredObjects(kind, where.isEmpty() ? namespace : where));
+            if (unavailable.isPresent()) {
+                throw new MisconfiguredPolicyException(unavailable.get());
+            }
+            return reference.checked(find(others, kind, reference, where));
         };
     }
 

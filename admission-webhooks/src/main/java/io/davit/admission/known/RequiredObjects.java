@@ -1,9 +1,6 @@
 package io.davit.admission.known;
 
-import io.davit.admission.manifest.Manifest;
 import io.davit.model.GroupVersionKind;
-import io.davit.model.meta.Meta;
-import tools.jackson.databind.node.ObjectNode;
 
 /**
  * A set of cluster objects that policies read.
@@ -12,9 +9,14 @@ import tools.jackson.databind.node.ObjectNode;
  */
 public record RequiredObjects(GroupVersionKind kind, String namespace) {
 
-    /** Returns whether an object is in the set. The namespace does not restrict a cluster-scoped kind. */
-    public boolean contains(ObjectNode object) {
-        String own = Meta.of(object).namespace();
-        return Manifest.kindOf(object).equals(kind) && (namespace.isEmpty() || own.isEmpty() || own.equals(namespace));
+    /** Returns whether an object can be in both sets. */
+    public boolean overlaps(RequiredObjects other) {
+        return kind.equals(other.kind)
+                && (namespace.isEmpty() || other.namespace.isEmpty() || namespace.equals(other.namespace));
+    }
+
+    @Override
+    public String toString() {
+        return kind.kind() + " objects" + (namespace.isEmpty() ? "" : " in the namespace " + namespace);
     }
 }

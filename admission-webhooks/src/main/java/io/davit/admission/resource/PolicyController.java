@@ -11,16 +11,17 @@ import io.davit.admission.verdict.PolicyResources;
 import io.davit.admission.verdict.PolicySet;
 import io.davit.model.GroupVersionKind;
 import io.davit.model.meta.Meta;
+import io.davit.operator.Webhook.FailurePolicy;
 import io.davit.operator.client.ClusterClient;
 import java.time.Clock;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -44,7 +45,13 @@ public final class PolicyController implements AutoCloseable {
     private final WatchedObjects resources;
     private final StatusWriter statuses;
     private final Map<String, TrackedResource> tracked = new HashMap<>();
+    private final PolicyDiagnostics diagnostics;
+    private final FailurePolicy failurePolicy;
     private List<PolicySet> activated = List.of();
+    private volatile Runnable listener = () -> {};
+    private volatile WebhookState webhooks = new WebhookState.Unknown();
+    private volatile Set<RequiredObjects> evicted = Set.of();
+    private volatile int notReady;
 
     /**
      * @param active initially the configured policies
@@ -56,18 +63,38 @@ public final class PolicyController implements AutoCloseable {
             ActivePolicies active,
             Function<Manifest, PolicySet> compiler,
             WatchedObjects read,
+            PolicyDiagnostics diagnostics,
+            FailurePolicy failurePolicy,
             Clock clock) {
+        this.diagnostics = diagnostics;
+        this.failurePolicy = failurePolicy;
         this.configured = active.get();
         this.active = active;
         this.compiler = compiler;
         this.read = read;
-        this.resources = new WatchedObjects(api);
+        this.resources = new WatchedObjects(api, Long.MAX_VALUE, clock);
         this.statuses = new StatusWriter(api, PLURALS, clock);
     }
 
     /** Registers a listener for changes that require a call to {@link #reconcile}. */
     public void onChange(Runnable listener) {
+        this.listener = listener;
         resources.onChange(listener);
+    }
+
+    /** Calls the listener if the state of the webhooks or the evicted objects have changed since the last call. */
+    public void observe(WebhookState state) {
+        Set<RequiredObjects> current = Set.copyOf(read.known().evicted());
+        if (!state.equals(webhooks) || !current.equals(evicted)) {
+            webhooks = state;
+            evicted = current;
+            listener.run();
+        }
+    }
+
+    /** Returns the number of resources that are not ready. */
+    public int notReady() {
+        return notReady;
     }
 
     /**
@@ -93,8 +120,15 @@ public final class PolicyController implements AutoCloseable {
             read.retain(active.get().needed());
         }
         Set<String> policies = active.get().names();
-        all.forEach(each ->
-                statuses.write(each, readiness(each, policies), tracked(each).lastValid(each)));
+        WebhookState state = webhooks;
+        int unready = 0;
+        for (ObjectNode each : all) {
+            Optional<Readiness> readiness = readiness(each, policies, state);
+            readiness.ifPresent(
+                    known -> statuses.write(each, known, tracked(each).lastValid(each)));
+            unready += readiness.map(Readiness::isReady).orElse(true) ? 0 : 1;
+        }
+        notReady = unready;
     }
 
     private List<ObjectNode> resources() {
@@ -108,7 +142,8 @@ public final class PolicyController implements AutoCloseable {
     private TrackedResource tracked(ObjectNode resource) {
         return tracked.computeIfAbsent(
                 Meta.of(resource).uid(),
-                uid -> new TrackedResource(compiler, compiled -> read.watch(needed(compiled))));
+                uid -> new TrackedResource(
+                        compiler, compiled -> read.watch(needed(compiled)), failurePolicy == FailurePolicy.Fail));
     }
 
     private Set<RequiredObjects> needed(PolicySet compiled) {
@@ -126,7 +161,28 @@ public final class PolicyController implements AutoCloseable {
                 : configured.mutating().stream().anyMatch(each -> each.name().equals(name));
     }
 
-    private Readiness readiness(ObjectNode resource, Set<String> policies) {
+    /** Returns empty until it is known whether a loaded policy is enforced. */
+    private Optional<Readiness> readiness(ObjectNode resource, Set<String> policies, WebhookState state) {
+        Readiness loaded = loadResult(resource, policies);
+        PolicySet own = tracked(resource).policies();
+        if (own == null || !loaded.isReady() || Manifest.kindOf(resource).equals(PolicyException.KIND)) {
+            return Optional.of(loaded);
+        }
+        return switch (state) {
+            case WebhookState.Unknown _ -> Optional.empty();
+            case WebhookState.Unavailable(String why) ->
+                Optional.of(new Readiness(Reason.WebhookUnavailable, "Not evaluated on admission: " + why));
+            case WebhookState.Available _ ->
+                Optional.of(diagnostics.problem(resource, own, configured).orElse(loaded));
+            case WebhookState.Disabled _ ->
+                Optional.of(diagnostics
+                        .problem(resource, own, configured)
+                        .orElse(new Readiness(
+                                Reason.Active, "the webhooks are disabled, so only scans evaluate policies")));
+        };
+    }
+
+    private Readiness loadResult(ObjectNode resource, Set<String> policies) {
         if (conflicts(resource)) {
             return new Readiness(
                     Reason.NameConflict, "Not in effect: the service's configuration has one of the same name");
@@ -144,14 +200,7 @@ public final class PolicyController implements AutoCloseable {
             return new Readiness(
                     Reason.UnknownPolicy, "spec.policies: no policy is named " + String.join(" or ", unknown));
         }
-        Stream<String> unserved = own.needed().stream()
-                .map(RequiredObjects::kind)
-                .filter(read::isUnserved)
-                .map(kind -> "the cluster does not serve %s in %s, so the policy finds no such objects"
-                        .formatted(kind.kind(), kind.apiVersion()));
-        return new Readiness(
-                Reason.Active,
-                Stream.concat(own.warnings().values().stream(), unserved).collect(Collectors.joining("; ")));
+        return new Readiness(Reason.Active, String.join("; ", own.warnings().values()));
     }
 
     @Override

@@ -20,8 +20,14 @@ record Readiness(Reason reason, String message) {
         Active,
         Invalid,
         NameConflict,
+        NeverMatches,
         ObjectsUnavailable,
-        UnknownPolicy
+        OverBudget,
+        ParameterNotFound,
+        UndefinedField,
+        UnknownKind,
+        UnknownPolicy,
+        WebhookUnavailable
     }
 
     boolean isReady() {

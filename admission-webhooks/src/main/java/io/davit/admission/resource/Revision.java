@@ -1,6 +1,7 @@
 package io.davit.admission.resource;
 
 import io.davit.admission.manifest.Manifest;
+import io.davit.admission.verdict.PolicyObjects;
 import io.davit.model.json.Json;
 import io.davit.model.meta.Meta;
 import java.util.Optional;
@@ -47,5 +48,28 @@ record Revision(ObjectNode json) {
         }
         object.set("spec", json.path("spec").deepCopy());
         return new Manifest(Manifest.titleOf(resource), 1, object);
+    }
+
+    /**
+     * Returns a version of a validating policy that reads no objects, and fails every request that it matches. Returns
+     * empty for a policy that ignores failures or has no validations.
+     */
+    Optional<Revision> failing() {
+        ObjectNode copy = json.deepCopy();
+        ObjectNode spec = copy.withObjectProperty("spec");
+        if (!spec.has("validations") || spec.path("failurePolicy").asString("").equals("Ignore")) {
+            return Optional.empty();
+        }
+        copy.withObjectProperty("annotations")
+                .put(PolicyObjects.ALLOW_EXISTING_VIOLATIONS, "false")
+                .remove(PolicyObjects.LOOKUPS);
+        spec.retain("matchConstraints", "matchConditions", "validationActions");
+        spec.withArrayProperty("matchConditions")
+                .removeIf(each -> each.path("expression").asString("").contains("params"));
+        spec.putArray("validations")
+                .addObject()
+                .put("expression", "false")
+                .put("message", "the policy cannot read its parameters or lookups");
+        return Optional.of(new Revision(copy));
     }
 }

@@ -18,13 +18,18 @@ final class TrackedResource {
 
     private final Function<Manifest, PolicySet> compiler;
     private final Consumer<PolicySet> preparer;
+    private final boolean failsClosed;
     private @Nullable Revision loaded;
     private @Nullable PolicySet policies;
     private @Nullable Revision invalid;
     private Readiness readiness = Readiness.ACTIVE;
 
-    /** @param preparer caches the objects that policies read, or throws {@link ClusterReader.Refused} */
-    TrackedResource(Function<Manifest, PolicySet> compiler, Consumer<PolicySet> preparer) {
+    /**
+     * @param preparer caches the objects that policies read, or throws {@link ClusterReader.Refused}
+     * @param failsClosed whether a policy that has been in effect fails requests if a new replica cannot read its objects
+     */
+    TrackedResource(Function<Manifest, PolicySet> compiler, Consumer<PolicySet> preparer, boolean failsClosed) {
+        this.failsClosed = failsClosed;
         this.compiler = compiler;
         this.preparer = preparer;
     }
@@ -42,7 +47,15 @@ final class TrackedResource {
         if (!readiness.isReady()) {
             Revision.lastValid(resource)
                     .filter(stored -> loaded == null || stored.generation() > loaded.generation())
-                    .ifPresent(stored -> load(stored, resource));
+                    .ifPresent(stored -> restore(stored, resource));
+        }
+    }
+
+    private void restore(Revision stored, ObjectNode resource) {
+        if (load(stored, resource).reason() == Reason.ObjectsUnavailable && failsClosed && policies == null) {
+            policies = stored.failing()
+                    .map(each -> compiler.apply(each.restored(resource)))
+                    .orElse(null);
         }
     }
 
@@ -85,8 +98,9 @@ final class TrackedResource {
         if (readiness.isReady()) {
             return readiness;
         }
-        String effect =
-                loaded == null ? "Not in effect: " : "Generation " + loaded.generation() + " remains in effect: ";
+        String effect = loaded != null
+                ? "Generation " + loaded.generation() + " remains in effect: "
+                : policies != null ? "Fails every request that it matches: " : "Not in effect: ";
         return new Readiness(readiness.reason(), effect + readiness.message());
     }
 }

@@ -2,22 +2,28 @@ package io.davit.admission.scan;
 
 import io.davit.admission.cluster.ClusterReader;
 import io.davit.admission.cluster.ServedResource;
+import io.davit.admission.cluster.StoredWorkloads;
 import io.davit.admission.known.KnownObjects;
+import io.davit.admission.verdict.Owners;
 import io.davit.admission.verdict.PolicySet;
 import io.davit.admission.verdict.Result;
 import io.davit.admission.verdict.ReviewedRequest;
 import io.davit.model.GroupResource;
+import io.davit.model.GroupVersionResource;
 import io.davit.model.meta.Meta;
 import io.davit.policy.ExemptResources;
 import io.davit.policy.MatchConstraints;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
+import java.util.function.Function;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Evaluates each existing object of a cluster as if it were being created. */
@@ -31,26 +37,34 @@ public final class ClusterScan {
      * @throws ClusterReader.Refused if discovery fails, or the objects that policies read are unavailable
      */
     public static void run(PolicySet policies, ClusterReader cluster, ScanReports reports) {
-        run(policies, cluster, reports, (_, _) -> {});
-    }
 
-    /** Also passes each object with its results to a listener. */
-    public static void run(
-            PolicySet policies,
-            ClusterReader cluster,
-            ScanReports reports,
-            BiConsumer<ObjectNode, List<Result>> listener) {
         List<ServedResource> served = ServedResource.discover(cluster);
         KnownObjects known = new KnownObjects();
         policies.needed()
                 .forEach(requiredObjects -> ServedResource.of(requiredObjects.kind(), served)
                         .ifPresent(resource -> cluster.list(resource, requiredObjects.namespace(), known::put)));
-        plan(policies, served).forEach((resource, chosen) -> {
+        run(policies, cluster, known, known::namespace, reports, (_, _) -> {});
+    }
+
+    /**
+     * Scans with objects that are already cached, and also passes each object with its results to a listener.
+     *
+     * @param namespaces looks up a namespace by name
+     */
+    public static void run(
+            PolicySet policies,
+            ClusterReader cluster,
+            KnownObjects known,
+            Function<String, ObjectNode> namespaces,
+            ScanReports reports,
+            BiConsumer<ObjectNode, List<Result>> listener) {
+        Owners owners = Owners.forScan(rememberingLast(new StoredWorkloads(cluster)));
+        plan(policies, ServedResource.discover(cluster)).forEach((resource, chosen) -> {
             try {
                 cluster.list(resource, "", object -> {
                     if (!Meta.of(object).isTerminating()) {
-                        ReviewedRequest request =
-                                ReviewedRequest.creating(resource.resource(), object, known::namespace);
+                        ReviewedRequest request = ReviewedRequest.creating(resource.resource(), object, namespaces);
+                        request.inheritFrom(owners);
                         List<Result> results = policies.judge(request, known, chosen::contains);
                         reports.add(object, results);
                         listener.accept(object, results);
@@ -60,6 +74,21 @@ public final class ClusterScan {
                 reports.missed(resource.resource().groupResource(), String.valueOf(e.getMessage()));
             }
         });
+    }
+
+    /** Lists are sorted by name, so the pods of a workload follow each other. */
+    private static Owners.Source rememberingLast(Owners.Source source) {
+        record Read(String key, Optional<ObjectNode> object) {}
+        Map<GroupVersionResource, Read> last = new HashMap<>();
+        return (resource, namespace, name) -> {
+            String key = namespace + "/" + name;
+            Read read = last.get(resource);
+            if (read == null || !read.key().equals(key)) {
+                read = new Read(key, source.get(resource, namespace, name));
+                last.put(resource, read);
+            }
+            return read.object();
+        };
     }
 
     /** Assigns each policy the most preferred version of each resource that it matches. */

@@ -85,16 +85,26 @@ public final class ScanReports {
     void add(ObjectNode object, List<Result> results) {
         objects++;
         for (Result result : results) {
-            Report report = byNamespace.computeIfAbsent(
-                    Meta.of(object).namespace(), any -> new Report(new EnumMap<>(Status.class), new ArrayList<>()));
             Status status = Status.of(result.outcome());
-            report.summary().merge(status, 1L, Long::sum);
-            tallies.merge(new Tally(result.policy(), status), 1L, Long::sum);
+            Report report = count(Meta.of(object).namespace(), new Tally(result.policy(), status), 1);
             if (status != Status.pass && report.results().size() < limits.perNamespace() && listed < limits.inAll()) {
                 listed++;
                 report.results().add(new Listed(identity(object), result.policy(), status, message(result)));
             }
         }
+    }
+
+    /** Counts results without listing them. */
+    void addUnlisted(String namespace, Tally tally, long results) {
+        var _ = count(namespace, tally, results);
+    }
+
+    private Report count(String namespace, Tally tally, long results) {
+        Report report = byNamespace.computeIfAbsent(
+                namespace, any -> new Report(new EnumMap<>(Status.class), new ArrayList<>()));
+        report.summary().merge(tally.status(), results, Long::sum);
+        tallies.merge(tally, results, Long::sum);
+        return report;
     }
 
     private static ObjectNode identity(ObjectNode object) {

@@ -15,7 +15,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Merges the results of pods, ReplicaSets and Jobs into those of the workload that controls them, and keeps the most
- * severe one for each workload and policy.
+ * severe one for each workload and policy. Results beyond a memory budget are only counted.
  */
 public final class WorkloadResults {
 
@@ -26,9 +26,23 @@ public final class WorkloadResults {
             Result.Outcome.WARN,
             Result.Outcome.DENY);
 
+    private static final int WORKLOAD_BYTES = 600;
+    private static final int RESULT_BYTES = 128;
+
     private final Map<Reference, Map<String, Result>> results = new HashMap<>();
     private final Map<Reference, Reference> cronJobs = new HashMap<>();
     private final Map<Reference, String> uids = new HashMap<>();
+    private final Map<String, Map<ScanReports.Tally, Long>> unlistedByNamespace = new HashMap<>();
+    private long freeBytes;
+
+    /** Uses at most an eighth of the heap. */
+    public WorkloadResults() {
+        this(Runtime.getRuntime().maxMemory() / 8);
+    }
+
+    WorkloadResults(long maxBytes) {
+        this.freeBytes = maxBytes;
+    }
 
     private record Reference(String namespace, String kind, String name, String apiVersion) {
 
@@ -45,16 +59,46 @@ public final class WorkloadResults {
     public void add(ObjectNode object, List<Result> found) {
         Reference itself = reference(Meta.of(object).namespace(), object, object.path("metadata"));
         Optional<Reference> controller = controller(object, itself);
-        if (controller.isEmpty()) {
-            uids.put(itself, Meta.of(object).uid());
-        } else if (itself.is("batch/v1", "Job")) {
-            cronJobs.put(itself, controller.get());
-        } else if (itself.is("apps/v1", "ReplicaSet")
+        if (controller.isPresent()
+                && itself.is("apps/v1", "ReplicaSet")
                 && object.at("/spec/replicas").asInt(1) == 0) {
             // A Deployment keeps its earlier revisions, which run no pods.
             return;
         }
-        found.forEach(result -> merge(results, controller.orElse(itself), result));
+        if (freeBytes <= 0) {
+            found.forEach(result -> unlistedByNamespace
+                    .computeIfAbsent(itself.namespace(), any -> new HashMap<>())
+                    .merge(
+                            new ScanReports.Tally(result.policy(), ScanReports.Status.of(result.outcome())),
+                            1L,
+                            Long::sum));
+            return;
+        }
+        Reference workload = controller.orElse(itself);
+        freeBytes += bytes(workload);
+        if (controller.isEmpty()) {
+            uids.put(itself, Meta.of(object).uid());
+        } else if (itself.is("batch/v1", "Job")) {
+            cronJobs.put(itself, workload);
+            freeBytes -= WORKLOAD_BYTES;
+        }
+        found.forEach(result -> merge(
+                results, workload, new Result(result.policy(), result.violations(), result.exception(), Map.of(), 0)));
+        freeBytes -= bytes(workload);
+    }
+
+    /** Estimates the heap that a workload's results take. */
+    private long bytes(Reference workload) {
+        long bytes = uids.containsKey(workload) || results.containsKey(workload)
+                ? WORKLOAD_BYTES + workload.toString().length()
+                : 0;
+        for (Result result : results.getOrDefault(workload, Map.of()).values()) {
+            bytes += RESULT_BYTES;
+            for (Result.Violation violation : result.violations()) {
+                bytes += RESULT_BYTES + violation.message().length();
+            }
+        }
+        return bytes;
     }
 
     private Optional<Reference> controller(ObjectNode object, Reference itself) {
@@ -106,6 +150,8 @@ public final class WorkloadResults {
                         .forEach(result -> merge(merged, cronJobs.getOrDefault(each, each), result)));
         ScanReports reports = scan.withoutResults();
         merged.forEach((workload, byPolicy) -> reports.add(object(workload), List.copyOf(byPolicy.values())));
+        unlistedByNamespace.forEach((namespace, tallies) ->
+                tallies.forEach((tally, count) -> reports.addUnlisted(namespace, tally, count)));
         return reports;
     }
 

@@ -4,10 +4,12 @@ import io.davit.admission.known.KnownObjects;
 import io.davit.admission.known.ParamResolver;
 import io.davit.admission.known.RequiredObjects;
 import io.davit.cel.JsonValues;
+import io.davit.cel.Outcome;
 import io.davit.cel.value.MapValue;
 import io.davit.model.GroupVersionKind;
 import io.davit.model.meta.Meta;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -26,10 +28,13 @@ record Lookup(GroupVersionKind kind, String namespace) {
         return new RequiredObjects(kind, namespace.equals(ALL) ? "" : namespace);
     }
 
-    /** Returns the objects by name, or by {@code namespace/name} if they are from all namespaces. */
-    MapValue objects(ParamResolver known, String requestNamespace) {
-        return new ByName(
-                kind, namespace.isEmpty() ? requestNamespace : namespace, List.of(known.given(), known.others()));
+    /** Returns the objects by name, or by {@code namespace/name} if they are from all namespaces; or an error if some are evicted. */
+    Object objects(ParamResolver known, String requestNamespace) {
+        String where = namespace.isEmpty() ? requestNamespace : namespace;
+        Optional<String> unavailable = known.others().unavailable(new Lookup(kind, where).required());
+        return unavailable.isPresent()
+                ? new Outcome.Failed(unavailable.get())
+                : new ByName(kind, where, List.of(known.given(), known.others()));
     }
 
     /** A view of the caches. Reading one entry does not visit the others. */

@@ -158,14 +158,18 @@ public record PolicyException(
     }
 
     boolean covers(PolicyRequest request, Instant now) {
-        return now.isBefore(end)
-                && (namespaces.isEmpty() || namespaces.contains(request.namespace()))
+        return coversNamespace(request, now)
                 && (kinds.isEmpty() || kinds.contains(request.itself().kind().kind()))
                 && (names.isEmpty() || hasName(name(request)))
+                && (objectSelector == null || objectSelector.matches(labels(request)));
+    }
+
+    boolean coversNamespace(PolicyRequest request, Instant now) {
+        return now.isBefore(end)
+                && (namespaces.isEmpty() || namespaces.contains(request.namespace()))
                 && (namespaceSelector == null
                         || namespaceSelector.isEverything()
-                        || (request.hasNamespace() && namespaceSelector.matches(request.namespaceLabels())))
-                && (objectSelector == null || objectSelector.matches(labels(request)));
+                        || (request.hasNamespace() && namespaceSelector.matches(request.namespaceLabels())));
     }
 
     private boolean hasName(String object) {
@@ -175,10 +179,13 @@ public record PolicyException(
 
     /**
      * Returns the object's name. The request has none if the name is generated, and during mutation neither has the
-     * object. Its {@code generateName} then stands for a name that only a prefix can match.
+     * object. Its {@code generateName} then stands for a name that only a prefix can match. Nor has a request to delete a
+     * collection, which is reviewed for each object.
      */
     private static String name(PolicyRequest request) {
-        ObjectNode object = request.object(request.itself());
+        ObjectNode object = request.operation().equals("DELETE")
+                ? request.oldObject(request.itself())
+                : request.object(request.itself());
         if (!request.name().isEmpty() || object == null) {
             return request.name();
         }

@@ -17,6 +17,7 @@ import io.davit.policy.PolicyBinding;
 import io.davit.policy.PolicyRequest;
 import io.davit.policy.ValidatingPolicy;
 import java.time.Clock;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -154,6 +155,7 @@ public final class PolicySet {
 
     /** Evaluates only the policies whose match constraints satisfy the predicate. */
     public List<Result> judge(PolicyRequest request, KnownObjects known, Predicate<MatchConstraints> chosen) {
+        int evictions = known.evictions();
         ParamResolver params = params(known);
         List<Result> results = new ArrayList<>();
         for (Validator validator :
@@ -165,55 +167,69 @@ public final class PolicySet {
             PolicyRequest subject = validator.subject(request);
             Validator.Said said = validator.evaluate(subject, params);
             if (said != null) {
-                boolean passes = said.violations().isEmpty();
+                List<Result.Violation> violations = said.violations();
+                String exception = "";
+                if (!violations.isEmpty()) {
+                    ExistingViolations existing = new ExistingViolations(validator, request, params);
+                    violations = existing.tolerate(violations);
+                    exception = exception(
+                            validator.name(),
+                            request,
+                            subject,
+                            owner -> owner.current() || existing.of(owner).containsAll(said.violations()));
+                }
                 results.add(new Result(
-                        validator.name(),
-                        passes ? said.violations() : tolerating(said.violations(), validator, request, params),
-                        passes ? "" : exception(validator.name(), request, subject),
-                        said.annotations(),
-                        System.nanoTime() - began));
+                        validator.name(), violations, exception, said.annotations(), System.nanoTime() - began));
             }
         }
-        return results;
-    }
-
-    /** Turns denials into warnings if the old object had the same violations and may keep them. */
-    private static List<Result.Violation> tolerating(
-            List<Result.Violation> violations, Validator validator, PolicyRequest request, ParamResolver params) {
-        ObjectNode old = request.oldObject(request.itself());
-        if (old == null || !request.operation().equals("UPDATE")) {
-            return violations;
-        }
-        PolicyRequest before;
-        if (Cleanup.is(request)) {
-            before = RequestView.keeping(request, old);
-        } else if (validator.options().allowsExistingViolations()) {
-            before = RequestView.creating(request, old);
-        } else {
-            return violations;
-        }
-        Validator.Said existing = validator.evaluate(validator.subject(before), params);
-        return existing == null
-                ? violations
-                : violations.stream()
-                        .map(each -> each.action() == Action.Deny
-                                        && existing.violations().contains(each)
-                                ? new Result.Violation(Action.Warn, each.message(), each.reason())
-                                : each)
-                        .toList();
+        return known.evictions() == evictions ? results : judge(request, known, chosen);
     }
 
     /**
      * Returns the name of the exception that exempts a request from a policy, or an empty string. A pod template is
-     * exempt if its workload or its pods are.
+     * exempt if its workload or its pods are, and an object is exempt if one of its {@link Owners} is.
      */
     public String exception(String policy, PolicyRequest request, PolicyRequest subject) {
-        for (PolicyException each : exceptions.getOrDefault(policy, List.of())) {
-            if (each.covers(request, clock.instant()) || each.covers(subject, clock.instant())) {
+        return exception(policy, request, subject, Owners.Owner::current);
+    }
+
+    private String exception(
+            String policy, PolicyRequest request, PolicyRequest subject, Predicate<Owners.Owner> passesOn) {
+        for (PolicyException each : exceptionsFrom(policy)) {
+            Instant now = clock.instant();
+            if (each.coversNamespace(request, now)
+                    && (each.covers(request, now)
+                            || each.covers(subject, now)
+                            || ReviewedRequest.owners(request).stream()
+                                    .anyMatch(owner -> covers(each, owner, request) && passesOn.test(owner)))) {
                 return each.name();
             }
         }
         return "";
+    }
+
+    private boolean covers(PolicyException exception, Owners.Owner owner, PolicyRequest request) {
+        PolicyRequest workload = owner.creation(request);
+        return exception.covers(workload, clock.instant())
+                || Stream.ofNullable(owner.workload().podCreation(workload))
+                        .anyMatch(pod -> exception.covers(pod, clock.instant()));
+    }
+
+    private List<PolicyException> exceptionsFrom(String policy) {
+        return exceptions.getOrDefault(policy, List.of());
+    }
+
+    public List<PolicyScope> validatingScopes() {
+        return validators.stream()
+                .flatMap(each -> PolicyScope.of(each, exceptionsFrom(each.name())))
+                .toList();
+    }
+
+    public List<PolicyScope> mutatingScopes(Predicate<Mutator> chosen) {
+        return mutators.stream()
+                .filter(chosen)
+                .flatMap(each -> PolicyScope.of(each.bound(), each.options(), exceptionsFrom(each.name())))
+                .toList();
     }
 
     /** Returns the mutating policies that may match a resource, in invocation order. */
@@ -257,6 +273,15 @@ public final class PolicySet {
     /** Returns the disjoint sets of additional cluster objects that the policies read. */
     public Set<RequiredObjects> needed() {
         Set<RequiredObjects> needed = new LinkedHashSet<>(List.of(new RequiredObjects(KnownObjects.NAMESPACE, "")));
+        needed.addAll(reads());
+        Set<RequiredObjects> all = Set.copyOf(needed);
+        needed.removeIf(each -> !each.namespace().isEmpty() && all.contains(new RequiredObjects(each.kind(), "")));
+        return needed;
+    }
+
+    /** Returns the parameters and lookups of the policies, which may overlap. */
+    public Set<RequiredObjects> reads() {
+        Set<RequiredObjects> needed = new LinkedHashSet<>();
         for (Validator validator : validators) {
             switch (validator) {
                 case Validator.InCel cel -> {
@@ -271,8 +296,6 @@ public final class PolicySet {
             addParams(mutator.bound(), needed);
             mutator.options().lookups().byName().values().forEach(each -> needed.add(each.required()));
         }
-        Set<RequiredObjects> all = Set.copyOf(needed);
-        needed.removeIf(each -> !each.namespace().isEmpty() && all.contains(new RequiredObjects(each.kind(), "")));
         return needed;
     }
 

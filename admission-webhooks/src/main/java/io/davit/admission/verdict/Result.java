@@ -43,6 +43,10 @@ public record Result(
         return has(Action.Deny) ? Outcome.DENY : has(Action.Warn) ? Outcome.WARN : Outcome.AUDIT;
     }
 
+    public boolean isAudited() {
+        return !counting().isEmpty() && has(Action.Audit);
+    }
+
     private boolean has(Action action) {
         return violations.stream().anyMatch(each -> each.action() == action);
     }

@@ -41,6 +41,8 @@ public final class ReviewedRequest implements PolicyRequest {
     private @Nullable ObjectNode namespaceObject;
     private @Nullable Map<String, String> namespaceLabels;
     private @Nullable Authorizer authorizer;
+    private Owners ownerSource = Owners.NONE;
+    private @Nullable List<Owners.Owner> owners;
 
     /**
      * @param namespaces looks up a namespace by name
@@ -120,6 +122,22 @@ public final class ReviewedRequest implements PolicyRequest {
      */
     public boolean isFor(MatchConstraints constraints) {
         return sent.equals(itself) || sent.equals(constraints.match(this));
+    }
+
+    /** Lets the object inherit exceptions and existing violations. Its owners are read only if that could matter. */
+    public void inheritFrom(Owners source) {
+        ownerSource = source;
+    }
+
+    /** Returns the verified owners of a request's object. */
+    static List<Owners.Owner> owners(PolicyRequest request) {
+        if (!(request instanceof ReviewedRequest reviewed)) {
+            return List.of();
+        }
+        if (reviewed.owners == null) {
+            reviewed.owners = reviewed.ownerSource.of(reviewed);
+        }
+        return reviewed.owners;
     }
 
     /** Replaces the request's object with a mutated one. */

@@ -1,6 +1,8 @@
 package io.davit.admission.verdict;
 
+import io.davit.admission.known.KnownObjects;
 import io.davit.admission.known.ParamResolver;
+import io.davit.admission.known.RequiredObjects;
 import io.davit.admission.verdict.Result.Violation;
 import io.davit.model.GroupVersionResource;
 import io.davit.model.error.Reason;
@@ -86,13 +88,27 @@ sealed interface Validator {
                 return found.evaluated().isEmpty() ? null : Said.NOTHING;
             }
             List<Violation> violations = new ArrayList<>();
-            found.refusals().forEach(each -> violations.add(new Violation(Action.Deny, each.why(), each.reason())));
+            found.refusals()
+                    .forEach(each -> actions(each)
+                            .forEach(action -> violations.add(new Violation(action, each.why(), each.reason()))));
             found.warnings().forEach(each -> violations.add(new Violation(Action.Warn, each.why(), Reason.INVALID)));
             found.audited().forEach(each -> violations.add(new Violation(Action.Audit, each.why(), Reason.INVALID)));
             Map<String, String> annotations = new LinkedHashMap<>();
             found.annotations().forEach(each -> annotations.put(each.key(), each.value()));
             annotations.remove(ValidationResults.FAILURE);
             return new Said(violations, annotations);
+        }
+
+        /** A misconfigured binding denies regardless of its actions, but evicted parameters must not make an Audit policy deny. */
+        private List<Action> actions(ValidationResults.Refusal refusal) {
+            if (!refusal.why().endsWith(KnownObjects.OVER_BUDGET)) {
+                return List.of(Action.Deny);
+            }
+            return bound.bindings().stream()
+                    .filter(binding -> binding.name().equals(refusal.binding()))
+                    .flatMap(binding -> binding.actions().stream())
+                    .map(Action::valueOf)
+                    .toList();
         }
     }
 
@@ -137,8 +153,14 @@ sealed interface Validator {
             if (actions.isEmpty()) {
                 return null;
             }
+            List<String> unavailable = policy.reads().stream()
+                    .flatMap(kind -> known.others().unavailable(new RequiredObjects(kind, "")).stream())
+                    .toList();
+            List<String> messages = unavailable.isEmpty()
+                    ? policy.violations(object, request.oldObject(as), known.others())
+                    : unavailable;
             return new Said(
-                    policy.violations(object, request.oldObject(as), known.others()).stream()
+                    messages.stream()
                             .flatMap(message ->
                                     actions.stream().map(action -> new Violation(action, message, Reason.INVALID)))
                             .toList(),

@@ -5,13 +5,14 @@ import io.davit.admission.mutation.JsonPatchDiff;
 import io.davit.admission.mutation.MutatingPolicyChain;
 import io.davit.admission.verdict.ActivePolicies;
 import io.davit.admission.verdict.Mutator;
+import io.davit.admission.verdict.Owners;
+import io.davit.admission.verdict.PolicyScope;
 import io.davit.admission.verdict.PolicySet;
 import io.davit.admission.verdict.Result;
 import io.davit.admission.verdict.ReviewedRequest;
 import io.davit.cel.Authorizer;
 import io.davit.model.error.ApiException;
 import io.davit.operator.Webhook.FailurePolicy;
-import io.davit.policy.MatchConstraints;
 import io.davit.webhook.review.AdmissionReviews;
 import io.davit.webhook.review.ReviewEndpoint;
 import io.fabric8.kubernetes.api.model.admissionregistration.v1.ValidatingWebhook;
@@ -29,7 +30,7 @@ public final class PolicyWebhook implements ReviewEndpoint {
     private final ActivePolicies policies;
     private final Lookups lookups;
     private final FailurePolicy failurePolicy;
-    private final BiConsumer<ReviewedRequest, Result> denials;
+    private final BiConsumer<ReviewedRequest, Result> violations;
     private final PolicyMeters meters;
 
     /** The phases of admission, in order. */
@@ -56,25 +57,26 @@ public final class PolicyWebhook implements ReviewEndpoint {
             KnownObjects known,
             Function<String, ObjectNode> namespaces,
             Function<ObjectNode, Authorizer> authorizers,
-            MutatingPolicyChain.Types types) {}
+            MutatingPolicyChain.Types types,
+            Owners owners) {}
 
-    /** @param denials called for each policy that denies a request */
+    /** @param violations called for each policy that denies or audits a request */
     public PolicyWebhook(
             Phase phase,
             ActivePolicies policies,
             Lookups lookups,
             FailurePolicy failurePolicy,
-            BiConsumer<ReviewedRequest, Result> denials,
+            BiConsumer<ReviewedRequest, Result> violations,
             MeterRegistry registry) {
         this.phase = phase;
         this.policies = policies;
         this.lookups = lookups;
         this.failurePolicy = failurePolicy;
-        this.denials = denials;
+        this.violations = violations;
         this.meters = new PolicyMeters(registry);
     }
 
-    /** Returns a webhook for policies that never change, which does not record denials. */
+    /** Returns a webhook for policies that never change, which does not record violations. */
     public static PolicyWebhook validating(
             PolicySet policies, Lookups lookups, FailurePolicy failurePolicy, MeterRegistry registry) {
         return new PolicyWebhook(
@@ -102,16 +104,12 @@ public final class PolicyWebhook implements ReviewEndpoint {
      */
     @Override
     public List<ValidatingWebhook> entries() {
-        if (!mutates()) {
-            return WebhookRules.of("", policies.get().validating().values(), failurePolicy);
-        }
-        List<MatchConstraints> matched = policies.get().mutating().stream()
-                .filter(this::invokes)
-                .map(Mutator::constraints)
-                .toList();
+        List<PolicyScope> scopes = mutates()
+                ? policies.get().mutatingScopes(this::invokes)
+                : policies.get().validatingScopes();
         return isReinvoked()
-                ? WebhookRules.of("reinvoked-", matched, FailurePolicy.Ignore)
-                : WebhookRules.of("", matched, failurePolicy);
+                ? WebhookRules.of("reinvoked-", scopes, true, FailurePolicy.Ignore)
+                : WebhookRules.of("", scopes, mutates(), failurePolicy);
     }
 
     @Override
@@ -134,14 +132,15 @@ public final class PolicyWebhook implements ReviewEndpoint {
     public AdmissionReviews.Answer answer(byte[] review) {
         ObjectNode asked = ReviewResponse.request(review);
         ReviewedRequest request = new ReviewedRequest(asked, lookups.namespaces(), lookups.authorizers());
+        request.inheritFrom(lookups.owners());
         ObjectNode before = request.object(request.sent());
         ReviewResponse response = new ReviewResponse(asked.path("uid").asString(""));
         try {
             for (Result result : evaluate(request)) {
                 Result.Outcome outcome = result.outcome();
                 meters.add(result, outcome);
-                if (outcome == Result.Outcome.DENY) {
-                    denials.accept(request, result);
+                if (outcome == Result.Outcome.DENY || result.isAudited()) {
+                    violations.accept(request, result);
                 }
                 response.add(result);
             }

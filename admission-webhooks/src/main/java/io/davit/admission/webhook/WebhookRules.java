@@ -1,36 +1,56 @@
 package io.davit.admission.webhook;
 
+import io.davit.admission.verdict.PolicyScope;
+import io.davit.admission.verdict.Selectors;
+import io.davit.admission.webhook.RequestPartition.Part;
+import io.davit.admission.webhook.ScopeExpression.Detail;
 import io.davit.model.GroupResource;
 import io.davit.model.name.Names;
+import io.davit.model.selector.Requirement;
 import io.davit.operator.Webhook.FailurePolicy;
 import io.davit.policy.ExemptResources;
-import io.davit.policy.MatchConstraints;
 import io.davit.policy.ResourceRule;
+import io.fabric8.kubernetes.api.model.LabelSelectorRequirement;
 import io.fabric8.kubernetes.api.model.admissionregistration.v1.MatchCondition;
 import io.fabric8.kubernetes.api.model.admissionregistration.v1.RuleWithOperations;
 import io.fabric8.kubernetes.api.model.admissionregistration.v1.RuleWithOperationsBuilder;
 import io.fabric8.kubernetes.api.model.admissionregistration.v1.ValidatingWebhook;
 import io.fabric8.kubernetes.api.model.admissionregistration.v1.ValidatingWebhookBuilder;
 import java.util.ArrayList;
-import java.util.Collection;
-import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
  * Builds webhook rules that match exactly the requests that some policy matches.
  *
  * <p>One webhook receives requests in their original version. The service cannot convert objects, so for each version
- * that a policy names, an additional webhook receives the other versions converted to it.
+ * that a policy names, an additional webhook receives the other versions converted to it. With the failure policy
+ * {@code Fail}, each of them is divided by a {@link RequestPartition}.
  */
-final class WebhookRules {
+public final class WebhookRules {
+
+    /** Access reviews, leader election Leases and the policies themselves, which wildcards would otherwise match. */
+    public static final Set<GroupResource> UNCHECKED = Stream.concat(
+                    ExemptResources.all().stream(),
+                    Stream.of(
+                            new GroupResource("coordination.k8s.io", "leases"),
+                            new GroupResource("davit.io", "mutatingpolicies"),
+                            new GroupResource("davit.io", "validatingpolicies")))
+            .collect(Collectors.toUnmodifiableSet());
+
+    /** CEL accepts 100,000 characters. */
+    private static final int MAX_CONDITION = 90_000;
+
+    /** The length of all conditions of a configuration, well below etcd's limit for an object. */
+    private static final int MAX_CONDITIONS = 600_000;
 
     private static final String NAME = "policies.admission.davit.io";
-    private static final String ANY = "*";
+
+    /** Stands for the version in which a request was made. */
+    private static final String ORIGINAL = "";
 
     /**
      * Exempts nodes and the control plane, which must start regardless of policies. Controllers use service accounts,
@@ -46,54 +66,99 @@ final class WebhookRules {
 
     /** @param prefix distinguishes the names from those of other webhooks in the same configuration */
     static List<ValidatingWebhook> of(
-            String prefix, Collection<MatchConstraints> policies, FailurePolicy failurePolicy) {
-        Set<RuleWithOperations> exact = new LinkedHashSet<>();
-        Map<String, Set<RuleWithOperations>> converted = new TreeMap<>();
-        for (MatchConstraints policy : policies) {
-            for (ResourceRule rule : policy.rules()) {
-                exact.add(rule(rule, rule.versions()));
-                if (policy.equivalent() && !rule.versions().contains(ANY)) {
-                    // An invalid version matches nothing, but would make the whole configuration invalid.
-                    rule.versions().stream()
-                            .filter(version -> Names.dns1123Label(version).isEmpty())
-                            .forEach(version -> converted
-                                    .computeIfAbsent(version, any -> new LinkedHashSet<>())
-                                    .add(rule(rule, List.of(version))));
-                }
-            }
-        }
+            String prefix, List<PolicyScope> scopes, boolean mutates, FailurePolicy failurePolicy) {
+        // An invalid version matches nothing, but would make the whole configuration invalid.
+        List<String> versions = Stream.concat(
+                        Stream.of(ORIGINAL),
+                        scopes.stream()
+                                .flatMap(scope -> scope.rules().stream())
+                                .flatMap(rule -> rule.versions().stream())
+                                .filter(version -> Names.dns1123Label(version).isEmpty()))
+                .distinct()
+                .sorted()
+                .toList();
         List<ValidatingWebhook> entries = new ArrayList<>();
-        if (!exact.isEmpty()) {
-            entries.add(entry(prefix + NAME, exact, failurePolicy)
-                    .withMatchPolicy("Exact")
-                    .build());
+        int room = MAX_CONDITIONS;
+        for (String version : versions) {
+            List<PolicyScope> matching = scopes.stream()
+                    .filter(scope -> !rules(scope, version).isEmpty())
+                    .toList();
+            List<Part> parts =
+                    failurePolicy == FailurePolicy.Fail && matching.stream().anyMatch(PolicyScope::rejects)
+                            ? divided(matching, mutates, !version.equals(ORIGINAL), room)
+                            : List.of(Part.whole(FailurePolicy.Ignore, matching));
+            room -= lengths(parts).sum();
+            parts.stream()
+                    .filter(part -> !part.scopes().isEmpty())
+                    .forEach(part -> entries.add(entry(prefix, version, part)));
         }
-        converted.forEach((version, rules) -> entries.add(entry(version + "." + prefix + NAME, rules, failurePolicy)
-                .withMatchPolicy("Equivalent")
-                .addToMatchConditions(0, new MatchCondition(CONVERTED, "is-converted"))
-                .build()));
         return entries;
     }
 
-    private static ValidatingWebhookBuilder entry(
-            String name, Set<RuleWithOperations> rules, FailurePolicy failurePolicy) {
-        return new ValidatingWebhookBuilder()
-                .withName(name)
-                .withRules(List.copyOf(rules))
-                .withFailurePolicy(failurePolicy.name())
-                .withSideEffects("NoneOnDryRun")
-                .addToMatchConditions(new MatchCondition(NOT_OF_THE_SYSTEM, "is-not-of-the-system"))
-                .addToMatchConditions(new MatchCondition(notVital(), "is-not-vital"));
+    /** Gives up detail until the conditions fit, which only lets more requests fail closed. */
+    private static List<Part> divided(List<PolicyScope> scopes, boolean mutates, boolean converted, int room) {
+        return Stream.of(Detail.CONDITIONS, Detail.OBJECT_LABELS, Detail.REQUEST)
+                .map(detail -> new RequestPartition(scopes, mutates, converted, detail).parts())
+                .filter(parts -> lengths(parts).sum() <= room && lengths(parts).allMatch(each -> each <= MAX_CONDITION))
+                .findFirst()
+                .orElse(List.of(Part.whole(FailurePolicy.Fail, scopes)));
     }
 
-    /** Excludes access reviews, leader election Leases and the policies themselves, which wildcards would otherwise match. */
+    private static IntStream lengths(List<Part> parts) {
+        return parts.stream().mapToInt(part -> part.condition().length());
+    }
+
+    private static List<RuleWithOperations> rules(PolicyScope scope, String version) {
+        return version.equals(ORIGINAL)
+                ? scope.rules().stream()
+                        .map(rule -> rule(rule, rule.versions()))
+                        .toList()
+                : scope.rules().stream()
+                        .filter(rule ->
+                                scope.policy().equivalent() && rule.versions().contains(version))
+                        .map(rule -> rule(rule, List.of(version)))
+                        .toList();
+    }
+
+    private static ValidatingWebhook entry(String prefix, String version, Part part) {
+        boolean converted = !version.equals(ORIGINAL);
+        ValidatingWebhookBuilder entry = new ValidatingWebhookBuilder()
+                .withName(part.prefix() + (converted ? version + "." : "") + prefix + NAME)
+                .withRules(part.scopes().stream()
+                        .flatMap(scope -> rules(scope, version).stream())
+                        .distinct()
+                        .toList())
+                .withMatchPolicy(converted ? "Equivalent" : "Exact")
+                .withFailurePolicy(part.failurePolicy().name())
+                .withSideEffects("NoneOnDryRun")
+                .withNewNamespaceSelector()
+                .withMatchExpressions(part.namespaces().stream()
+                        .map(WebhookRules::requirement)
+                        .toList())
+                .endNamespaceSelector();
+        if (converted) {
+            entry.addToMatchConditions(new MatchCondition(CONVERTED, "is-converted"));
+        }
+        entry.addToMatchConditions(
+                new MatchCondition(NOT_OF_THE_SYSTEM, "is-not-of-the-system"),
+                new MatchCondition(notVital(), "is-not-vital"));
+        if (!part.condition().equals(Expressions.TRUE)) {
+            // The API server evaluates every condition, even after a false one.
+            String shortcut = converted ? "(" + CONVERTED + ")" : Expressions.TRUE;
+            entry.addToMatchConditions(new MatchCondition(Expressions.and(shortcut, part.condition()), "is-in-scope"));
+        }
+        return entry.build();
+    }
+
+    private static LabelSelectorRequirement requirement(Requirement requirement) {
+        boolean negative = Selectors.isNegative(requirement);
+        String operator =
+                requirement.values().isEmpty() ? (negative ? "DoesNotExist" : "Exists") : (negative ? "NotIn" : "In");
+        return new LabelSelectorRequirement(requirement.key(), operator, requirement.values());
+    }
+
     private static String notVital() {
-        return Stream.concat(
-                        ExemptResources.all().stream(),
-                        Stream.of(
-                                new GroupResource("coordination.k8s.io", "leases"),
-                                new GroupResource("davit.io", "mutatingpolicies"),
-                                new GroupResource("davit.io", "validatingpolicies")))
+        return UNCHECKED.stream()
                 .map(each -> "'" + each.group() + "/" + each.resource() + "'")
                 .sorted()
                 .collect(Collectors.joining(

@@ -106,10 +106,18 @@ class BrokenClustersTest {
         installation.isolate(replica);
         Cluster.await("the withdrawal", () -> deploy(shop, "nginx").isOk());
         Webhooks webhooks = replica.context().getBean(Webhooks.class);
+        Cluster.await("the time", () -> webhooks.lastUnregistered().isPresent());
         Cluster.await("a trial", () -> webhooks.problem().orElse("").contains("the connectivity check failed"));
 
         assertThat(deploy(shop, "nginx").isOk()).isTrue();
         assertThat(replica.get("/actuator/prometheus")).contains("davit_webhook_registered 0.0");
+
+        assertThat(replica.get("/actuator/prometheus"))
+                .containsPattern("davit_admission_unregistered_timestamp_seconds [1-9]");
+        Cluster.await(
+                "the Event",
+                () -> cluster.client().v1().events().inNamespace(own).list().getItems().stream()
+                        .anyMatch(each -> each.getReason().equals("WebhooksUnregistered")));
 
         installation.reconnect(replica);
         awaitEnforced();

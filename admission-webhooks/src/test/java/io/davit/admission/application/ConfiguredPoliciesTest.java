@@ -127,6 +127,7 @@ class ConfiguredPoliciesTest {
                         true,
                         false,
                         FailurePolicy.Ignore,
+                        null,
                         new AdmissionProperties.Scanning(true, Duration.ofHours(1), 500, 10_000, false),
                         new AdmissionProperties.Watching(Duration.ofSeconds(5), Duration.ofSeconds(30))));
     }

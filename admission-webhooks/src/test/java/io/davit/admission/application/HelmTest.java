@@ -5,10 +5,14 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.davit.admission.application.Installation.Replica;
 import io.davit.admission.cluster.ServedResource;
+import io.davit.admission.cluster.StoredWorkloads;
 import io.davit.admission.cluster.WatchedObjects;
 import io.davit.admission.manifest.Manifest;
+import io.davit.await.Await;
 import io.davit.generator.chart.Helm;
+import io.davit.model.GroupVersionResource;
 import io.davit.model.meta.Meta;
+import io.davit.operator.client.ClusterClient;
 import io.davit.operator.runtime.schedule.OperatorClock;
 import io.fabric8.kubernetes.api.model.OwnerReference;
 import io.fabric8.kubernetes.api.model.rbac.PolicyRule;
@@ -26,6 +30,7 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -77,16 +82,13 @@ class HelmTest {
                     "policies.reads=[{\"apiGroups\":[\"\"],\"resources\":[\"configmaps\"]}]",
                     "--set-file",
                     "policies.files.own=" + home.resolve("own.yaml"));
-            assertThat(said).doesNotContain("would violate");
+            assertThat(said).doesNotContain("would violate").contains("The watchdog unregisters the webhooks");
             Set<Right> granted = granted(cluster.client());
 
             try (Installation installation = new Installation(cluster, NAMESPACE, NAME, RELEASE + "-webhook")) {
                 exercise(cluster, installation);
-                Cluster.await(
-                        "all events",
-                        () -> used(log).containsAll(granted)
-                                || Cluster.events(log).stream().anyMatch(HelmTest::isWithdrawal));
-                assertThat(used(log)).containsExactlyInAnyOrderElementsOf(granted);
+                Await.atMost(Duration.ofSeconds(60))
+                        .untilAsserted(() -> assertThat(used(log)).containsExactlyInAnyOrderElementsOf(granted));
                 assertThat(Cluster.events(log))
                         .noneMatch(event -> event.at("/responseStatus/code").asInt(0) == 403);
             }
@@ -109,6 +111,7 @@ class HelmTest {
                     .endpointSlices()
                     .inNamespace(NAMESPACE)
                     .delete();
+            cluster.client().v1().events().inNamespace(NAMESPACE).delete();
             helm.run("uninstall", RELEASE, "--namespace", NAMESPACE);
             assertThat(left(cluster)).isEmpty();
         }
@@ -134,6 +137,18 @@ class HelmTest {
         assertThatThrownBy(() -> replica.context().getBean(WatchedObjects.class).namespace("too-new"))
                 .hasMessageContaining("not found");
 
+        StoredWorkloads owners =
+                new StoredWorkloads(WatchedObjects.reader(replica.context().getBean(ClusterClient.class)));
+        Map.of(
+                        "",
+                        List.of("replicationcontrollers"),
+                        "apps",
+                        List.of("daemonsets", "deployments", "replicasets", "statefulsets"),
+                        "batch",
+                        List.of("cronjobs", "jobs"))
+                .forEach((group, resources) -> resources.forEach(resource -> assertThat(
+                                owners.get(new GroupVersionResource(group, "v1", resource), "default", "none"))
+                        .isEmpty()));
         for (String kind : List.of("ValidatingPolicy", "MutatingPolicy", "PolicyException")) {
             ObjectNode empty = Cluster.object(
                     "{apiVersion: davit.io/v1, kind: %s, metadata: {name: empty}, spec: {}}".formatted(kind));
@@ -279,12 +294,6 @@ class HelmTest {
             }
         }
         return rights;
-    }
-
-    private static boolean isWithdrawal(ObjectNode event) {
-        return event.at("/user/username").asString("").endsWith("-watchdog")
-                && event.path("verb").asString().equals("patch")
-                && event.at("/objectRef/resource").asString().startsWith("validating");
     }
 
     /** Whatever is in the namespace, or named after the release. */

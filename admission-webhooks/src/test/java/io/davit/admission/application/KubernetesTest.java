@@ -2,88 +2,31 @@ package io.davit.admission.application;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.davit.admission.application.Installation.Replica;
 import io.davit.admission.cluster.ClusterReader;
 import io.davit.await.Await;
-import io.davit.generator.chart.Helm;
 import io.davit.model.meta.Meta;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.MethodOrderer.OrderAnnotation;
 import org.junit.jupiter.api.Order;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestInstance;
-import org.junit.jupiter.api.TestInstance.Lifecycle;
-import org.junit.jupiter.api.TestMethodOrder;
-import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Runs the guide's policies behind kube-apiserver, with the chart's CRDs, settings and RBAC rules. */
-@Tag("e2e")
-@TestInstance(Lifecycle.PER_CLASS)
-@TestMethodOrder(OrderAnnotation.class)
-class KubernetesTest {
+class KubernetesTest extends OnKubernetes {
 
-    private static final String NAMESPACE = "guard";
-    private static final String RELEASE = "davit-admission-webhooks";
-    private static final String NAME = NAMESPACE + "-" + RELEASE;
-    private static final Path CONTROL_PLANE = Path.of("../operators/e2e/src/test/sh/control-plane");
-
-    private Path home;
-    private Cluster cluster;
-    private Installation installation;
-    private String[] settings;
-    private Replica replica;
-
-    @BeforeAll
-    void start(@TempDir Path directory) throws Exception {
-        home = directory;
-        controlPlane("up", "--disable-admission-plugins", "ServiceAccount");
-        cluster = Cluster.of(home.resolve("kubeconfig"));
-        Stream.of(NAMESPACE, "platform", "shop").forEach(cluster::addNamespace);
-        Files.writeString(home.resolve("values.yaml"), """
+    @Override
+    String values() {
+        return """
                 failurePolicy: Fail
                 scan: {policyReports: true, interval: 1s}
                 policies:
                   ready: {external-addresses: Deny}
                   reads: [{apiGroups: [""], resources: [configmaps], namespace: platform}]
-                """);
-        new Helm(home)
-                .run(
-                        "install",
-                        RELEASE,
-                        ChartTest.CHART.toString(),
-                        "--namespace=" + NAMESPACE,
-                        "--values=" + home.resolve("values.yaml"));
-        settings = HelmTest.settings(cluster.client(), home);
-        // Only a change of the policies updates the registration.
-        installation = new Installation(cluster, NAMESPACE, NAME, RELEASE + "-webhook").checkingEvery("1h");
-        replica = startReplica();
-    }
-
-    private Replica startReplica() throws IOException {
-        Replica started = installation.start(cluster.config(NAMESPACE, RELEASE), List.of(), settings);
-        started.awaitRegistered();
-        return started;
-    }
-
-    @AfterAll
-    void stop() throws Exception {
-        try {
-            installation.close();
-            cluster.close();
-        } finally {
-            controlPlane("down");
-        }
+                """;
     }
 
     @Test
@@ -287,21 +230,6 @@ class KubernetesTest {
                 .isTrue();
     }
 
-    private void awaitDenial(ObjectNode object, String message) {
-        Await.atMost(Duration.ofSeconds(60))
-                .untilAsserted(
-                        () -> assertThat(cluster.dryRun(object).message()).contains(message));
-    }
-
-    /** Returns the resource's condition once it has the reason. */
-    private JsonNode awaitReason(ObjectNode resource, String reason) {
-        Await.atMost(Duration.ofSeconds(60))
-                .untilAsserted(() -> assertThat(
-                                cluster.get(resource).at("/status/conditions/0").toString())
-                        .contains("\"reason\":\"" + reason + "\""));
-        return cluster.get(resource).at("/status/conditions/0");
-    }
-
     /** Returns the first manifest of the guide that contains a string. */
     private static ObjectNode guide(String part) throws IOException {
         return Stream.of(Files.readString(Path.of("../src-docs/guide/webhook-service.md"))
@@ -310,15 +238,5 @@ class KubernetesTest {
                 .map(block -> Cluster.object(block.substring("yaml".length())))
                 .findFirst()
                 .orElseThrow();
-    }
-
-    private void controlPlane(String verb, String... flags) throws IOException, InterruptedException {
-        Process process = new ProcessBuilder(
-                        Stream.concat(Stream.of(CONTROL_PLANE.toString(), verb, home.toString()), Stream.of(flags))
-                                .toList())
-                .redirectErrorStream(true)
-                .start();
-        String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        assertThat(process.waitFor()).as(output).isZero();
     }
 }

@@ -7,11 +7,13 @@ import io.davit.admission.manifest.Manifests;
 import io.davit.admission.verdict.Action;
 import io.davit.admission.verdict.Result;
 import io.davit.model.error.Reason;
+import io.davit.model.json.Json;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.node.ObjectNode;
 
 class WorkloadResultsTest {
 
@@ -52,5 +54,22 @@ class WorkloadResultsTest {
                         .object(),
                 List.of(new Result(
                         "images", List.of(new Result.Violation(action, "bad", Reason.INVALID)), "", Map.of(), 0)));
+    }
+
+    @Test
+    void onlyCountsTheResultsBeyondItsBudget() {
+        WorkloadResults bounded = new WorkloadResults(10_000);
+        Result denied = new Result(
+                "long", List.of(new Result.Violation(Action.Deny, "x".repeat(5_000), Reason.INVALID)), "", Map.of(), 0);
+        for (int i = 0; i < 10; i++) {
+            ObjectNode secret = Json.object().put("apiVersion", "v1").put("kind", "Secret");
+            secret.putObject("metadata").put("namespace", "shop").put("name", "s" + i);
+            bounded.add(secret, List.of(denied));
+        }
+
+        ScanReports reports = bounded.reports(new ScanReports(ScanReports.Limits.NONE, Instant.EPOCH));
+
+        assertThat(reports.listed()).hasSize(2);
+        assertThat(reports.tallies().values()).containsExactly(10L);
     }
 }

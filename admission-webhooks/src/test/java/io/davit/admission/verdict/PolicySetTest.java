@@ -8,10 +8,12 @@ import io.davit.admission.manifest.Manifest;
 import io.davit.admission.manifest.Manifests;
 import io.davit.admission.verdict.Result.Outcome;
 import io.davit.model.GroupVersionKind;
+import io.davit.model.meta.Meta;
 import java.nio.charset.StandardCharsets;
 import java.time.Clock;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -219,6 +221,72 @@ class PolicySetTest {
         assertThat(compiled(limit.replace("[pods]", "[deployments, deployments/scale]"))
                         .warnings())
                 .isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource(textBlock = """
+        # user, UID in the pod's reference, image of the Deployment, outcome
+        kube-system:replicaset-controller, web-1, bad, EXCEPTED
+        shop:replicaset-controller, web-1, bad, DENY
+        kube-system:job-controller, web-1, bad, DENY
+        kube-system:replicaset-controller, earlier, bad, DENY
+        kube-system:replicaset-controller, web-1, good, DENY
+        """)
+    void exceptionsFollowOnlyVerifiedOwners(String account, String uid, String image, Outcome expected) {
+        PolicySet policies = compiled(policy("", "") + """
+        ---
+        apiVersion: davit.io/v1
+        kind: PolicyException
+        metadata: {name: web}
+        spec: {policies: [images], namespaces: [shop], kinds: [Deployment], names: [web], until: 2999-01-01, reason: old}
+        """);
+
+        assertThat(createOwnedPod(policies, account, uid, deployment(image), "bad"))
+                .isEqualTo(expected);
+    }
+
+    @Test
+    void podsKeepOnlyTheExistingViolationsOfCheckedOwners() {
+        String controller = "kube-system:replicaset-controller";
+        PolicySet policies =
+                compiled(policy(EXISTING + ", " + TEMPLATES, "").replace("object.kind", "object.metadata.name"));
+
+        assertThat(createOwnedPod(policies, controller, "web-1", deployment("bad"), "bad"))
+                .isEqualTo(Outcome.WARN);
+        assertThat(createOwnedPod(policies, controller, "web-1", deployment("bad"), "worse"))
+                .isEqualTo(Outcome.DENY);
+        assertThat(createOwnedPod(policies, "shop:default", "web-1", deployment("bad"), "bad"))
+                .isEqualTo(Outcome.DENY);
+        assertThat(createOwnedPod(compiled(policy(EXISTING, "")), controller, "web-1", deployment("bad"), "bad"))
+                .isEqualTo(Outcome.DENY);
+    }
+
+    /** The pod belongs to a ReplicaSet of the Deployment that has the image {@code bad}. */
+    private Outcome createOwnedPod(
+            PolicySet policies, String account, String uid, ObjectNode deployment, String image) {
+        deployment.withObjectProperty("metadata").put("uid", "web");
+        ObjectNode replicaSet = workload("apps/v1", "ReplicaSet", "bad");
+        replicaSet
+                .withObjectProperty("metadata")
+                .put("name", "web-1")
+                .put("uid", "web-1")
+                .putArray("ownerReferences")
+                .addObject()
+                .put("kind", "Deployment")
+                .put("name", "web")
+                .put("uid", "web")
+                .put("controller", true);
+        ObjectNode pod = pod(
+                image, "ownerReferences: [{kind: ReplicaSet, name: web-1, uid: %s, controller: true}]".formatted(uid));
+        Meta.of(pod).name("web-1-abcde");
+        ObjectNode review = ReviewedRequest.about(Workload.POD.resource(), pod)
+                .put("operation", "CREATE")
+                .set("object", pod);
+        review.putObject("userInfo").put("username", "system:serviceaccount:" + account);
+        ReviewedRequest request = new ReviewedRequest(review, known::namespace, any -> new DenyAllAuthorizer());
+        request.inheritFrom(
+                Owners.forAdmission((_, _, name) -> Optional.of(name.equals("web") ? deployment : replicaSet)));
+        return policies.judge(request, known).getFirst().outcome();
     }
 
     private List<Outcome> outcomes(PolicySet policies, ObjectNode object, @Nullable ObjectNode old) {

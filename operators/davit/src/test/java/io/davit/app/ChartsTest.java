@@ -162,7 +162,7 @@ class ChartsTest {
     void renderedSchedulesAreNotHooks() throws Exception {
         assertThat(helm("template davit " + OPERATORS + SCHEDULES))
                 .contains("\nkind: Backup\n", "\nkind: EtcdSnapshotSchedule\n", "locationRef:\n    name: etcd\n")
-                .doesNotContain("helm.sh/hook");
+                .doesNotContainPattern("helm.sh/hook\"?: (?!test)");
         assertThatThrownBy(() -> helm("template davit " + OPERATORS + SCHEDULES + ",backup.watchNamespaces={shop}"))
                 .hasMessageContaining("add strict to watchNamespaces");
     }

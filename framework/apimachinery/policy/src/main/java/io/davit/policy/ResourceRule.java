@@ -54,6 +54,14 @@ public record ResourceRule(
         return covers("CREATE", resource, "", namespaced ? "any" : "");
     }
 
+    /** Returns whether the rule can match any request for a resource or its subresources. */
+    public boolean coversAny(GroupVersionResource resource, boolean namespaced) {
+        return has(groups, resource.group())
+                && has(versions, resource.version())
+                && coversScope(resource, namespaced ? "any" : "")
+                && has(resources.stream().map(each -> each.split("/", -1)[0]).toList(), resource.resource());
+    }
+
     boolean covers(String name) {
         return names.isEmpty() || names.contains(name);
     }

@@ -6,6 +6,7 @@ import io.davit.admission.manifest.Manifest;
 import io.davit.admission.manifest.Manifests;
 import io.davit.admission.verdict.Action;
 import io.davit.admission.verdict.DenyAllAuthorizer;
+import io.davit.admission.verdict.Owners;
 import io.davit.admission.verdict.PolicyFiles;
 import io.davit.admission.verdict.PolicyObjects;
 import io.davit.admission.verdict.PolicySet;
@@ -49,7 +50,11 @@ final class ManyPolicies {
         return PolicyWebhook.validating(
                 policies,
                 new PolicyWebhook.Lookups(
-                        known, known::namespace, user -> new DenyAllAuthorizer(), version -> Optional.empty()),
+                        known,
+                        known::namespace,
+                        user -> new DenyAllAuthorizer(),
+                        version -> Optional.empty(),
+                        Owners.NONE),
                 FailurePolicy.Ignore,
                 new SimpleMeterRegistry());
     }

@@ -18,53 +18,58 @@ import org.slf4j.LoggerFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Logs each denial, and records an Event for it unless it is a dry run. Events are sent in the background and are
- * rate-limited per namespace and policy, because each denied creation has a new UID.
+ * Logs each denial, and records an Event for each denied or audited violation unless it is a dry run. Events are sent in
+ * the background and are rate-limited per namespace, policy and action, because each creation has a new UID.
  */
 @RbacRule(
         resources = "events",
         verbs = {"create", "patch"})
-public final class DenialRecorder implements BiConsumer<ReviewedRequest, Result> {
+public final class ViolationRecorder implements BiConsumer<ReviewedRequest, Result> {
 
-    private static final Logger LOG = LoggerFactory.getLogger(DenialRecorder.class);
+    private static final Logger LOG = LoggerFactory.getLogger(ViolationRecorder.class);
     private static final int LONGEST_MESSAGE = 2_000;
 
     private final Events events;
 
-    public DenialRecorder(Events events) {
+    public ViolationRecorder(Events events) {
         this.events = events;
     }
 
     @Override
     public void accept(ReviewedRequest request, Result result) {
+        boolean denied = result.outcome() == Result.Outcome.DENY;
+        Action action = denied ? Action.Deny : Action.Audit;
         String message = result.counting().stream()
-                .filter(each -> each.action() == Action.Deny)
+                .filter(each -> each.action() == action)
                 .map(Result.Violation::message)
                 .distinct()
                 .collect(Collectors.joining("; "));
         GenericKubernetesResource object = reference(request);
         String name = object.getMetadata().getName();
         String user = request.userInfo().path("username").asString("");
-        // Quoting keeps what a client wrote on one line.
-        LOG.info(
-                "Denied policy={} operation={} kind={} namespace={} name={} user={} dryRun={} message={}",
-                result.policy(),
-                request.operation(),
-                object.getKind(),
-                Json.quote(request.namespace()),
-                Json.quote(name),
-                Json.quote(user),
-                request.dryRun(),
-                Json.quote(Messages.redact(message.substring(0, Math.min(message.length(), LONGEST_MESSAGE)))));
+        if (denied) {
+            // Quoting keeps what a client wrote on one line.
+            LOG.info(
+                    "Denied policy={} operation={} kind={} namespace={} name={} user={} dryRun={} message={}",
+                    result.policy(),
+                    request.operation(),
+                    object.getKind(),
+                    Json.quote(request.namespace()),
+                    Json.quote(name),
+                    Json.quote(user),
+                    request.dryRun(),
+                    Json.quote(Messages.redact(message.substring(0, Math.min(message.length(), LONGEST_MESSAGE)))));
+        }
         // An Event about a denied Event would be denied in turn.
         if (!request.dryRun() && !object.getKind().equals("Event")) {
-            events.rateLimitedBy(request.namespace() + "/" + result.policy())
+            events.rateLimitedBy(request.namespace() + "/" + result.policy() + "/" + action)
                     .warning(
                             object,
                             "PolicyViolation",
-                            "Policy %s denied %s of %s %s by %s: %s"
+                            "Policy %s %s %s of %s %s by %s: %s"
                                     .formatted(
                                             result.policy(),
+                                            denied ? "denied" : "audited",
                                             request.operation(),
                                             object.getKind(),
                                             name,

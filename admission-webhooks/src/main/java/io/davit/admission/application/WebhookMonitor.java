@@ -1,0 +1,59 @@
+package io.davit.admission.application;
+
+import io.davit.admission.resource.WebhookState;
+import io.davit.webhook.Webhooks;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** Reports webhooks that the API server cannot reach. It ignores brief failures, which every new pod has. */
+final class WebhookMonitor {
+
+    private static final Duration GRACE_PERIOD = Duration.ofSeconds(15);
+
+    private final Supplier<@Nullable Webhooks> webhooks;
+    private final ServiceEvents events;
+    private final Clock clock;
+    private @Nullable Instant failingSince;
+    private volatile WebhookState state = new WebhookState.Unknown();
+
+    /** @param webhooks returns null if they are disabled */
+    WebhookMonitor(Supplier<@Nullable Webhooks> webhooks, ServiceEvents events, Clock clock) {
+        this.webhooks = webhooks;
+        this.events = events;
+        this.clock = clock;
+    }
+
+    WebhookState state() {
+        return state;
+    }
+
+    /** Returns when the watchdog last unregistered the webhooks, in epoch seconds, or 0. */
+    long lastUnregistered() {
+        return Optional.ofNullable(webhooks.get())
+                .flatMap(Webhooks::lastUnregistered)
+                .map(Instant::getEpochSecond)
+                .orElse(0L);
+    }
+
+    void update() {
+        Webhooks current = webhooks.get();
+        if (current == null) {
+            state = new WebhookState.Disabled();
+        } else if (current.areAsked()) {
+            failingSince = null;
+            state = new WebhookState.Available();
+        } else if (failingSince == null) {
+            failingSince = clock.instant();
+            state = new WebhookState.Unknown();
+        } else if (state instanceof WebhookState.Unknown && clock.instant().isAfter(failingSince.plus(GRACE_PERIOD))) {
+            current.problem().ifPresent(why -> {
+                state = new WebhookState.Unavailable(why);
+                events.warning("WebhookUnavailable", "Policies are not being evaluated: " + why);
+            });
+        }
+    }
+}

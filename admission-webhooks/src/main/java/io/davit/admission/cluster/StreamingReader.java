@@ -1,0 +1,58 @@
+package io.davit.admission.cluster;
+
+import io.davit.model.json.Json;
+import io.davit.operator.client.ClusterClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.util.function.Consumer;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.ObjectReader;
+import tools.jackson.databind.node.ObjectNode;
+
+/** Reads lists one object at a time, because a page of large objects may not fit into memory. */
+record StreamingReader(ClusterClient api) implements ClusterReader {
+
+    private static final ObjectReader VALUES =
+            Json.mapper().reader().without(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
+
+    @Override
+    public ObjectNode get(String path, String accept) {
+        try {
+            return Json.parseObject(api.readBytes(path, accept));
+        } catch (KubernetesClientException e) {
+            throw new Refused(e.getCode(), String.valueOf(e.getMessage()));
+        }
+    }
+
+    @Override
+    public String page(String path, Consumer<ObjectNode> action) {
+        try (InputStream body = api.open(path);
+                JsonParser from = VALUES.createParser(body)) {
+            String next = "";
+            from.nextToken();
+            for (String field = from.nextName(); field != null; field = from.nextName()) {
+                if (from.nextToken() == JsonToken.START_ARRAY && field.equals("items")) {
+                    while (from.nextToken() == JsonToken.START_OBJECT) {
+                        action.accept((ObjectNode) VALUES.readTree(from));
+                    }
+                } else if (field.equals("metadata")) {
+                    next = VALUES.readTree(from).path("continue").asString("");
+                } else {
+                    from.skipChildren();
+                }
+            }
+            // Closing the body before its end would close the connection.
+            body.transferTo(OutputStream.nullOutputStream());
+            return next;
+        } catch (KubernetesClientException e) {
+            throw new Refused(e.getCode(), String.valueOf(e.getMessage()));
+        } catch (IOException | JacksonException e) {
+            throw new Refused(0, "cannot read the list: " + e.getMessage());
+        }
+    }
+}

@@ -1,0 +1,236 @@
+package io.davit.admission.known;
+
+import io.davit.admission.manifest.Manifest;
+import io.davit.model.GroupVersionKind;
+import io.davit.model.meta.Meta;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * Keeps a cache within a memory budget by evicting its largest collection: the objects of one kind in one namespace. A
+ * tenant who fills a namespace therefore affects only the policies that read from it. The sizes of evicted objects are
+ * still tracked, to tell when they fit again.
+ */
+public final class CacheBudget {
+
+    private static final Logger LOG = LoggerFactory.getLogger(CacheBudget.class);
+
+    /** What this class and an informer hold for each object, even an evicted one, apart from its name. */
+    private static final int TRACKING_BYTES = 600;
+
+    private final KnownObjects known;
+    private final long limit;
+    private final Map<RequiredObjects, Usage> collections = new HashMap<>();
+    private final Set<GroupVersionKind> untracked = new HashSet<>();
+    private long cachedBytes;
+    private long trackingBytes;
+
+    private record Entry(String version, long bytes) {}
+
+    private static final class Usage {
+        final Map<String, Entry> entries = new HashMap<>();
+        long bytes;
+        long trackingBytes;
+        boolean cached = true;
+    }
+
+    /** @param limit in bytes */
+    public CacheBudget(KnownObjects known, long limit) {
+        this.known = known;
+        this.limit = limit;
+    }
+
+    /** Returns the estimated heap usage. */
+    public synchronized long bytes() {
+        return cachedBytes + trackingBytes;
+    }
+
+    public synchronized void put(ObjectNode object) {
+        RequiredObjects collection = collection(object);
+        if (untracked.contains(collection.kind())) {
+            return;
+        }
+        Usage usage = collections.computeIfAbsent(collection, any -> new Usage());
+        Meta meta = Meta.of(object);
+        Entry entry = new Entry(meta.resourceVersion(), size(object));
+        count(usage, meta.name(), usage.entries.put(meta.name(), entry), -1);
+        count(usage, meta.name(), entry, 1);
+        if (usage.cached) {
+            known.put(object);
+        }
+        if (trackingBytes > limit / 2) {
+            untrackMostNumerousKind();
+        }
+        while (bytes() > limit) {
+            evictLargest();
+        }
+    }
+
+    public synchronized void remove(ObjectNode object) {
+        RequiredObjects collection = collection(object);
+        Usage usage = collections.get(collection);
+        if (usage != null) {
+            String name = Meta.of(object).name();
+            count(usage, name, usage.entries.remove(name), -1);
+            known.remove(object);
+            if (usage.entries.isEmpty()) {
+                collections.remove(collection);
+                known.restored(collection);
+            }
+        }
+    }
+
+    private void count(Usage usage, String name, @Nullable Entry entry, long sign) {
+        if (entry != null) {
+            long tracking = sign * (TRACKING_BYTES + 2L * name.length());
+            usage.bytes += sign * entry.bytes();
+            usage.trackingBytes += tracking;
+            trackingBytes += tracking;
+            cachedBytes += usage.cached ? sign * entry.bytes() : 0;
+        }
+    }
+
+    private void evictLargest() {
+        Map.Entry<RequiredObjects, Usage> largest = collections.entrySet().stream()
+                .filter(each -> each.getValue().cached)
+                .max(Comparator.comparingLong(each -> each.getValue().bytes))
+                .orElseThrow();
+        largest.getValue().cached = false;
+        cachedBytes -= largest.getValue().bytes;
+        evict(largest.getKey());
+    }
+
+    private void untrackMostNumerousKind() {
+        Map<GroupVersionKind, Long> kinds = new HashMap<>();
+        collections.forEach((collection, usage) -> kinds.merge(collection.kind(), usage.trackingBytes, Long::sum));
+        GroupVersionKind kind =
+                Collections.max(kinds.entrySet(), Map.Entry.comparingByValue()).getKey();
+        untracked.add(kind);
+        evict(new RequiredObjects(kind, ""));
+        forget(collection -> collection.kind().equals(kind));
+    }
+
+    private void evict(RequiredObjects objects) {
+        known.evict(objects);
+        LOG.warn(
+                "The {}{} ({} MiB), so the policies that read them fail",
+                objects,
+                KnownObjects.OVER_BUDGET,
+                limit >> 20);
+    }
+
+    /** Returns the kinds with so many objects that not even their names fit. The caller must stop watching them. */
+    public synchronized Set<GroupVersionKind> untracked() {
+        return Set.copyOf(untracked);
+    }
+
+    /** Accepts an untracked kind again. It remains unavailable until it has {@linkplain #synced synced}. */
+    public synchronized void track(GroupVersionKind kind) {
+        untracked.remove(kind);
+    }
+
+    /** Records that all required objects of a kind have been put. */
+    public synchronized void synced(GroupVersionKind kind) {
+        RequiredObjects all = new RequiredObjects(kind, "");
+        if (!untracked.contains(kind) && isComplete(all)) {
+            known.restored(all);
+        }
+    }
+
+    /** Removes collections that are no longer needed. */
+    public synchronized void forget(Predicate<RequiredObjects> selected) {
+        for (RequiredObjects each :
+                collections.keySet().stream().filter(selected).toList()) {
+            Usage usage = Objects.requireNonNull(collections.remove(each));
+            trackingBytes -= usage.trackingBytes;
+            cachedBytes -= usage.cached ? usage.bytes : 0;
+            known.in(each.kind(), each.namespace()).forEach(known::remove);
+            if (!each.namespace().isEmpty() || !untracked.contains(each.kind())) {
+                known.restored(each);
+            }
+        }
+    }
+
+    /**
+     * Reloads the evicted collections that fit again. One that changes meanwhile may need another call.
+     *
+     * @param lister passes the objects of a collection to an action
+     */
+    public void restore(BiConsumer<RequiredObjects, Consumer<ObjectNode>> lister) {
+        for (RequiredObjects each : List.copyOf(known.evicted())) {
+            if (reserve(each)) {
+                lister.accept(each, this::putIfCurrent);
+                completeRestore(each);
+            }
+        }
+    }
+
+    /** Leaves a tenth of the budget free, so that the next write does not evict the collection again. */
+    private synchronized boolean reserve(RequiredObjects collection) {
+        Usage usage = collections.get(collection);
+        if (usage != null && !usage.cached && bytes() + usage.bytes <= limit - limit / 10) {
+            usage.cached = true;
+            cachedBytes += usage.bytes;
+        }
+        return usage != null && usage.cached;
+    }
+
+    /** Any other version is either outdated or still to be reported by the watch. */
+    private synchronized void putIfCurrent(ObjectNode object) {
+        Usage usage = collections.get(collection(object));
+        Entry entry = usage == null || !usage.cached
+                ? null
+                : usage.entries.get(Meta.of(object).name());
+        if (entry != null && entry.version().equals(Meta.of(object).resourceVersion())) {
+            known.put(object);
+        }
+    }
+
+    private synchronized void completeRestore(RequiredObjects collection) {
+        if (collections.containsKey(collection) && isComplete(collection)) {
+            known.restored(collection);
+            LOG.info("The {} are cached again", collection);
+        }
+    }
+
+    private boolean isComplete(RequiredObjects collection) {
+        Usage usage = collections.get(collection);
+        return usage == null
+                || usage.entries.size()
+                        == known.in(collection.kind(), collection.namespace()).size();
+    }
+
+    private static RequiredObjects collection(ObjectNode object) {
+        return new RequiredObjects(Manifest.kindOf(object), Meta.of(object).namespace());
+    }
+
+    /** Estimates the heap size of a tree, which for small values is many times that of its JSON. */
+    private static long size(JsonNode node) {
+        if (node.isString()) {
+            String text = node.stringValue();
+            return 64 + text.length() * (text.chars().allMatch(each -> each <= 0xFF) ? 1L : 2L);
+        }
+        long size = node.isObject() ? 160 : node.isArray() ? 104 : 24;
+        for (String name : node.propertyNames()) {
+            size += 64 + name.length();
+        }
+        for (JsonNode child : node) {
+            size += size(child);
+        }
+        return size;
+    }
+}

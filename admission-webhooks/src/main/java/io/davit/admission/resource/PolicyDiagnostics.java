@@ -1,0 +1,157 @@
+package io.davit.admission.resource;
+
+import io.davit.admission.cluster.ClusterReader;
+import io.davit.admission.cluster.ServedResource;
+import io.davit.admission.cluster.WatchedObjects;
+import io.davit.admission.known.KnownObjects;
+import io.davit.admission.known.ParamResolver;
+import io.davit.admission.known.RequiredObjects;
+import io.davit.admission.manifest.Manifest;
+import io.davit.admission.resource.Readiness.Reason;
+import io.davit.admission.verdict.PolicyScope;
+import io.davit.admission.verdict.PolicySet;
+import io.davit.admission.verdict.Selectors;
+import io.davit.admission.webhook.WebhookRules;
+import io.davit.model.GroupVersionKind;
+import io.davit.model.selector.Requirement;
+import io.davit.policy.MatchConstraints;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.WeakHashMap;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/** Finds the reasons why a valid policy cannot match or cannot be evaluated in this cluster. Not thread-safe. */
+public final class PolicyDiagnostics {
+
+    private static final Duration DISCOVERY_AGE = Duration.ofSeconds(2);
+
+    private final ClusterReader cluster;
+    private final WatchedObjects read;
+    private final Requirement checkedNamespaces;
+    private final Clock clock;
+    private final Map<PolicySet, Optional<String>> undefinedFields = new WeakHashMap<>();
+    private List<ServedResource> served = List.of();
+    private Instant discovered = Instant.MIN;
+
+    /** @param read the cache of the objects that policies read */
+    public PolicyDiagnostics(ClusterReader cluster, WatchedObjects read, Set<String> excludedNamespaces, Clock clock) {
+        this.cluster = cluster;
+        this.read = read;
+        this.checkedNamespaces = new Requirement(
+                Selectors.NAMESPACE_NAME,
+                Requirement.Operator.NOT_IN,
+                excludedNamespaces.stream().sorted().toList());
+        this.clock = clock;
+    }
+
+    /**
+     * @param compiled the resource alone
+     * @param configured provides parameters in addition to the cluster
+     * @throws ClusterReader.Refused if discovery fails
+     */
+    Optional<Readiness> problem(ObjectNode resource, PolicySet compiled, PolicySet configured) {
+        List<PolicyScope> scopes =
+                compiled.validating().isEmpty() ? compiled.mutatingScopes(any -> true) : compiled.validatingScopes();
+        for (PolicyScope scope : scopes) {
+            List<ServedResource> matched = served().stream()
+                    .filter(each -> scope.policy().rules().stream()
+                            .anyMatch(rule -> rule.coversAny(each.resource(), each.namespaced())))
+                    .toList();
+            Optional<Readiness> problem = neverMatches(scope.policy(), matched)
+                    .map(why -> new Readiness(Reason.NeverMatches, "Matches nothing: " + why))
+                    .or(() -> unreadable(compiled.reads()))
+                    .or(() -> missingParameter(resource.path("spec"), configured))
+                    .or(() -> undefinedFields
+                            .computeIfAbsent(compiled, any -> UndefinedFields.in(resource, scope.policy(), matched))
+                            .map(why -> inEffect(Reason.UndefinedField, why)));
+            if (problem.isPresent()) {
+                return problem;
+            }
+        }
+        return Optional.empty();
+    }
+
+    private List<ServedResource> served() {
+        if (clock.instant().isAfter(discovered.plus(DISCOVERY_AGE))) {
+            served = ServedResource.discover(cluster, any -> true);
+            discovered = clock.instant();
+        }
+        return served;
+    }
+
+    private Optional<String> neverMatches(MatchConstraints policy, List<ServedResource> matched) {
+        if (matched.isEmpty()) {
+            return Optional.of(
+                    "the cluster serves no resource with the group, version, plural name and scope of any of spec.matchConstraints.resourceRules");
+        }
+        if (matched.stream()
+                .allMatch(
+                        each -> WebhookRules.UNCHECKED.contains(each.resource().groupResource()))) {
+            return Optional.of(matched.getFirst().resource().groupResource() + " are never checked");
+        }
+        if (!Selectors.isSatisfiable(policy.objects().requirements())) {
+            return Optional.of("no labels satisfy the objectSelector");
+        }
+        List<Requirement> namespaces = new ArrayList<>(policy.namespaces().requirements());
+        namespaces.add(checkedNamespaces);
+        if (matched.stream().allMatch(ServedResource::namespaced) && !Selectors.isSatisfiable(namespaces)) {
+            return Optional.of("the namespaceSelector selects no namespace other than %s, which are never checked"
+                    .formatted(checkedNamespaces.values()));
+        }
+        return Optional.empty();
+    }
+
+    private Optional<Readiness> unreadable(Set<RequiredObjects> required) {
+        for (RequiredObjects each : required) {
+            if (read.isUnserved(each.kind())) {
+                return Optional.of(inEffect(
+                        Reason.UnknownKind,
+                        "the cluster does not serve %s in %s, so the policy finds no such objects"
+                                .formatted(each.kind().kind(), each.kind().apiVersion())));
+            }
+            List<String> evicted = read.known().evicted().stream()
+                    .filter(each::overlaps)
+                    .map(Object::toString)
+                    .sorted()
+                    .toList();
+            if (!evicted.isEmpty()) {
+                return Optional.of(inEffect(
+                        Reason.OverBudget,
+                        "it fails where it reads the " + String.join(" or the ", evicted) + ", which"
+                                + KnownObjects.OVER_BUDGET + "; read from one namespace, or raise the memory limit"));
+            }
+        }
+        return Optional.empty();
+    }
+
+    private Optional<Readiness> missingParameter(JsonNode spec, PolicySet configured) {
+        GroupVersionKind kind = Manifest.kindOf(spec.path("paramKind"));
+        String name = spec.at("/paramRef/name").asString("");
+        String namespace = spec.at("/paramRef/namespace").asString("");
+        boolean dependsOnRequest = namespace.isEmpty()
+                && ServedResource.of(kind, served)
+                        .map(ServedResource::namespaced)
+                        .orElse(true);
+        ParamResolver params = configured.params(read.known());
+        return kind.kind().isEmpty()
+                        || name.isEmpty()
+                        || dependsOnRequest
+                        || params.given().get(kind, namespace, name) != null
+                        || params.others().get(kind, namespace, name) != null
+                ? Optional.empty()
+                : Optional.of(inEffect(
+                        Reason.ParameterNotFound,
+                        "its parameter, the %s %s, does not exist".formatted(kind.kind(), name)));
+    }
+
+    private static Readiness inEffect(Reason reason, String why) {
+        return new Readiness(reason, "In effect, but " + why);
+    }
+}

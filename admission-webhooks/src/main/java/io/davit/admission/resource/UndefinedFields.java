@@ -1,0 +1,87 @@
+package io.davit.admission.resource;
+
+import io.davit.admission.cluster.ServedResource;
+import io.davit.admission.verdict.Action;
+import io.davit.admission.verdict.PolicyResources;
+import io.davit.cel.Type;
+import io.davit.kinds.codec.KindCodec;
+import io.davit.kinds.type.BuiltInSchemas;
+import io.davit.model.GroupVersionKind;
+import io.davit.policy.MatchConstraints;
+import io.davit.policy.PolicyTypeCheck;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * Finds a field that a policy reads but none of its built-in kinds has. Other type errors are ignored, because
+ * expressions are evaluated with dynamic types and often work despite them.
+ */
+final class UndefinedFields {
+
+    private static final Pattern ERROR = Pattern.compile("\\d+:\\d+: undefined field '[^']*'");
+    private static final int MAX_KINDS = 10;
+
+    private UndefinedFields() {}
+
+    static Optional<String> in(ObjectNode resource, MatchConstraints constraints, List<ServedResource> matched) {
+        boolean hasOtherKinds = constraints.rules().stream()
+                .flatMap(rule -> rule.resources().stream())
+                .anyMatch(each -> each.contains("/") || each.contains("*"));
+        if (hasOtherKinds
+                || matched.size() > MAX_KINDS
+                || matched.stream().anyMatch(each -> KindCodec.of(each.kind()) == null)) {
+            return Optional.empty();
+        }
+        JsonNode spec = resource.path("spec");
+        // The expanded policy also declares the lookups.
+        ObjectNode checked = PolicyResources.expanded(
+                        List.of(Revision.of(resource).restored(resource)), Action.Deny)
+                .getFirst()
+                .object()
+                .withObjectProperty("spec");
+        // Only validations are type-checked, so the other expressions pose as such.
+        ArrayNode expressions = checked.putArray("validations");
+        Map<String, String> paths = new HashMap<>();
+        for (String field : List.of("matchConditions", "variables", "validations")) {
+            for (int i = 0; i < spec.path(field).size(); i++) {
+                paths.put(
+                        "spec.validations[%d].expression".formatted(expressions.size()),
+                        "spec.%s[%d].expression".formatted(field, i));
+                expressions
+                        .addObject()
+                        .put(
+                                "expression",
+                                spec.path(field).path(i).path("expression").asString(""));
+            }
+        }
+        List<PolicyTypeCheck.TypedKind> kinds =
+                matched.stream().map(each -> typed(each.kind())).toList();
+        for (PolicyTypeCheck.Warning warning : new PolicyTypeCheck(checked, kinds, null).warnings()) {
+            List<String> errors = ERROR.matcher(warning.warning())
+                    .results()
+                    .map(MatchResult::group)
+                    .toList();
+            for (String error : errors) {
+                if (Collections.frequency(errors, error) >= kinds.size()) {
+                    return Optional.of(paths.get(warning.fieldRef()) + " has an error at " + error);
+                }
+            }
+        }
+        return Optional.empty();
+    }
+
+    private static PolicyTypeCheck.TypedKind typed(GroupVersionKind kind) {
+        return new PolicyTypeCheck.TypedKind(
+                kind,
+                Objects.requireNonNullElse(Type.ofResource(BuiltInSchemas.of(kind), kind.kind(), null), Type.DYN));
+    }
+}

@@ -1,0 +1,81 @@
+package io.davit.admission.verdict;
+
+import io.davit.admission.known.KnownObjects;
+import io.davit.admission.known.ParamResolver;
+import io.davit.admission.verdict.Owners.Owner;
+import io.davit.admission.verdict.Result.Violation;
+import io.davit.model.meta.Meta;
+import io.davit.policy.PolicyRequest;
+import io.davit.policy.ResourceRule;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+import tools.jackson.databind.node.ObjectNode;
+
+/** Finds the violations of a policy that a request does not introduce, because the old object or an owner has them. */
+record ExistingViolations(Validator validator, PolicyRequest request, ParamResolver params) {
+
+    /** Turns denials into warnings if they already exist and may be kept. */
+    List<Violation> tolerate(List<Violation> violations) {
+        if (violations.stream().noneMatch(each -> each.action() == Action.Deny)) {
+            return violations;
+        }
+        List<Violation> existing = tolerated();
+        // That the policy cannot be evaluated says nothing about the old object.
+        return violations.stream()
+                .map(each -> each.action() == Action.Deny
+                                && existing.contains(each)
+                                && (!each.message().endsWith(KnownObjects.OVER_BUDGET) || Cleanup.is(request))
+                        ? new Violation(Action.Warn, each.message(), each.reason())
+                        : each)
+                .toList();
+    }
+
+    private List<Violation> tolerated() {
+        boolean allowed = validator.options().allowsExistingViolations();
+        ObjectNode old = request.oldObject(request.itself());
+        if (old != null && request.operation().equals("UPDATE")) {
+            if (Cleanup.is(request)) {
+                return evaluate(RequestView.keeping(request, old));
+            }
+            return allowed ? evaluate(RequestView.creating(request, old)) : List.of();
+        }
+        return allowed
+                ? ReviewedRequest.owners(request).stream()
+                        .flatMap(owner -> ofChecked(owner).stream())
+                        .toList()
+                : List.of();
+    }
+
+    /** A workload whose updates the policy does not check could acquire any violation, so it passes on none. */
+    private List<Violation> ofChecked(Owner owner) {
+        if (validator.constraints().rules().stream().noneMatch(rule -> checksWrites(rule, owner))
+                || evaluate(owner.creation(request)).isEmpty()) {
+            return List.of();
+        }
+        return of(owner);
+    }
+
+    private static boolean checksWrites(ResourceRule rule, Owner owner) {
+        return rule.coversCreating(owner.workload().resource(), true)
+                && (rule.operations().contains("UPDATE") || rule.operations().contains("*"));
+    }
+
+    /** Returns the violations of an owner and of its template, under the name of the request's object, which messages may contain. */
+    List<Violation> of(Owner owner) {
+        ObjectNode renamed = owner.object().deepCopy();
+        Meta.of(renamed)
+                .name(Meta.of(Objects.requireNonNull(request.object(request.itself())))
+                        .name());
+        PolicyRequest workload = new RequestView(request, owner.version(), renamed, null);
+        return Stream.concat(
+                        Stream.of(workload), Stream.ofNullable(owner.workload().podCreation(workload)))
+                .flatMap(each -> evaluate(each).stream())
+                .toList();
+    }
+
+    private List<Violation> evaluate(PolicyRequest other) {
+        Validator.Said said = validator.evaluate(validator.subject(other), params);
+        return said == null ? List.of() : said.violations();
+    }
+}

@@ -1,0 +1,99 @@
+package io.davit.admission.verdict;
+
+import io.davit.model.selector.Requirement;
+import io.davit.policy.BoundPolicy;
+import io.davit.policy.MatchConstraints;
+import io.davit.policy.MutatingPolicy;
+import io.davit.policy.Policy;
+import io.davit.policy.PolicyBinding;
+import io.davit.policy.PolicyExpression;
+import io.davit.policy.ResourceRule;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * Describes the requests to which one binding of a policy applies.
+ *
+ * @param templates the workloads to whose pod templates it also applies
+ * @param conditions the expressions of the match conditions
+ * @param rejects whether it can reject a request
+ * @param rejectsErrors whether it rejects a request for which a match condition fails, unless that is exempt or a {@link Cleanup}
+ */
+public record PolicyScope(
+        MatchConstraints policy,
+        MatchConstraints binding,
+        List<Template> templates,
+        List<String> conditions,
+        List<PolicyException> exceptions,
+        boolean rejects,
+        boolean rejectsErrors) {
+
+    /** @param path the JSON pointer to the pod template in the objects that the rule matches */
+    public record Template(ResourceRule rule, String path) {}
+
+    static Stream<PolicyScope> of(Validator validator, List<PolicyException> exceptions) {
+        return switch (validator) {
+            case Validator.InCel cel -> of(cel.bound(), cel.options(), exceptions);
+            case Validator.InJava java ->
+                java.bindings().stream()
+                        .map(binding -> new PolicyScope(
+                                java.constraints(),
+                                binding.constraint(),
+                                List.of(),
+                                List.of(),
+                                exceptions,
+                                denies(binding),
+                                false));
+        };
+    }
+
+    static Stream<PolicyScope> of(BoundPolicy<?> bound, PolicyOptions options, List<PolicyException> exceptions) {
+        Policy policy = bound.policy();
+        List<Template> templates = options.workloads().stream()
+                .map(each -> new Template(each.rule(), each.template().toString()))
+                .toList();
+        List<String> conditions = policy.conditions().stream()
+                .map(each -> each instanceof PolicyExpression.Compiled compiled ? compiled.text() : "true")
+                .toList();
+        boolean strict = !policy.ignoresFailures() && policy.params() == null && !options.allowsExistingViolations();
+        return bound.bindings().stream().map(binding -> {
+            boolean rejects = policy instanceof MutatingPolicy ? !policy.ignoresFailures() : denies(binding);
+            return new PolicyScope(
+                    policy.constraint(),
+                    binding.constraint(),
+                    templates,
+                    conditions,
+                    exceptions,
+                    rejects,
+                    rejects && strict);
+        });
+    }
+
+    private static boolean denies(PolicyBinding binding) {
+        return binding.actions().contains(Action.Deny.name());
+    }
+
+    /** Returns the rules of the policy and of its templates. */
+    public List<ResourceRule> rules() {
+        return Stream.concat(policy.rules().stream(), templates.stream().map(Template::rule))
+                .toList();
+    }
+
+    /** Returns what the namespace selectors require of the namespace's name. */
+    public List<Requirement> namespaceName() {
+        return namespaces()
+                .filter(each -> each.key().equals(Selectors.NAMESPACE_NAME))
+                .toList();
+    }
+
+    /** Returns what the namespace selectors require of the namespace's other labels. */
+    public List<Requirement> namespaceLabels() {
+        return namespaces()
+                .filter(each -> !each.key().equals(Selectors.NAMESPACE_NAME))
+                .toList();
+    }
+
+    private Stream<Requirement> namespaces() {
+        return Stream.of(policy, binding).flatMap(each -> each.namespaces().requirements().stream());
+    }
+}

@@ -1,0 +1,82 @@
+package io.davit.admission.webhook;
+
+import static io.davit.admission.webhook.Expressions.TRUE;
+import static io.davit.admission.webhook.Expressions.and;
+import static io.davit.admission.webhook.Expressions.in;
+import static io.davit.admission.webhook.Expressions.or;
+
+import com.google.re2j.Matcher;
+import com.google.re2j.Pattern;
+import io.davit.admission.library.BuiltInPolicies;
+import io.davit.admission.verdict.Action;
+import io.davit.admission.verdict.PolicyScope;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * Decides which match conditions of a policy a webhook can have. One that the API server cannot compile would invalidate
+ * the whole configuration, and one that fails there rejects the request even though the service is up.
+ */
+final class PortableConditions {
+
+    private static final int MAX_LENGTH = 2_000;
+
+    /** Functions of the oldest supported Kubernetes version. */
+    private static final Set<String> FUNCTIONS = Set.of(
+            "all contains dyn endsWith exists exists_one filter has hasValue in int lowerAscii map matches orValue size split startsWith string value"
+                    .split(" "));
+
+    private static final Pattern STRING = Pattern.compile("'[^'\\\\]*'|\"[^\"\\\\]*\"");
+    private static final Pattern CALL = Pattern.compile("(\\w+)\\s*\\(");
+
+    /** Escapes, comments, comprehensions with two variables, and variables that webhooks lack. */
+    private static final Pattern UNSUPPORTED = Pattern.compile(
+            "[\\\\`]|//|\\(\\s*\\w+\\s*,\\s*\\w+\\s*,|\\b(params|variables|authorizer|namespaceObject)\\b");
+
+    private static final String MAY_BE_CLEANUP = and(
+            "request.operation == 'UPDATE'",
+            or(
+                    "has(oldObject.metadata.deletionTimestamp)",
+                    "object.metadata.?finalizers != oldObject.metadata.?finalizers",
+                    "object.metadata.?ownerReferences != oldObject.metadata.?ownerReferences"));
+
+    /** The conditions of the built-in policies, which never fail. */
+    private static final Set<String> BUILT_IN = BuiltInPolicies.chosen(
+                    BuiltInPolicies.names().stream().collect(Collectors.toMap(name -> name, name -> Action.Deny)),
+                    Map.of())
+            .stream()
+            .flatMap(each -> each.object().at("/spec/matchConditions").valueStream())
+            .map(each -> each.path("expression").asString(""))
+            .collect(Collectors.toSet());
+
+    private PortableConditions() {}
+
+    /** Returns an expression that is true if the conditions hold, and fails only for a request that the policy would reject. */
+    static String of(PolicyScope scope) {
+        if (!scope.conditions().stream().allMatch(PortableConditions::isPortable)) {
+            return TRUE;
+        }
+        String conditions = and(scope.conditions().stream().map(each -> "(" + each + ")"));
+        if (BUILT_IN.containsAll(scope.conditions())) {
+            return conditions;
+        }
+        String mayBeExempt = or(scope.exceptions().stream()
+                .map(each -> each.namespaces().isEmpty() ? TRUE : in(ScopeExpression.NAMESPACE, each.namespaces())));
+        return scope.rejectsErrors() ? or(mayBeExempt, MAY_BE_CLEANUP, conditions) : TRUE;
+    }
+
+    private static boolean isPortable(String expression) {
+        String code = STRING.matcher(expression).replaceAll("''");
+        if (expression.length() > MAX_LENGTH || UNSUPPORTED.matcher(code).find()) {
+            return false;
+        }
+        Matcher calls = CALL.matcher(code);
+        while (calls.find()) {
+            if (!FUNCTIONS.contains(calls.group(1))) {
+                return false;
+            }
+        }
+        return true;
+    }
+}

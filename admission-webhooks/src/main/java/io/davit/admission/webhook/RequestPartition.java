@@ -1,0 +1,131 @@
+package io.davit.admission.webhook;
+
+import static io.davit.admission.webhook.Expressions.FALSE;
+import static io.davit.admission.webhook.Expressions.TRUE;
+import static io.davit.admission.webhook.Expressions.and;
+import static io.davit.admission.webhook.Expressions.not;
+import static io.davit.admission.webhook.Expressions.or;
+
+import io.davit.admission.verdict.PolicyScope;
+import io.davit.admission.webhook.ScopeExpression.Detail;
+import io.davit.model.selector.Requirement;
+import io.davit.operator.Webhook.FailurePolicy;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.UUID;
+import java.util.stream.Stream;
+
+/**
+ * Separates the requests that a policy could reject, which fail closed, from the others, which fail open. The parts are
+ * disjoint and each calls all policies, so that a request is still reviewed exactly once.
+ */
+final class RequestPartition {
+
+    /** No pod can be scheduled after a restart of all nodes until controllers have removed their taints. */
+    private static final String MAINTAINS_NODE = and(
+            "request.resource.resource == 'nodes'",
+            "request.resource.group == ''",
+            "request.operation == 'UPDATE'",
+            or(
+                    "'system:serviceaccounts:kube-system' in request.userInfo.?groups.orValue([])",
+                    "request.userInfo.?username.orValue('') == 'system:kube-controller-manager'"));
+
+    private final List<PolicyScope> all;
+    private final List<PolicyScope> rejecting;
+    private final NamespacePartition namespaces;
+    private final boolean mutates;
+    private final boolean converted;
+    private final Detail detail;
+
+    /**
+     * The requests of one webhook.
+     *
+     * @param prefix distinguishes its name
+     * @param scopes the scopes whose rules it needs
+     */
+    record Part(
+            String prefix,
+            FailurePolicy failurePolicy,
+            List<PolicyScope> scopes,
+            List<Requirement> namespaces,
+            String condition) {
+
+        static Part whole(FailurePolicy failurePolicy, List<PolicyScope> scopes) {
+            return new Part("", failurePolicy, scopes, List.of(), TRUE);
+        }
+    }
+
+    RequestPartition(List<PolicyScope> scopes, boolean mutates, boolean converted, Detail detail) {
+        this.all = scopes;
+        this.rejecting = scopes.stream().filter(PolicyScope::rejects).toList();
+        this.namespaces = NamespacePartition.by(
+                rejecting.stream().map(PolicyScope::namespaceLabels).distinct().toList());
+        this.mutates = mutates;
+        this.converted = converted;
+        this.detail = detail;
+    }
+
+    List<Part> parts() {
+        String anywhere = closed(rejecting.stream()
+                .map(each -> isSelective(each)
+                        ? claim(each, true).forClusterScope()
+                        : claim(each, each.namespaceLabels().isEmpty()).text()));
+        boolean divided = !namespaces.selectors().isEmpty();
+        List<Part> parts = new ArrayList<>();
+        parts.add(new Part("", FailurePolicy.Fail, rejecting, List.of(), and(anywhere, isMutated(List.of()))));
+        parts.add(new Part(
+                "open.",
+                FailurePolicy.Ignore,
+                all,
+                List.of(),
+                and(divided ? ScopeExpression.IS_CLUSTER_SCOPED : TRUE, not(anywhere))));
+        if (divided) {
+            String remaining = and(not(ScopeExpression.IS_CLUSTER_SCOPED), not(anywhere));
+            namespaces.parts().forEach(part -> parts.addAll(within(part, remaining)));
+        }
+        return parts.stream().filter(part -> !part.condition().equals(FALSE)).toList();
+    }
+
+    private List<Part> within(List<Requirement> part, String remaining) {
+        List<PolicyScope> selecting = rejecting.stream()
+                .filter(each -> isSelective(each) && NamespacePartition.overlap(part, each.namespaceLabels()))
+                .toList();
+        String closed = or(selecting.stream().map(each -> claim(each, true).text()));
+        String prefix = "ns-"
+                + UUID.nameUUIDFromBytes(part.toString().getBytes(StandardCharsets.UTF_8))
+                        .toString()
+                        .substring(0, 8) + ".";
+        return List.of(
+                new Part(prefix, FailurePolicy.Fail, selecting, part, and(remaining, closed, isMutated(selecting))),
+                new Part("open." + prefix, FailurePolicy.Ignore, all, part, and(remaining, not(closed))));
+    }
+
+    private static String closed(Stream<String> claims) {
+        return and(or(claims), not(MAINTAINS_NODE));
+    }
+
+    private boolean isSelective(PolicyScope scope) {
+        return namespaces.selectors().contains(scope.namespaceLabels());
+    }
+
+    /** Mutating webhooks are called in turn, so a part that depended on the object could match after another one did. */
+    private ScopeExpression claim(PolicyScope scope, boolean selectsNamespace) {
+        return mutates ? new ScopeExpression(scope, Detail.REQUEST, converted) : expression(scope, selectsNamespace);
+    }
+
+    /** Instead, a mutating webhook is skipped if no policy at all matches the object. */
+    private String isMutated(List<PolicyScope> selecting) {
+        return mutates
+                ? or(all.stream()
+                        .map(each -> expression(each, each.namespaceLabels().isEmpty() || selecting.contains(each))
+                                .text()))
+                : TRUE;
+    }
+
+    /** @param selectsNamespace whether the policy certainly applies in the namespace; elsewhere its conditions may fail */
+    private ScopeExpression expression(PolicyScope scope, boolean selectsNamespace) {
+        return new ScopeExpression(
+                scope, detail == Detail.CONDITIONS && !selectsNamespace ? Detail.OBJECT_LABELS : detail, converted);
+    }
+}

@@ -1,0 +1,149 @@
+package io.davit.admission.webhook;
+
+import static io.davit.admission.webhook.Expressions.FALSE;
+import static io.davit.admission.webhook.Expressions.TRUE;
+import static io.davit.admission.webhook.Expressions.and;
+import static io.davit.admission.webhook.Expressions.in;
+import static io.davit.admission.webhook.Expressions.not;
+import static io.davit.admission.webhook.Expressions.or;
+
+import io.davit.admission.verdict.PolicyScope;
+import io.davit.admission.verdict.Selectors;
+import io.davit.model.json.Json;
+import io.davit.model.selector.Requirement;
+import io.davit.policy.MatchConstraints;
+import io.davit.policy.ResourceRule;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/**
+ * Translates the scope of a policy into a webhook's match condition, which is true for at least the requests that the
+ * policy matches. It ignores the labels of the request's namespace, which a match condition cannot read.
+ *
+ * @param converted whether the request is for another version or group than the policy names
+ */
+record ScopeExpression(PolicyScope scope, Detail detail, boolean converted) {
+
+    static final String NAMESPACE = "request.?namespace.orValue('')";
+
+    private static final String ANY = "*";
+    private static final String RESOURCE = "request.resource.resource";
+    private static final String SUBRESOURCE = "request.?subResource.orValue('')";
+    private static final String IS_NAMESPACE = and("request.resource.group == ''", RESOURCE + " == 'namespaces'");
+
+    static final String IS_CLUSTER_SCOPED = or(NAMESPACE + " == ''", IS_NAMESPACE);
+
+    /** How much of the scope to translate. Each level includes the previous one. */
+    enum Detail {
+        /** Only what no mutation can change. */
+        REQUEST,
+        OBJECT_LABELS,
+        CONDITIONS
+    }
+
+    String text() {
+        String own = and(
+                matches(scope.policy()),
+                matches(scope.binding()),
+                detail == Detail.CONDITIONS && !converted ? PortableConditions.of(scope) : TRUE);
+        String name = and(scope.namespaceName().stream().map(each -> meets(NAMESPACE, each)));
+        return and(or(NAMESPACE + " == ''", name), or(own, templates()));
+    }
+
+    /** Returns the condition for cluster-scoped requests alone. A namespace selector applies only to a Namespace among them. */
+    String forClusterScope() {
+        String labels = detail == Detail.REQUEST
+                ? TRUE
+                : selects(
+                        "(object != null && " + SUBRESOURCE + " == '' ? object : oldObject)", scope.namespaceLabels());
+        return and(IS_CLUSTER_SCOPED, text(), or(not(IS_NAMESPACE), labels));
+    }
+
+    private String matches(MatchConstraints constraints) {
+        List<Requirement> labels = constraints.objects().requirements();
+        return and(
+                constraints.rules().isEmpty()
+                        ? TRUE
+                        : or(constraints.rules().stream().map(this::covers)),
+                converted ? TRUE : not(or(constraints.excluded().stream().map(this::covers))),
+                detail == Detail.REQUEST || labels.isEmpty()
+                        ? TRUE
+                        : or(Stream.of("object", "oldObject")
+                                .map(each -> and(each + " != null", selects(each, labels)))));
+    }
+
+    /** Workloads have only one version, so they are never converted. */
+    private String templates() {
+        Map<String, List<String>> byPath = new TreeMap<>();
+        scope.templates()
+                .forEach(each -> byPath.computeIfAbsent(each.path().replace("/", ".?"), any -> new ArrayList<>())
+                        .add(each.rule().groups().getFirst() + "/"
+                                + each.rule().resources().getFirst()));
+        return converted
+                ? FALSE
+                : and(
+                        SUBRESOURCE + " == ''",
+                        "object != null",
+                        or(byPath.entrySet().stream()
+                                .map(each -> and(
+                                        in("request.resource.group + '/' + " + RESOURCE, each.getValue()),
+                                        selectsTemplate(each.getKey())))));
+    }
+
+    private String selectsTemplate(String path) {
+        return detail == Detail.REQUEST
+                ? TRUE
+                : and(
+                        or("oldObject == null", "object" + path + " != oldObject" + path),
+                        selects("object" + path, scope.policy().objects().requirements()),
+                        selects("object" + path, scope.binding().objects().requirements()));
+    }
+
+    private String covers(ResourceRule rule) {
+        return and(
+                resources(rule.resources()),
+                among("request.operation", rule.operations()),
+                converted ? TRUE : among("request.resource.group", rule.groups()),
+                converted ? TRUE : among("request.resource.version", rule.versions()),
+                rule.names().isEmpty() ? TRUE : in("request.?name.orValue('')", rule.names()),
+                switch (rule.scope()) {
+                    case "Cluster" -> IS_CLUSTER_SCOPED;
+                    case "Namespaced" -> not(IS_CLUSTER_SCOPED);
+                    default -> TRUE;
+                });
+    }
+
+    private static String resources(List<String> resources) {
+        Map<String, List<String>> bySubresource = new TreeMap<>();
+        for (String each : resources) {
+            String[] parts = each.split("/", 2);
+            bySubresource
+                    .computeIfAbsent(parts.length > 1 ? parts[1] : "", any -> new ArrayList<>())
+                    .add(parts[0]);
+        }
+        return or(bySubresource.entrySet().stream()
+                .map(each -> and(among(RESOURCE, each.getValue()), among(SUBRESOURCE, List.of(each.getKey())))));
+    }
+
+    private static String among(String operand, List<String> values) {
+        return values.contains(ANY) ? TRUE : in(operand, values);
+    }
+
+    private static String selects(String object, List<Requirement> requirements) {
+        return and(requirements.stream()
+                .map(each -> meets(
+                        "%s.?metadata.?labels[?%s].orValue('%s')"
+                                .formatted(object, Json.quote(each.key()), Selectors.OTHER_VALUE),
+                        each)));
+    }
+
+    private static String meets(String label, Requirement requirement) {
+        String positive = requirement.values().isEmpty()
+                ? label + " != '" + Selectors.OTHER_VALUE + "'"
+                : in(label, requirement.values());
+        return Selectors.isNegative(requirement) ? not(positive) : positive;
+    }
+}

@@ -1,0 +1,328 @@
+package io.davit.admission.application;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.davit.admission.application.Installation.Replica;
+import io.davit.admission.cluster.WatchedObjects;
+import io.davit.admission.known.RequiredObjects;
+import io.davit.admission.verdict.PolicyObjects;
+import io.davit.admission.verdict.Selectors;
+import io.davit.model.GroupVersionKind;
+import io.davit.model.json.Json;
+import io.davit.model.meta.Meta;
+import io.davit.operator.client.ClusterClient;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.time.ZoneOffset;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/** Policies stay enforced, or report that they are not. */
+class EnforcementTest extends OnKubernetes {
+
+    private static final String OUTAGE = "failed calling webhook";
+
+    @Override
+    String values() {
+        return """
+        failClosed: true
+        policies:
+          ready: {image-tags: Audit}
+          reads: [{apiGroups: [""], resources: [configmaps]}]
+        """;
+    }
+
+    @Override
+    Replica startReplica() throws IOException {
+        settings = Stream.concat(Stream.of(settings), Stream.of("--davit.admission.cache-size=2MB"))
+                .distinct()
+                .toArray(String[]::new);
+        installation.checkingEvery("2s");
+        return super.startReplica();
+    }
+
+    @Test
+    @Order(1)
+    void recordsAnEventForAnAuditedViolation() {
+        ObjectNode pod = pod("default", "late");
+        pod.withObject("/spec/containers/0").put("image", "app");
+        Cluster.await("the webhooks", () -> !cluster.dryRun(pod).warnings().isEmpty());
+        cluster.add(pod);
+
+        awaitEvent("default", "Policy image-tags audited CREATE of Pod late by admin");
+    }
+
+    @Test
+    @Order(2)
+    void anAdmittedWorkloadGetsItsPods() {
+        ObjectNode old = Examples.deployment("shop", "old", "app:1");
+        old.withObject("/spec/strategy").put("type", "Recreate");
+        cluster.add(old);
+        awaitPods("app:1", 3);
+        ObjectNode policy = policy("team", "pods", "object.metadata.?labels.team.hasValue()");
+        Meta.of(policy).annotation(PolicyObjects.POD_TEMPLATES, "true");
+        Meta.of(policy).annotation(PolicyObjects.ALLOW_EXISTING_VIOLATIONS, "true");
+        cluster.add(policy);
+        exempt("team", "Deployment", "cart");
+        awaitDenial(Examples.deployment("shop", "new", "app:1"), "(team)");
+
+        assertThat(cluster.patch(old, """
+        {"spec": {"template": {"spec": {"containers": [{"name": "app", "image": "app:2"}]}}}}""").message()).isEmpty();
+        cluster.add(Examples.deployment("shop", "cart", "cart:1"));
+
+        awaitPods("app:2", 3);
+        awaitPods("cart:1", 3);
+        for (JsonNode owned :
+                cluster.reader().get("/api/v1/namespaces/shop/pods").path("items")) {
+            ObjectNode copy = pod("shop", "copy");
+            Meta.of(copy).node().set("ownerReferences", owned.at("/metadata/ownerReferences"));
+            assertThat(cluster.dryRun(copy).message()).contains("(team)");
+        }
+        cluster.delete(policy);
+    }
+
+    @Test
+    @Order(3)
+    void anExceptionByNameCoversDeleteCollection() {
+        cluster.add(object("Secret", "shop", "temporary"));
+        ObjectNode policy = policy("keep", "secrets", "false");
+        rule(policy).withArrayProperty("operations").add("DELETE");
+        cluster.add(policy);
+        exempt("keep", "Secret", "temporary");
+        awaitDenial(object("Secret", "shop", "other"), "(keep)");
+
+        cluster.client().secrets().inNamespace("shop").delete();
+
+        assertThat(cluster.client().secrets().inNamespace("shop").list().getItems())
+                .isEmpty();
+        cluster.delete(policy);
+    }
+
+    @Test
+    @Order(4)
+    void reportsPoliciesThatCannotWork() {
+        assertReported(policy("singular", "pod", "true"), "NeverMatches", "plural name");
+        assertReported(policy("typo", "pods", "!object.spec.hostNetwrok"), "UndefinedField", "'hostNetwrok'");
+        ObjectNode system = policy("system", "pods", "true");
+        selectNamespaces(system, Selectors.NAMESPACE_NAME, "kube-system");
+        assertReported(system, "NeverMatches", "kube-system");
+        ObjectNode lookup = policy("lookup", "pods", "true");
+        Meta.of(lookup).annotation(PolicyObjects.LOOKUPS, "maps: {apiVersion: v1, kind: Configmap}");
+        assertReported(lookup, "UnknownKind", "Configmap");
+        assertReported(withParameter(policy("parameter", "pods", "true")), "ParameterNotFound", "ConfigMap settings");
+    }
+
+    @Test
+    @Order(5)
+    void aLookupOverBudgetFailsOnlyInThatNamespaceAndRecovers() {
+        ObjectNode policy = policy("settings", "serviceaccounts", "'settings' in variables.maps");
+        Meta.of(policy).annotation(PolicyObjects.LOOKUPS, "maps: {apiVersion: v1, kind: ConfigMap}");
+        ObjectNode audit = withParameter(policy("audit", "secrets", "true"));
+        audit.withArray("/spec/validationActions").removeAll().add("Audit");
+        Stream.of(object("ConfigMap", "shop", "settings"), object("ConfigMap", "platform", "settings"), policy, audit)
+                .forEach(cluster::add);
+        awaitReason(policy, "Active");
+        List<ObjectNode> large = IntStream.range(0, 5)
+                .mapToObj(i -> object("ConfigMap", "shop", "large-" + i)
+                        .set("data", Json.object().put("json", "x".repeat(500_000))))
+                .toList();
+
+        large.forEach(cluster::add);
+
+        assertThat(awaitReason(policy, "OverBudget").toString()).contains("ConfigMap objects in the namespace shop");
+        awaitReason(audit, "OverBudget");
+        awaitDenial(object("ServiceAccount", "shop", "a"), "exceed the memory budget");
+        assertThat(cluster.dryRun(object("ServiceAccount", "platform", "a")).message())
+                .isEmpty();
+        assertThat(cluster.dryRun(object("Secret", "shop", "a")).message()).isEmpty();
+
+        large.forEach(cluster::delete);
+
+        awaitReason(policy, "Active");
+        assertThat(cluster.dryRun(object("ServiceAccount", "shop", "a")).message())
+                .isEmpty();
+        cluster.delete(audit);
+    }
+
+    @Test
+    @Order(6)
+    void suspendsTheWatchOfAKindWithTooManyObjects() {
+        GroupVersionKind kind = new GroupVersionKind("", "v1", "Secret");
+        List<RequiredObjects> needed = List.of(new RequiredObjects(kind, "platform"));
+        List<ObjectNode> secrets = IntStream.range(0, 12)
+                .mapToObj(i -> object("Secret", "platform", "s" + i))
+                .toList();
+        secrets.forEach(cluster::add);
+        AtomicReference<Instant> now = new AtomicReference<>(Instant.EPOCH);
+        InstantSource clock = () -> Objects.requireNonNull(now.get());
+        try (WatchedObjects watched =
+                new WatchedObjects(ClusterClient.of(cluster.client()), 10_000, clock.withZone(ZoneOffset.UTC))) {
+            watched.watch(needed);
+            secrets.stream().skip(1).forEach(cluster::delete);
+            watched.refresh(needed);
+            assertThat(watched.known().evicted()).containsExactly(new RequiredObjects(kind, ""));
+
+            now.set(Instant.EPOCH.plus(Duration.ofMinutes(5)));
+            watched.refresh(needed);
+
+            assertThat(watched.known().evicted()).isEmpty();
+            assertThat(watched.known().all(kind)).hasSize(1);
+        }
+    }
+
+    @Test
+    @Order(7)
+    void anOutageIsReportedAndBlocksOnlyWhatCouldBeRejected() throws InterruptedException {
+        cluster.add("{apiVersion: v1, kind: Namespace, metadata: {name: prod, labels: {env: prod}}}");
+        cluster.add("""
+        apiVersion: davit.io/v1
+        kind: MutatingPolicy
+        metadata: {name: once}
+        spec:
+          reinvocationPolicy: Never
+          matchConstraints:
+            resourceRules: [{apiGroups: [""], apiVersions: [v1], operations: [CREATE], resources: [secrets]}]
+            objectSelector: {matchLabels: {mutate: me}}
+          mutations: [{patchType: JSONPatch, jsonPatch: {expression: "[JSONPatch{op: 'replace', path: '/type', value: object.type + '!'}]"}}]
+        """);
+        ObjectNode policy = policy("prod", "pods", "false");
+        selectNamespaces(policy, "env", "prod");
+        policy.withArray("/spec/matchConditions")
+                .addObject()
+                .put("name", "web")
+                .put("expression", "object.metadata.name.startsWith('web')");
+        cluster.add(policy);
+        ObjectNode mutated = object("Secret", "prod", "a");
+        Meta.of(mutated).label("mutate", "me");
+        Cluster.await(
+                "the mutation",
+                () -> cluster.dryRun(mutated).body().path("type").asString("").equals("Opaque!"));
+        awaitDenial(pod("prod", "web"), "(prod)");
+        assertThat(checkConnection()).isZero();
+
+        installation.isolate(replica);
+
+        assertThat(awaitReason(policy, "WebhookUnavailable").toString()).contains(OUTAGE);
+        awaitEvent(NAMESPACE, "Policies are not being evaluated");
+        assertThat(checkConnection()).isOne();
+        assertThat(List.of(pod("prod", "web"), mutated))
+                .allSatisfy(each -> assertThat(cluster.dryRun(each).message()).contains(OUTAGE));
+        assertThat(List.of(pod("prod", "other"), pod("shop", "web"), object("Secret", "prod", "a")))
+                .allSatisfy(each -> assertThat(cluster.dryRun(each).message()).isEmpty());
+
+        cluster.patch(policy, "{\"spec\": {\"matchConditions\": null}}");
+        awaitDenial(pod("prod", "other"), OUTAGE);
+
+        installation.reconnect(replica);
+        awaitReason(policy, "Active");
+    }
+
+    @Test
+    @Order(8)
+    void staysClosedWhenTheLastReplicaStopsAndItsSuccessorCannotReadALookup() throws IOException {
+        installation.stop(replica);
+        assertThat(cluster.dryRun(pod("prod", "web")).message()).contains(OUTAGE);
+
+        cluster.client()
+                .rbac()
+                .clusterRoles()
+                .withName(NAME + "-policies")
+                .accept(role ->
+                        role.getRules().removeIf(rule -> rule.getResources().contains("configmaps")));
+        replica = startReplica();
+
+        awaitDenial(pod("prod", "web"), "(prod)");
+        awaitDenial(object("ServiceAccount", "shop", "a"), "cannot read its parameters or lookups (settings)");
+    }
+
+    private int checkConnection() throws InterruptedException {
+        try (Cluster own = Cluster.of(cluster.config(NAMESPACE, RELEASE))) {
+            return ConnectionCheck.run(own.client(), NAME, Duration.ZERO, System.out);
+        }
+    }
+
+    private void assertReported(ObjectNode policy, String reason, String message) {
+        cluster.add(policy);
+        assertThat(awaitReason(policy, reason).toString()).contains("False", message);
+        cluster.delete(policy);
+    }
+
+    private void exempt(String policy, String kind, String name) {
+        ObjectNode exception = Cluster.object("""
+        {apiVersion: davit.io/v1, kind: PolicyException, metadata: {name: %1$s},
+         spec: {policies: [%1$s], namespaces: [shop], kinds: [%2$s], names: [%3$s], until: "2999-01-01", reason: old}}""".formatted(policy, kind, name));
+        cluster.add(exception);
+        awaitReason(exception, "Active");
+    }
+
+    private void awaitPods(String image, int count) {
+        Cluster.await(
+                "the pods of " + image,
+                () -> cluster.client().pods().inNamespace("shop").list().getItems().stream()
+                                .filter(pod -> pod.getSpec()
+                                        .getContainers()
+                                        .getFirst()
+                                        .getImage()
+                                        .equals(image))
+                                .count()
+                        == count);
+    }
+
+    private void awaitEvent(String namespace, String message) {
+        Cluster.await(
+                message,
+                () -> cluster.client().v1().events().inNamespace(namespace).list().getItems().stream()
+                        .anyMatch(each -> each.getMessage().contains(message)));
+    }
+
+    private static ObjectNode policy(String name, String resource, String expression) {
+        return Cluster.object("""
+        apiVersion: davit.io/v1
+        kind: ValidatingPolicy
+        metadata: {name: %s}
+        spec:
+          validationActions: [Deny]
+          matchConstraints:
+            resourceRules: [{apiGroups: [""], apiVersions: [v1], operations: [CREATE], resources: [%s]}]
+          validations: [{expression: "%s"}]
+        """.formatted(name, resource, expression));
+    }
+
+    private static ObjectNode rule(ObjectNode policy) {
+        return policy.withObject("/spec/matchConstraints/resourceRules/0");
+    }
+
+    private static void selectNamespaces(ObjectNode policy, String label, String value) {
+        policy.withObject("/spec/matchConstraints/namespaceSelector/matchLabels")
+                .put(label, value);
+    }
+
+    private static ObjectNode withParameter(ObjectNode policy) {
+        policy.withObject("/spec/paramKind").put("apiVersion", "v1").put("kind", "ConfigMap");
+        policy.withObject("/spec/paramRef")
+                .put("namespace", "shop")
+                .put("name", "settings")
+                .put("parameterNotFoundAction", "Allow");
+        return policy;
+    }
+
+    private static ObjectNode object(String kind, String namespace, String name) {
+        return Cluster.object(
+                "{apiVersion: v1, kind: %s, metadata: {name: %s, namespace: %s}}".formatted(kind, name, namespace));
+    }
+
+    private static ObjectNode pod(String namespace, String name) {
+        ObjectNode pod = object("Pod", namespace, name);
+        pod.withArray("/spec/containers").addObject().put("name", "app").put("image", "app:1");
+        return pod;
+    }
+}

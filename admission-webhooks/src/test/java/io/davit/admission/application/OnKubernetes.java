@@ -1,0 +1,106 @@
+package io.davit.admission.application;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.davit.admission.application.Installation.Replica;
+import io.davit.await.Await;
+import io.davit.generator.chart.Helm;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer.OrderAnnotation;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestInstance.Lifecycle;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/** Runs a replica behind kube-apiserver, with the chart's CRDs, settings and RBAC rules. */
+@Tag("e2e")
+@TestInstance(Lifecycle.PER_CLASS)
+@TestMethodOrder(OrderAnnotation.class)
+abstract class OnKubernetes {
+
+    static final String NAMESPACE = "guard";
+    static final String RELEASE = "davit-admission-webhooks";
+    static final String NAME = NAMESPACE + "-" + RELEASE;
+    static final Path CONTROL_PLANE = Path.of("../operators/e2e/src/test/sh/control-plane");
+
+    Path home;
+    Cluster cluster;
+    Installation installation;
+    String[] settings;
+    Replica replica;
+
+    /** Returns the values of the chart. */
+    abstract String values();
+
+    @BeforeAll
+    void start(@TempDir Path directory) throws Exception {
+        home = directory;
+        controlPlane("up", "--disable-admission-plugins", "ServiceAccount");
+        cluster = Cluster.of(home.resolve("kubeconfig"));
+        Stream.of(NAMESPACE, "platform", "shop").forEach(cluster::addNamespace);
+        Files.writeString(home.resolve("values.yaml"), values());
+        new Helm(home)
+                .run(
+                        "install",
+                        RELEASE,
+                        ChartTest.CHART.toString(),
+                        "--namespace=" + NAMESPACE,
+                        "--values=" + home.resolve("values.yaml"));
+        settings = HelmTest.settings(cluster.client(), home);
+        // Only a change of the policies updates the registration.
+        installation = new Installation(cluster, NAMESPACE, NAME, RELEASE + "-webhook").checkingEvery("1h");
+        replica = startReplica();
+    }
+
+    Replica startReplica() throws IOException {
+        Replica started = installation.start(cluster.config(NAMESPACE, RELEASE), List.of(), settings);
+        started.awaitRegistered();
+        return started;
+    }
+
+    @AfterAll
+    void stop() throws Exception {
+        try {
+            installation.close();
+            cluster.close();
+        } finally {
+            controlPlane("down");
+        }
+    }
+
+    void awaitDenial(ObjectNode object, String message) {
+        Await.atMost(Duration.ofSeconds(60))
+                .untilAsserted(
+                        () -> assertThat(cluster.dryRun(object).message()).contains(message));
+    }
+
+    /** Returns the resource's condition once it has the reason. */
+    JsonNode awaitReason(ObjectNode resource, String reason) {
+        Await.atMost(Duration.ofSeconds(60))
+                .untilAsserted(() -> assertThat(
+                                cluster.get(resource).at("/status/conditions/0").toString())
+                        .contains("\"reason\":\"" + reason + "\""));
+        return cluster.get(resource).at("/status/conditions/0");
+    }
+
+    private void controlPlane(String verb, String... flags) throws IOException, InterruptedException {
+        Process process = new ProcessBuilder(
+                        Stream.concat(Stream.of(CONTROL_PLANE.toString(), verb, home.toString()), Stream.of(flags))
+                                .toList())
+                .redirectErrorStream(true)
+                .start();
+        String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        assertThat(process.waitFor()).as(output).isZero();
+    }
+}

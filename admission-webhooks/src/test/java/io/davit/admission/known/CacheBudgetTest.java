@@ -1,0 +1,73 @@
+package io.davit.admission.known;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.davit.model.GroupVersionKind;
+import io.davit.model.json.Json;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import tools.jackson.databind.node.ObjectNode;
+
+class CacheBudgetTest {
+
+    private static final GroupVersionKind KIND = new GroupVersionKind("", "v1", "ConfigMap");
+
+    private final KnownObjects known = new KnownObjects();
+    private final CacheBudget budget = new CacheBudget(known, 100_000);
+
+    @Test
+    void evictsOnlyTheLargestNamespace() {
+        budget.put(configMap("tenant", "a", "1", 90_000));
+        budget.put(configMap("platform", "a", "2", 20_000));
+
+        assertThat(budget.bytes()).isBetween(20_000L, 25_000L);
+        assertThat(known.all(KIND)).containsExactly(configMap("platform", "a", "2", 20_000));
+        assertThat(known.unavailable(new RequiredObjects(KIND, "platform"))).isEmpty();
+        assertThat(known.unavailable(new RequiredObjects(KIND, "tenant"))).isPresent();
+        assertThat(known.unavailable(new RequiredObjects(KIND, "")))
+                .contains("the ConfigMap objects exceed the memory budget of the policy cache");
+    }
+
+    @Test
+    void restoresANamespaceOnceItFitsAndIsComplete() {
+        ObjectNode small = configMap("tenant", "small", "2", 10);
+        ObjectNode large = configMap("tenant", "large", "3", 200_000);
+        budget.put(small);
+        budget.put(large);
+        budget.restore((_, action) -> List.of(small, large).forEach(action));
+        assertThat(known.all(KIND)).isEmpty();
+
+        budget.remove(large);
+        budget.restore((_, action) ->
+                List.of(configMap("tenant", "small", "1", 5), large).forEach(action));
+        assertThat(known.evicted()).containsExactly(new RequiredObjects(KIND, "tenant"));
+
+        budget.restore((_, action) -> action.accept(small));
+        assertThat(known.evicted()).isEmpty();
+        assertThat(known.all(KIND)).containsExactly(small);
+
+        budget.remove(small);
+        assertThat(budget.bytes()).isZero();
+    }
+
+    @Test
+    void givesUpAKindWithTooManyObjects() {
+        IntStream.range(0, 200).forEach(i -> budget.put(configMap("tenant", "a" + i, "1", 0)));
+        budget.synced(KIND);
+
+        assertThat(budget.bytes()).isZero();
+        assertThat(budget.untracked()).containsExactly(KIND);
+        assertThat(known.evicted()).containsExactly(new RequiredObjects(KIND, ""));
+    }
+
+    private static ObjectNode configMap(String namespace, String name, String version, int bytes) {
+        ObjectNode object = Json.object().put("apiVersion", "v1").put("kind", "ConfigMap");
+        object.putObject("metadata")
+                .put("namespace", namespace)
+                .put("name", name)
+                .put("resourceVersion", version);
+        object.putObject("data").put("value", "x".repeat(bytes));
+        return object;
+    }
+}

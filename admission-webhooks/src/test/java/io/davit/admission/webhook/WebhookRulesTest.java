@@ -1,0 +1,183 @@
+package io.davit.admission.webhook;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.davit.admission.known.KnownObjects;
+import io.davit.admission.manifest.Manifest;
+import io.davit.admission.manifest.Manifests;
+import io.davit.admission.verdict.Action;
+import io.davit.admission.verdict.PolicyFiles;
+import io.davit.admission.verdict.PolicyResources;
+import io.davit.admission.verdict.PolicySet;
+import io.davit.admission.verdict.Result;
+import io.davit.admission.verdict.ReviewedRequest;
+import io.davit.admission.verdict.Selectors;
+import io.davit.model.json.Json;
+import io.davit.model.meta.Meta;
+import io.davit.operator.Webhook.FailurePolicy;
+import io.davit.policy.MatchConditionResult;
+import io.davit.policy.WebhookMatch;
+import io.fabric8.kubernetes.api.model.admissionregistration.v1.ValidatingWebhook;
+import java.nio.charset.StandardCharsets;
+import java.time.Clock;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import tools.jackson.databind.node.ObjectNode;
+
+/** Compares the webhooks that an API server would call with the verdicts of policies that deny whatever they match. */
+class WebhookRulesTest {
+
+    private static final String PODS =
+            "resourceRules: [{apiGroups: [''], apiVersions: [v1], operations: [CREATE], resources: [pods]}]";
+    private static final String ALL =
+            "resourceRules: [{apiGroups: ['*'], apiVersions: ['*'], operations: ['*'], resources: ['*']}]";
+    private static final List<String> LABELS = List.of("{}", "{env: prod}", "{env: test}", "{env: prod, team: a}");
+
+    static Stream<String> policies() {
+        return Stream.of(
+                deny("a", PODS + ", namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: ns1}}", ""),
+                deny(
+                                "a",
+                                PODS
+                                        + ", objectSelector: {matchExpressions: [{key: env, operator: NotIn, values: [prod]}]}",
+                                "")
+                        .replace("name: a", "name: a, annotations: {davit.io/pod-templates: 'true'}"),
+                deny(
+                                "a",
+                                ALL + ", " + PODS.replace("resourceRules", "excludeResourceRules")
+                                        + ", namespaceSelector: {matchLabels: {env: prod, team: a}}",
+                                "")
+                        + deny(
+                                "b",
+                                PODS + ", namespaceSelector: {matchExpressions: [{key: env, operator: DoesNotExist}]}",
+                                "")
+                        + deny("c", PODS, "object.metadata.?labels.env.orValue('') == 'test'"));
+    }
+
+    @ParameterizedTest
+    @MethodSource("policies")
+    void callsOneWebhookWhichFailsClosedExactlyIfAPolicyCouldDeny(String yaml) {
+        PolicySet policies = compiled(yaml + deny("audit", ALL, "").replace("Deny", "Audit"));
+        Map<WebhookMatch, String> webhooks = webhooks(policies);
+
+        for (String kind : List.of("Pod", "Deployment", "Namespace", "Node")) {
+            for (int namespace = 0; namespace < LABELS.size(); namespace++) {
+                for (String labels : LABELS) {
+                    ReviewedRequest request = request(kind, namespace, labels);
+                    boolean denied = policies.judge(request, new KnownObjects()).stream()
+                            .anyMatch(each -> each.outcome() == Result.Outcome.DENY);
+                    assertThat(called(webhooks, request))
+                            .as("%s %s in ns%d", kind, labels, namespace)
+                            .containsExactly(denied ? "Fail" : "Ignore");
+                }
+            }
+        }
+    }
+
+    @Test
+    void omitsConditionsThatTheApiServerMayNotCompileOrMustNotFail() {
+        String failing = deny("a", PODS, "object.metadata.labels.missing == 'a'");
+        for (String yaml : List.of(
+                deny("a", PODS, "isSemver(object.metadata.name)"),
+                deny("a", PODS, "object.metadata.labels.exists(k, v, k == v)"),
+                failing.replace("validations:", "failurePolicy: Ignore\n  validations:"),
+                failing
+                        + "{apiVersion: davit.io/v1, kind: PolicyException, metadata: {name: a}, spec: {policies: [a], namespaces: [ns0], until: 2999-01-01, reason: old}}")) {
+            assertThat(called(webhooks(compiled(yaml)), request("Pod", 0, "{}")))
+                    .as(yaml)
+                    .containsExactly("Fail");
+        }
+    }
+
+    @Test
+    void failsClosedInAllNamespacesIfThereAreTooManySelectors() {
+        PolicySet policies = compiled(IntStream.range(0, 6)
+                .mapToObj(i -> deny("p" + i, PODS + ", namespaceSelector: {matchLabels: {k%d: v}}".formatted(i), ""))
+                .collect(Collectors.joining()));
+        Map<WebhookMatch, String> webhooks = webhooks(policies);
+
+        assertThat(webhooks).hasSizeLessThan(40);
+        assertThat(called(webhooks, request("Pod", 0, "{}"))).containsExactly("Fail");
+    }
+
+    private static String deny(String name, String constraints, String condition) {
+        return """
+        apiVersion: davit.io/v1
+        kind: ValidatingPolicy
+        metadata: {name: %s}
+        spec:
+          validationActions: [Deny]
+          matchConstraints: {%s}
+          matchConditions: [%s]
+          validations: [{expression: "false"}]
+        ---
+        """.formatted(
+                name, constraints, condition.isEmpty() ? "" : "{name: a, expression: " + Json.quote(condition) + "}");
+    }
+
+    private static ReviewedRequest request(String kind, int namespace, String labels) {
+        ObjectNode object = manifests(
+                        "{apiVersion: %s, kind: %s, metadata: {name: a, namespace: '%s', labels: %s}, spec: {template: {metadata: {labels: %4$s}}}}"
+                                .formatted(
+                                        kind.equals("Deployment") ? "apps/v1" : "v1",
+                                        kind,
+                                        kind.equals("Node") ? "" : "ns" + namespace,
+                                        labels))
+                .getFirst()
+                .object();
+        ObjectNode stored = manifests("{apiVersion: v1, kind: Namespace, metadata: {name: ns%d, labels: %s}}"
+                        .formatted(namespace, LABELS.get(namespace)))
+                .getFirst()
+                .object();
+        Meta.of(stored).label(Selectors.NAMESPACE_NAME, "ns" + namespace);
+        return ReviewedRequest.creating(
+                Manifest.kindOf(object).groupVersion().resource(kind.toLowerCase(Locale.ROOT) + "s"),
+                object,
+                any -> stored);
+    }
+
+    /** Returns the webhooks with their failure policies. */
+    private static Map<WebhookMatch, String> webhooks(PolicySet policies) {
+        Map<WebhookMatch, String> webhooks = new HashMap<>();
+        for (ValidatingWebhook each : WebhookRules.of("", policies.validatingScopes(), false, FailurePolicy.Fail)) {
+            ObjectNode json = Json.mapper().valueToTree(each);
+            json.putObject("objectSelector");
+            webhooks.put(WebhookMatch.of(json), each.getFailurePolicy());
+        }
+        return webhooks;
+    }
+
+    private static List<String> called(Map<WebhookMatch, String> webhooks, ReviewedRequest request) {
+        List<String> called = new ArrayList<>();
+        webhooks.forEach((webhook, failurePolicy) -> {
+            if (webhook.of(request) != null) {
+                switch (webhook.conditions(request, request.itself())) {
+                    case MatchConditionResult.Hold _ -> called.add(failurePolicy);
+                    case MatchConditionResult.Fail(String why) -> called.add(why);
+                    case MatchConditionResult.DoNotHold _ -> {}
+                }
+            }
+        });
+        return called;
+    }
+
+    private static PolicySet compiled(String yaml) {
+        return new PolicySet(
+                PolicyFiles.validated(PolicyResources.expanded(manifests(yaml), Action.Deny), List.of()),
+                List.of(),
+                Clock.systemUTC());
+    }
+
+    private static List<Manifest> manifests(String yaml) {
+        return Manifests.read("test.yaml", yaml.getBytes(StandardCharsets.UTF_8));
+    }
+}
