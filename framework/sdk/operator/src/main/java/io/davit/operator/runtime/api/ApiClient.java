@@ -349,7 +349,7 @@ public final class ApiClient {
 
     /** Sends a GET request and streams the response, which may not fit into memory. The caller closes the stream. */
     public InputStream open(String path, String accept) {
-        return requests.stream(path, accept, Duration.ZERO);
+        return new ResponseBody(requests.stream(path, accept, Duration.ZERO));
     }
 
     /** Sends an arbitrary mutating request. */
