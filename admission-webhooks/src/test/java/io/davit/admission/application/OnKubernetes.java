@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.davit.admission.application.Installation.Replica;
 import io.davit.await.Await;
 import io.davit.generator.chart.Helm;
+import io.fabric8.kubernetes.client.Config;
+import io.fabric8.kubernetes.client.ConfigBuilder;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -47,7 +49,11 @@ abstract class OnKubernetes {
     void start(@TempDir Path directory) throws Exception {
         home = directory;
         controlPlane("up", "--disable-admission-plugins", "ServiceAccount");
-        cluster = Cluster.of(home.resolve("kubeconfig"));
+        // The client retries each write that an outage blocks.
+        cluster = Cluster.of(new ConfigBuilder(
+                        Config.fromKubeconfig(home.resolve("kubeconfig").toFile()))
+                .withRequestRetryBackoffLimit(5)
+                .build());
         Stream.of(NAMESPACE, "platform", "shop").forEach(cluster::addNamespace);
         Files.writeString(home.resolve("values.yaml"), values());
         new Helm(home)
