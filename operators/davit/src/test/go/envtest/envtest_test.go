@@ -15,30 +15,24 @@ import (
 )
 
 func TestEnvironment(t *testing.T) {
-	must := func(err error) {
-		t.Helper()
-		if err != nil {
-			t.Fatal(err)
-		}
-	}
 	environment := &envtest.Environment{CRDs: []*apiextensionsv1.CustomResourceDefinition{boats()}}
 	began := time.Now()
 	config, err := environment.Start()
-	must(err)
+	must(t, err)
 	t.Logf("started in %v", time.Since(began))
-	defer func() { must(environment.Stop()) }()
+	defer func() { must(t, environment.Stop()) }()
 
 	admin, err := client.New(config, client.Options{})
-	must(err)
-	must(admin.Create(t.Context(), boat("dinghy", 4)))
+	must(t, err)
+	must(t, admin.Create(t.Context(), boat("dinghy", 4)))
 	if err := admin.Create(t.Context(), boat("raft", "many")); !apierrors.IsInvalid(err) {
 		t.Fatalf("a boat against its schema: %v", err)
 	}
 
 	user, err := environment.AddUser(envtest.User{Name: "jane"}, nil)
-	must(err)
+	must(t, err)
 	jane, err := client.New(user.Config(), client.Options{})
-	must(err)
+	must(t, err)
 	if err := jane.List(t.Context(), &corev1.SecretList{}); !apierrors.IsForbidden(err) {
 		t.Fatalf("a user without rights lists Secrets: %v", err)
 	}
@@ -69,5 +63,12 @@ func boats() *apiextensionsv1.CustomResourceDefinition {
 				Schema: &apiextensionsv1.CustomResourceValidation{OpenAPIV3Schema: &schema},
 			}},
 		},
+	}
+}
+
+func must(t *testing.T, err error) {
+	t.Helper()
+	if err != nil {
+		t.Fatal(err)
 	}
 }

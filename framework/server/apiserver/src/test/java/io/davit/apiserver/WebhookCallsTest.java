@@ -23,6 +23,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 
 class WebhookCallsTest {
@@ -32,6 +33,7 @@ class WebhookCallsTest {
 
     private final Keyring ofClients = Keyring.inMemory(HostNames.of(List.of("localhost")), Clock.systemUTC());
     private final List<Integer> ports = new CopyOnWriteArrayList<>();
+    private final List<String> requests = new CopyOnWriteArrayList<>();
     private final List<String> shown = new CopyOnWriteArrayList<>();
 
     @Test
@@ -91,6 +93,67 @@ class WebhookCallsTest {
         try (TlsServer webhook = new TlsServer("127.0.0.1", List.of(), half)) {
             assertTimesOut(endpoint(webhook));
         }
+    }
+
+    /** The expected requests are those of kube-apiserver 1.34, which also follows the redirect to plain HTTP. */
+    @Test
+    void cleanPathsFollowRedirectsAndRetry() throws IOException {
+        try (TlsServer webhook = new TlsServer("127.0.0.1", List.of(), this::respondByPath);
+                HttpWebhooks webhooks = new HttpWebhooks(Map.of())) {
+            Function<String, List<String>> call = path -> {
+                requests.clear();
+                try {
+                    webhooks.client(new Catalog(), "")
+                            .call(
+                                    new WebhookEndpoint(
+                                            webhook.url() + path,
+                                            null,
+                                            endpoint(webhook).caBundle()),
+                                    Json.object(),
+                                    PATIENCE);
+                } catch (WebhookCallException e) {
+                    requests.add(e.message());
+                }
+                return requests;
+            };
+
+            Map.of("", "/", "//v", "/v", "/v/", "/v", "/../a//b/./c/../d", "/a/b/d", "/%7Ea%2Fb%20c", "/~a/b%20c")
+                    .forEach((path, sent) ->
+                            assertThat(call.apply(path)).containsExactly("POST " + sent + "?timeout=20s {}"));
+            assertThat(call.apply("/temporary")).hasSize(2).endsWith("POST /v/?a=b {}");
+            assertThat(call.apply("/moved")).hasSize(3).endsWith("GET /temporary ", "GET /v/?a=b ");
+            assertThat(call.apply("/loop")).hasSize(11).last().asString().endsWith("stopped after 10 redirects");
+            assertThat(call.apply("/plain")).hasSize(2).last().asString().endsWith("is not to an HTTPS URL");
+            assertThat(call.apply("/busy")).hasSize(12).last().asString().contains("too many requests");
+            assertThat(call.apply("/down")).hasSize(2).last().asString().contains("currently unable");
+        }
+    }
+
+    private void respondByPath(HttpExchange exchange) throws IOException {
+        try (exchange) {
+            requests.add(exchange.getRequestMethod() + " " + exchange.getRequestURI() + " "
+                    + new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8));
+            switch (exchange.getRequestURI().getPath()) {
+                case "/temporary" -> respond(exchange, 307, "Location", "v/?a=b");
+                case "/moved" -> respond(exchange, 301, "Location", "/temporary");
+                case "/loop" -> respond(exchange, 308, "Location", "/loop");
+                case "/plain" ->
+                    respond(
+                            exchange,
+                            307,
+                            "Location",
+                            "http://127.0.0.1:" + exchange.getLocalAddress().getPort());
+                case "/busy" -> respond(exchange, 429, "Retry-After", "0");
+                case "/down" -> respond(exchange, 503, "Retry-After", "60");
+                default -> respond(exchange, 200, "Content-Type", "application/json");
+            }
+        }
+    }
+
+    private static void respond(HttpExchange exchange, int code, String header, String value) throws IOException {
+        exchange.getResponseHeaders().set(header, value);
+        exchange.sendResponseHeaders(code, 2);
+        exchange.getResponseBody().write(Json.bytes(Json.object()));
     }
 
     private static void assertTimesOut(WebhookEndpoint endpoint) {

@@ -101,6 +101,26 @@ public record Url(
                 : path.equals("*") ? "*" : UrlEscapes.escape(path, UrlEscapes.Part.PATH);
     }
 
+    /** Removes empty and dot segments from an unescaped path, like Go's {@code path.Join("/", path)}. */
+    public static String cleanPath(String path) {
+        List<String> segments = new ArrayList<>();
+        for (String segment : path.split("/", -1)) {
+            if (segment.equals("..")) {
+                if (!segments.isEmpty()) {
+                    segments.removeLast();
+                }
+            } else if (!segment.isEmpty() && !segment.equals(".")) {
+                segments.add(segment);
+            }
+        }
+        return "/" + String.join("/", segments);
+    }
+
+    /** Percent-encodes a path, except for its slashes. */
+    public static String escapePath(String path) {
+        return UrlEscapes.escape(path, UrlEscapes.Part.PATH);
+    }
+
     /** Returns the query parameters in order, skipping malformed pairs. */
     public Map<String, List<String>> values() {
         Map<String, List<String>> values = new LinkedHashMap<>();

@@ -2,8 +2,6 @@ package io.davit.apiserver.webhook;
 
 import io.davit.apiserver.tracing.Span;
 import io.davit.model.json.Json;
-import io.davit.model.text.UnreadableException;
-import io.davit.model.text.Url;
 import io.davit.registry.resource.Catalog;
 import io.davit.registry.webhook.WebhookCallException;
 import io.davit.registry.webhook.WebhookClient;
@@ -15,28 +13,26 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.TimeoutException;
-import java.util.regex.Pattern;
 import javax.net.ssl.SSLContext;
 import org.apache.hc.core5.http.ClassicHttpRequest;
 import org.apache.hc.core5.http.HttpHeaders;
 import org.apache.hc.core5.http.io.entity.ByteArrayEntity;
 import org.apache.hc.core5.http.message.BasicClassicHttpRequest;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Calls webhooks over pooled HTTPS connections. A webhook's certificate must be signed by a CA in its {@code caBundle}
- * or, if that is empty, in the system trust store.
+ * or, if that is empty, in the system trust store. Like client-go, it follows redirects and honors {@code Retry-After}.
  */
 public final class HttpWebhooks implements WebhookClientFactory, AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(HttpWebhooks.class);
 
     private static final int MAX_CLIENTS = 200;
-    private static final int HTTPS = 443;
-    private static final int LAST_PORT = 65_535;
-    private static final Pattern PORT = Pattern.compile("0*[0-9]{1,5}");
+    private static final int MAX_REDIRECTS = 10;
+    private static final int MAX_RETRIES = 10;
 
     private final ConnectionPool connections = new ConnectionPool();
     private final Map<String, WebhookUsers> users;
@@ -63,7 +59,9 @@ public final class HttpWebhooks implements WebhookClientFactory, AutoCloseable {
     public WebhookClient client(Catalog catalog, String plugin) {
         ServiceResolver services = new ServiceResolver(catalog);
         WebhookUsers known = users.getOrDefault(plugin, WebhookUsers.NONE);
-        return (endpoint, review, timeout) -> call(services, known, endpoint, review, timeout);
+        return (endpoint, review, timeout) -> new Call(services, known, endpoint, timeout)
+                .send(Json.bytes(review))
+                .json();
     }
 
     @Override
@@ -71,61 +69,22 @@ public final class HttpWebhooks implements WebhookClientFactory, AutoCloseable {
         connections.close();
     }
 
-    private ObjectNode call(
-            ServiceResolver services,
-            WebhookUsers known,
-            WebhookEndpoint endpoint,
-            ObjectNode review,
-            Duration timeout) {
-        Place place = Place.of(endpoint);
-        InetSocketAddress address;
-        try {
-            WebhookEndpoint.Service service = endpoint.service();
-            address = service == null ? services.ofHost(place.host(), place.port()) : services.of(service);
-        } catch (WebhookCallException e) {
-            throw new WebhookCallException(shown(place, timeout) + e.message());
-        }
-        WebhookUsers.User user = known.of(place.host(), place.port());
-        Span span = Span.current().call("POST " + place.url());
-        int code = 0;
-        try {
-            ClassicHttpRequest request = request(place, user, Json.bytes(review), timeout);
-            span.propagate(request::addHeader);
-            SSLContext tls = context(new Identities(endpoint.caBundle(), user));
-            WebhookHttpResponse answer =
-                    connections.send(new HttpsConnection.Route(address, place.host(), tls), request, timeout);
-            code = answer.code();
-            return answer.json();
-        } catch (IOException | TimeoutException e) {
-            String why = ConnectionFailures.describe(e, address);
-            LOG.warn("webhook failed url={} reason={}", place.url(), why);
-            throw new WebhookCallException(shown(place, timeout) + why);
-        } finally {
-            span.end(code);
-        }
-    }
-
-    private static String shown(Place place, Duration timeout) {
-        return "Post " + Json.quote(place.url() + limit(timeout)) + ": ";
-    }
-
-    private static ClassicHttpRequest request(Place place, WebhookUsers.User user, byte[] review, Duration timeout) {
-        ClassicHttpRequest request = new BasicClassicHttpRequest("POST", null, null, place.path() + limit(timeout));
-        request.addHeader(HttpHeaders.HOST, place.authority());
+    /** @param review null for a GET request */
+    private static ClassicHttpRequest request(WebhookRequestUrl url, WebhookUsers.User user, byte @Nullable [] review) {
+        ClassicHttpRequest request =
+                new BasicClassicHttpRequest(review == null ? "GET" : "POST", null, null, url.path() + url.query());
+        request.addHeader(HttpHeaders.HOST, url.authority());
         request.addHeader(HttpHeaders.USER_AGENT, "kube-apiserver-admission");
         request.addHeader(HttpHeaders.ACCEPT, "application/json, */*");
         request.addHeader(HttpHeaders.CONTENT_TYPE, "application/json");
-        request.addHeader(HttpHeaders.CONTENT_LENGTH, review.length);
         if (!user.authorization().isEmpty()) {
             request.addHeader(HttpHeaders.AUTHORIZATION, user.authorization());
         }
-        request.setEntity(new ByteArrayEntity(review, null));
+        if (review != null) {
+            request.addHeader(HttpHeaders.CONTENT_LENGTH, review.length);
+            request.setEntity(new ByteArrayEntity(review, null));
+        }
         return request;
-    }
-
-    /** Formats the timeout in whole seconds, at least one, because zero would mean no timeout. */
-    private static String limit(Duration timeout) {
-        return "?timeout=" + Math.max(1, timeout.plusMillis(999).toSeconds()) + "s";
     }
 
     private SSLContext context(Identities of) {
@@ -135,36 +94,88 @@ public final class HttpWebhooks implements WebhookClientFactory, AutoCloseable {
         }
     }
 
-    /** The parts of a webhook's URL. For a Service, the host is its DNS name. */
-    private record Place(String host, int port, String path, String authority) {
+    /** The requests for one review, which share its timeout. */
+    private final class Call {
 
-        static Place of(WebhookEndpoint endpoint) {
-            WebhookEndpoint.Service service = endpoint.service();
-            if (service != null) {
-                String path = service.path().isEmpty() ? "/" : service.path();
-                return new Place(service.host(), service.port(), path, service.host() + ":" + service.port());
+        private final ServiceResolver services;
+        private final WebhookUsers credentials;
+        private final WebhookEndpoint endpoint;
+        private final WebhookRequestUrl configured;
+        private final long deadline;
+
+        Call(ServiceResolver services, WebhookUsers credentials, WebhookEndpoint endpoint, Duration timeout) {
+            this.services = services;
+            this.credentials = credentials;
+            this.endpoint = endpoint;
+            this.configured = WebhookRequestUrl.of(endpoint, timeout);
+            this.deadline = System.nanoTime() + timeout.toNanos();
+        }
+
+        WebhookHttpResponse send(byte[] review) {
+            for (int retries = 0; ; retries++) {
+                WebhookHttpResponse response = followRedirects(review);
+                Duration delay = response.retryDelay();
+                if (delay == null || retries == MAX_RETRIES || delay.compareTo(remaining()) >= 0) {
+                    return response;
+                }
+                try {
+                    Thread.sleep(delay);
+                } catch (InterruptedException e) {
+                    Thread.currentThread().interrupt();
+                    return response;
+                }
             }
+        }
+
+        private WebhookHttpResponse followRedirects(byte[] review) {
+            WebhookRequestUrl url = configured;
+            boolean withBody = true;
+            for (int redirects = 0; redirects < MAX_REDIRECTS; redirects++) {
+                WebhookHttpResponse response = exchange(url, withBody ? review : null);
+                if (!response.isRedirect()) {
+                    return response;
+                }
+                withBody &= response.preservesMethod();
+                url = url.resolve(response.location());
+            }
+            throw url.failure("stopped after " + MAX_REDIRECTS + " redirects");
+        }
+
+        private WebhookHttpResponse exchange(WebhookRequestUrl url, byte @Nullable [] review) {
+            InetSocketAddress address = address(url);
+            WebhookUsers.User user = credentials.of(url.host(), url.port());
+            ClassicHttpRequest request = request(url, user, review);
+            Span span = Span.current().call(request.getMethod() + " " + url.withoutQuery());
+            int code = 0;
             try {
-                Url url = Url.parse(endpoint.url());
-                String path = url.escapedPath().isEmpty() ? "/" : url.escapedPath();
-                return new Place(url.hostname(), port(url.port()), path, url.host());
-            } catch (UnreadableException e) {
-                throw new WebhookCallException(e.message());
+                span.propagate(request::addHeader);
+                SSLContext tls = context(new Identities(endpoint.caBundle(), user));
+                WebhookHttpResponse response =
+                        connections.send(new HttpsConnection.Route(address, url.host(), tls), request, remaining());
+                code = response.code();
+                return response;
+            } catch (IOException | TimeoutException e) {
+                String reason = ConnectionFailures.describe(e, address);
+                LOG.warn("webhook failed url={} reason={}", url.withoutQuery(), reason);
+                throw url.failure(reason);
+            } finally {
+                span.end(code);
             }
         }
 
-        private static int port(String digits) {
-            if (digits.isEmpty()) {
-                return HTTPS;
+        private InetSocketAddress address(WebhookRequestUrl url) {
+            WebhookEndpoint.Service service = endpoint.service();
+            try {
+                return service != null && service.host().equals(url.host()) && service.port() == url.port()
+                        ? services.of(service)
+                        : services.ofHost(url.host(), url.port());
+            } catch (WebhookCallException e) {
+                throw url.failure(e.message());
             }
-            if (!PORT.matcher(digits).matches() || Integer.parseInt(digits) > LAST_PORT) {
-                throw new WebhookCallException("dial tcp: address " + digits + ": invalid port");
-            }
-            return Integer.parseInt(digits);
         }
 
-        String url() {
-            return "https://" + authority + path;
+        private Duration remaining() {
+            return Duration.ofNanos(deadline - System.nanoTime());
         }
     }
 }

@@ -6,29 +6,54 @@ import io.davit.model.json.Unicode;
 import io.davit.registry.webhook.WebhookCallException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.util.Objects;
+import java.time.Duration;
 import org.apache.hc.core5.http.ClassicHttpResponse;
+import org.apache.hc.core5.http.Header;
 import org.apache.hc.core5.http.HttpEntity;
+import org.apache.hc.core5.http.HttpHeaders;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
 
 /** A webhook's raw HTTP response. */
-record WebhookHttpResponse(int code, String contentType, byte[] body) {
+record WebhookHttpResponse(int code, String contentType, String location, String retryAfter, byte[] body) {
 
     private static final int LARGEST = 64 << 20;
 
     /** Reads the body to its end. */
     static WebhookHttpResponse read(ClassicHttpResponse response) throws IOException {
         HttpEntity entity = response.getEntity();
-        if (entity == null) {
-            return new WebhookHttpResponse(response.getCode(), "", new byte[0]);
-        }
-        byte[] body = entity.getContent().readNBytes(LARGEST + 1);
+        byte[] body = entity == null ? new byte[0] : entity.getContent().readNBytes(LARGEST + 1);
         if (body.length > LARGEST) {
             throw new WebhookCallException("the response is larger than " + LARGEST + " bytes");
         }
         return new WebhookHttpResponse(
-                response.getCode(), Objects.requireNonNullElse(entity.getContentType(), ""), body);
+                response.getCode(),
+                header(response, HttpHeaders.CONTENT_TYPE),
+                header(response, HttpHeaders.LOCATION),
+                header(response, HttpHeaders.RETRY_AFTER),
+                body);
+    }
+
+    private static String header(ClassicHttpResponse response, String name) {
+        Header header = response.getFirstHeader(name);
+        return header == null ? "" : header.getValue();
+    }
+
+    boolean isRedirect() {
+        return !location.isEmpty() && ((code >= 301 && code <= 303) || preservesMethod());
+    }
+
+    /** Returns whether this redirect repeats the request. The others turn it into a GET request. */
+    boolean preservesMethod() {
+        return code == 307 || code == 308;
+    }
+
+    /** Returns how long to wait before a retry, or null if the webhook requests none. */
+    @Nullable
+    Duration retryDelay() {
+        return (code == 429 || code >= 500) && retryAfter.matches("[0-9]{1,9}")
+                ? Duration.ofSeconds(Long.parseLong(retryAfter))
+                : null;
     }
 
     ObjectNode json() {
