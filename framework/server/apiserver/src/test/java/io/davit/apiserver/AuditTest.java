@@ -90,6 +90,41 @@ class AuditTest {
                 .isEqualTo("allow");
     }
 
+    /** The expected object is the one that kube-apiserver logs. */
+    @Test
+    void logsTheRequestObjectWithDefaultsAndWithoutUnknownFields() throws Exception {
+        String services = "/api/v1/namespaces/default/services";
+        String service = """
+                {"metadata": {"name": "web"}, "unknown": 1, "spec": {"ports": [{"port": 80}]}}""";
+
+        for (String id : List.of(
+                send("POST", services, service, LocalServer.ADMIN),
+                send("PUT", services + "/web", service, LocalServer.ADMIN))) {
+            assertThat(events(id, 2).getLast().path("requestObject")).isEqualTo(Json.parse("""
+                    {"kind": "Service", "apiVersion": "v1", "metadata": {"name": "web"}, "status": {"loadBalancer": {}},
+                     "spec": {"ports": [{"protocol": "TCP", "port": 80, "targetPort": 80}], "type": "ClusterIP",
+                              "sessionAffinity": "None", "internalTrafficPolicy": "Cluster"}}"""));
+        }
+    }
+
+    @Test
+    void linksAnIssuedTokenToTheRequestsThatUseIt() throws Exception {
+        String accounts = "/api/v1/namespaces/default/serviceaccounts";
+        send("POST", accounts, "{\"metadata\":{\"name\":\"robot\"}}", LocalServer.ADMIN);
+        HttpResponse<String> issued = server.send("POST", accounts + "/robot/token", "{}", LocalServer.ADMIN);
+        String token = Json.parse(issued.body()).at("/status/token").asString();
+
+        JsonNode issue =
+                events(issued.headers().firstValue("Audit-Id").orElseThrow(), 2).getLast();
+        JsonNode use = events(send("GET", MAPS, "", token), 2).getLast();
+
+        assertThat(text(issue.path("annotations"), "authentication.kubernetes.io/issued-credential-id"))
+                .startsWith("JTI=")
+                .isEqualTo(use.at("/user/extra/authentication.kubernetes.io~1credential-id/0")
+                        .asString());
+        assertThat(log()).doesNotContain(token);
+    }
+
     @Test
     void tellsWhyARequestWasRefused() throws Exception {
         String forbidden = send("GET", MAPS, "", LocalServer.ALICE);

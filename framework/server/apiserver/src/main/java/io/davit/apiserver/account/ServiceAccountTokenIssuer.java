@@ -30,7 +30,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -76,8 +75,7 @@ public final class ServiceAccountTokenIssuer implements TokenGrant.Issuer {
         JWSHeader header = new JWSHeader.Builder(JWSAlgorithm.RS256)
                 .keyID(published(AccountKeys.publicOf(signing)).getKeyID())
                 .build();
-        ObjectNode claims =
-                ServiceAccountToken.claims(grant, ISSUER, UUID.randomUUID().toString());
+        ObjectNode claims = ServiceAccountToken.claims(grant, ISSUER, grant.id());
         JWSObject token = new JWSObject(header, new Payload(Json.text(claims)));
         try {
             token.sign(new RSASSASigner(signing));

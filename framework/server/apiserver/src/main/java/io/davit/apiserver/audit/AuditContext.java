@@ -63,6 +63,11 @@ public final class AuditContext {
         return request != null;
     }
 
+    /** Returns whether events include the {@code requestObject}. */
+    public boolean wantsRequestObject() {
+        return request != null && request.treatment().level().includes(AuditLevel.REQUEST);
+    }
+
     public boolean wantsAnswer() {
         return request != null && request.treatment().level().includes(AuditLevel.REQUEST_RESPONSE);
     }

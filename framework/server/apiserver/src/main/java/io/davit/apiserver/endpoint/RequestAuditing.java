@@ -9,7 +9,10 @@ import io.davit.kinds.protobuf.Protobuf;
 import io.davit.model.GroupVersionKind;
 import io.davit.model.error.ApiException;
 import io.davit.model.json.Json;
+import io.davit.model.json.Unicode;
+import io.davit.registry.resource.Body;
 import io.davit.registry.resource.ServedVersion;
+import io.davit.registry.resource.VersionCodec;
 import io.netty.util.NetUtil;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
@@ -17,6 +20,7 @@ import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Collects audit information that is not in the request path. */
 public final class RequestAuditing {
@@ -46,10 +50,40 @@ public final class RequestAuditing {
 
     /** Records the body of a write, to be parsed when its audit event is written. */
     static void sent(ApiRequest request, ServedVersion served, byte[] body) {
-        if (request.trail().wantsRequest() && body.length > 0) {
-            String type = WriteRequests.mediaType(request).toLowerCase(Locale.ROOT);
-            KindCodec codec = type.equals(Protobuf.MEDIA_TYPE) ? codec(request, served) : null;
+        if (!request.trail().wantsRequest() || body.length == 0) {
+            return;
+        }
+        String type = WriteRequests.mediaType(request).toLowerCase(Locale.ROOT);
+        KindCodec codec = type.equals(Protobuf.MEDIA_TYPE) ? codec(request, served) : null;
+        if (request.trail().wantsRequestObject()
+                && (request.method().equals("POST") || request.method().equals("PUT"))) {
+            Body sent = new Body(
+                    body,
+                    codec != null ? Body.Format.PROTOBUF : type.endsWith("yaml") ? Body.Format.YAML : Body.Format.JSON);
+            Subresource subresource =
+                    served.definition().subresource(request.info().subresource());
+            request.trail().sent(new AuditBody(body.length, () -> defaulted(served, subresource, sent)));
+        } else {
             request.trail().sent(new AuditBody(body.length, () -> tree(type, codec, body)));
+        }
+    }
+
+    /** Returns the object as kube-apiserver logs it: decoded and defaulted, but not yet changed by admission. */
+    private static @Nullable JsonNode defaulted(ServedVersion served, @Nullable Subresource subresource, Body sent) {
+        try {
+            Body body = sent.format() == Body.Format.JSON ? new Body(Unicode.json(sent.bytes()), sent.format()) : sent;
+            if (subresource != null
+                    && !subresource.kind().equals(served.definition().kind())) {
+                KindCodec codec = KindCodec.of(subresource.kind());
+                return codec == null ? null : body.read(codec).object();
+            }
+            VersionCodec codec = served.codec();
+            ObjectNode object = codec.servedToWorking(codec.decode(body).object());
+            served.strategy().defaults(object);
+            return codec.workingToServed(object);
+        } catch (ApiException unreadable) {
+            // the response reports the error
+            return null;
         }
     }
 

@@ -8,10 +8,12 @@ import java.util.Map;
 /**
  * The parameters of a service account token to issue.
  *
+ * @param id the token's unique {@code jti} claim
  * @param bound the objects that the token is bound to, keyed by {@code pod}, {@code secret} or {@code node}
  * @param warnAfter for a token with an extended lifetime, when its use starts to cause warnings; zero for never
  */
 public record TokenGrant(
+        String id,
         String namespace,
         Named account,
         Map<String, Named> bound,

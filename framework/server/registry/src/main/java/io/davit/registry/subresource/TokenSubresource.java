@@ -28,6 +28,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.NullNode;
@@ -87,7 +88,9 @@ public final class TokenSubresource {
         meta.set("creationTimestamp", now.toString());
         ObjectNode spec = completed(request);
         admission.validate(attributes);
-        request.set("status", status(account, owner, spec, now));
+        String id = UUID.randomUUID().toString();
+        request.set("status", status(id, account, owner, spec, now));
+        options.annotate().accept("authentication.kubernetes.io/issued-credential-id", "JTI=" + id);
         return request;
     }
 
@@ -144,7 +147,7 @@ public final class TokenSubresource {
         }
     }
 
-    private ObjectNode status(ResourceTarget account, Named owner, ObjectNode spec, Instant now) {
+    private ObjectNode status(String id, ResourceTarget account, Named owner, ObjectNode spec, Instant now) {
         Map<String, Named> bound = bound(account, spec.path("boundObjectRef"));
         List<String> audiences = new ArrayList<>();
         spec.path("audiences").forEach(each -> audiences.add(each.asString("")));
@@ -152,6 +155,7 @@ public final class TokenSubresource {
         boolean extended = bound.containsKey("pod") && seconds == OF_PODS && audiences.equals(List.of(API_SERVER));
         Duration asked = Duration.ofSeconds(seconds);
         String token = issuer.issue(new TokenGrant(
+                id,
                 account.namespace(),
                 owner,
                 bound,
