@@ -4,8 +4,11 @@ import io.davit.network.ingress.Request;
 import io.davit.pki.Credential;
 import io.davit.pki.HostNames;
 import io.davit.pki.Keyring;
+import io.netty.handler.codec.http.DefaultFullHttpRequest;
+import io.netty.handler.codec.http.FullHttpRequest;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpHeaders;
+import io.netty.handler.codec.http.HttpVersion;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.util.concurrent.Future;
@@ -20,6 +23,7 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -40,6 +44,9 @@ public final class ReverseProxy implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ReverseProxy.class);
 
     private static final Duration IDLE = Duration.ofSeconds(60);
+
+    private static final int MAX_REQUEST_LINE_BYTES = 16 * 1024;
+    static final int MAX_HEADER_BYTES = 64 * 1024;
 
     /** Hop-by-hop headers, which are not forwarded. */
     private static final Set<String> HOP_BY_HOP = Set.of(
@@ -78,6 +85,8 @@ public final class ReverseProxy implements AutoCloseable {
         listening.add(server.host(address)
                 .port(port)
                 .idleTimeout(IDLE)
+                .httpRequestDecoder(decoder ->
+                        decoder.maxInitialLineLength(MAX_REQUEST_LINE_BYTES).maxHeaderSize(MAX_HEADER_BYTES))
                 .handle((request, response) -> answer(request, response, secure))
                 .bindNow());
     }
@@ -112,6 +121,9 @@ public final class ReverseProxy implements AutoCloseable {
 
     private Mono<Void> answer(HttpServerRequest request, HttpServerResponse response, boolean secure) {
         String target = request.uri();
+        if (!target.startsWith("/") || target.contains("#")) {
+            return refuse(response, 400, "the request target must be a path");
+        }
         int question = target.indexOf('?');
         String path = question < 0 ? target : target.substring(0, question);
         String query = question < 0 ? "" : target.substring(question);
@@ -152,14 +164,28 @@ public final class ReverseProxy implements AutoCloseable {
         HttpHeaders sent = request.requestHeaders();
         boolean body =
                 sent.contains(HttpHeaderNames.CONTENT_LENGTH) || sent.contains(HttpHeaderNames.TRANSFER_ENCODING);
+        // The client would take a rewritten path without a leading slash for a URL, and connect to its host.
+        String target = (backend.path().startsWith("/") ? "" : "/") + backend.path() + query;
+        Consumer<HttpHeaders> forward = headers -> {
+            copy(sent, headers);
+            forwarded(request, secure, headers);
+        };
+        if (WebSocketUpgrade.isRequested(request)) {
+            FullHttpRequest handshake = new DefaultFullHttpRequest(HttpVersion.HTTP_1_1, request.method(), target);
+            forward.accept(handshake.headers());
+            return WebSocketUpgrade.open(request, backend.address(), handshake).flatMap(declined -> {
+                copy(declined.headers(), response.responseHeaders());
+                return response.status(declined.status())
+                        .sendByteArray(Mono.just(declined.body()))
+                        .then();
+            });
+        }
         return HttpClient.newConnection()
                 .remoteAddress(backend::address)
-                .headers(headers -> {
-                    copy(sent, headers);
-                    forwarded(request, secure, headers);
-                })
+                .httpResponseDecoder(decoder -> decoder.maxHeaderSize(MAX_HEADER_BYTES))
+                .headers(forward)
                 .request(request.method())
-                .uri(backend.path() + query)
+                .uri(target)
                 .send(body ? request.receive().retain() : Flux.empty())
                 .response((answer, content) -> {
                     response.status(answer.status());
