@@ -1,7 +1,9 @@
 package io.davit.balancer;
 
 import io.davit.balancer.http.ReverseProxy;
+import io.davit.network.ingress.IngressAnnotations;
 import io.davit.network.ingress.IngressMatcher;
+import io.davit.network.ingress.IngressRoute;
 import io.davit.network.state.NetworkInformers;
 import io.davit.operator.Events;
 import io.davit.operator.cache.Cache;
@@ -11,14 +13,17 @@ import io.davit.operator.controller.Controller;
 import io.fabric8.kubernetes.api.model.networking.v1.Ingress;
 import io.fabric8.kubernetes.api.model.networking.v1.IngressBuilder;
 import io.fabric8.kubernetes.api.model.networking.v1.IngressClass;
+import io.fabric8.kubernetes.api.model.networking.v1.IngressClassBuilder;
 import io.fabric8.kubernetes.api.model.networking.v1.IngressLoadBalancerIngress;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Serves all Ingresses at one address, on ports 80 and 443.
+ * Creates the IngressClass {@code davit}, and serves its Ingresses and those without a class at one address, on ports
+ * 80 and 443.
  *
  * @see <a href="https://kubernetes.io/docs/concepts/services-networking/ingress-controllers/">Ingress controllers</a>
  */
@@ -27,6 +32,8 @@ public final class IngressController implements Controller {
     private static final int HTTP = 80;
     private static final int HTTPS = 443;
     private static final Duration PAUSE = Duration.ofMinutes(1);
+
+    private static final Key CLASS = new Key(null, "davit");
 
     private final String address;
     private final boolean direct;
@@ -56,11 +63,32 @@ public final class IngressController implements Controller {
         // first, so that it sees a new IngressClass before the class's Ingresses are reconciled
         NetworkInformers live = NetworkInformers.of(cluster);
         Cache<Ingress> ingresses = cluster.watch(Ingress.class);
-        cluster.watchAll(
-                IngressClass.class, any -> ingresses.all().stream().map(Key::of).toList());
+        Cache<IngressClass> classes = cluster.watchAll(
+                IngressClass.class,
+                _ -> Stream.concat(Stream.of(CLASS), ingresses.all().stream().map(Key::of))
+                        .toList());
+        cluster.enqueue(CLASS);
         Work work = new Work(cluster, ingresses, live);
         cluster.onStop(work::close);
-        return work::attend;
+        return key -> key.equals(CLASS) ? ensureClass(cluster, classes) : work.attend(key);
+    }
+
+    /** The class is not marked as the default, so that it neither changes Ingresses nor competes with another class. */
+    private Result ensureClass(Cluster cluster, Cache<IngressClass> classes) {
+        if (classes.get(CLASS).isEmpty()) {
+            cluster.api()
+                    .apply(
+                            new IngressClassBuilder()
+                                    .withNewMetadata()
+                                    .withName(CLASS.name())
+                                    .endMetadata()
+                                    .withNewSpec()
+                                    .withController(IngressMatcher.BUILT_IN_CONTROLLER)
+                                    .endSpec()
+                                    .build(),
+                            name());
+        }
+        return Result.done();
     }
 
     private final class Work {
@@ -83,22 +111,54 @@ public final class IngressController implements Controller {
         }
 
         private Result attend(Ingress ingress) {
-            boolean served = new IngressMatcher(live.state()).serves(ingress);
+            IngressMatcher matcher = IngressMatcher.builtIn(live.state());
+            warn(ingress, matcher);
             try {
-                if (served) {
+                if (matcher.serves(ingress)) {
                     open();
                 }
-                List<String> wanted = served ? List.of(address) : List.of();
-                if (!told(ingress).equals(wanted)) {
-                    report(ingress, wanted);
-                    if (served) {
-                        tell(ingress, Events.Type.NORMAL, "Sync", "Scheduled for sync");
-                    }
+                if (!matcher.serves(ingress) || matcher.blocked(ingress).isPresent()) {
+                    withdrawAddress(ingress);
+                } else if (!told(ingress).equals(List.of(address))) {
+                    report(ingress, List.of(address));
+                    tell(ingress, Events.Type.NORMAL, "Sync", "Scheduled for sync");
                 }
                 return Result.done();
             } catch (PortUnavailableException e) {
                 tell(ingress, Events.Type.WARNING, "SyncLoadBalancerFailed", String.valueOf(e.getMessage()));
                 return Result.requeueAfter(PAUSE);
+            }
+        }
+
+        private void warn(Ingress ingress, IngressMatcher matcher) {
+            Optional<IngressRoute> blocked = matcher.blocked(ingress);
+            List<String> ignored = IngressAnnotations.ignored(ingress);
+            if (blocked.isPresent()) {
+                tell(
+                        ingress,
+                        Events.Type.WARNING,
+                        "UnsupportedAccessControl",
+                        blocked.get() + ": install a controller that can, and select it with spec.ingressClassName");
+            } else if (matcher.hasUnknownClass(ingress)) {
+                tell(
+                        ingress,
+                        Events.Type.WARNING,
+                        "IngressClassNotFound",
+                        "IngressClass %s does not exist: install its controller, or use the class %s"
+                                .formatted(IngressMatcher.classOf(ingress), CLASS.name()));
+            } else if (matcher.serves(ingress) && !ignored.isEmpty()) {
+                tell(
+                        ingress,
+                        Events.Type.WARNING,
+                        "AnnotationsIgnored",
+                        "Davit's Ingress controller ignores " + String.join(", ", ignored));
+            }
+        }
+
+        /** Server-side apply removes only this controller's own address, and keeps that of another. */
+        private void withdrawAddress(Ingress ingress) {
+            if (!told(ingress).isEmpty()) {
+                report(ingress, List.of());
             }
         }
 
@@ -121,7 +181,7 @@ public final class IngressController implements Controller {
         }
 
         private synchronized void closeIfUnused() {
-            if (ingresses.size() == 0) {
+            if (ingresses.all().stream().noneMatch(IngressMatcher.builtIn(live.state())::serves)) {
                 close();
             }
         }

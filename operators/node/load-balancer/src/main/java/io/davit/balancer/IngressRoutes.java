@@ -64,11 +64,12 @@ final class IngressRoutes implements HttpRouter {
     @Override
     public Destination of(String client, Request request) throws IOException {
         NetworkState network = live.state();
-        IngressRoute route = new IngressMatcher(network).route(request);
+        IngressMatcher matcher = IngressMatcher.builtIn(network);
+        IngressRoute route = matcher.route(request);
         if (!(route instanceof IngressRoute.ToService service)) {
             return new Rejection(route instanceof IngressRoute.NoMatch ? 404 : 503, route.toString());
         }
-        Way way = new Connections(network).way(client, request);
+        Way way = new Connections(network).way(client, request, matcher);
         Optional<Way.Branch> taken = endpointSelector.next(way, cluster.now());
         Optional<Way.Place> place = taken.flatMap(Way.Branch::reached);
         if (place.isPresent()) {

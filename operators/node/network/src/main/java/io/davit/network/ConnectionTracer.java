@@ -77,8 +77,8 @@ final class ConnectionTracer {
     }
 
     /** Traces a request whose destination is known to be an Ingress host. */
-    Way findRequest() {
-        List<Branch> branches = throughIngress();
+    Way findRequest(IngressMatcher matcher) {
+        List<Branch> branches = throughIngress(matcher);
         return new Way(connectionSource.toString(), target.host() + target.path(), steps, branches, entry);
     }
 
@@ -99,7 +99,9 @@ final class ConnectionTracer {
         if (connectionSource.pod() != null) {
             return byDns(connectionSource.pod());
         }
-        return target.isUrl() && service(target.host()).isEmpty() ? throughIngress() : byName(target.host());
+        return target.isUrl() && service(target.host()).isEmpty()
+                ? throughIngress(new IngressMatcher(network))
+                : byName(target.host());
     }
 
     private List<Branch> byDns(Pod pod) {
@@ -125,7 +127,7 @@ final class ConnectionTracer {
         }
         if (outside) {
             if (target.isUrl() && hasIngressFor(target.host())) {
-                return throughIngress();
+                return throughIngress(new IngressMatcher(network));
             }
             pass(Step.DNS, target.host() + " is not a cluster DNS name");
             return toOutside(null);
@@ -280,7 +282,9 @@ final class ConnectionTracer {
         return network.nodeAt(address)
                 .map(node -> toNode(node, address))
                 .or(() -> network.podAt(address).map(this::toPod))
-                .orElseGet(() -> target.isUrl() && hasIngressFor(target.host()) ? throughIngress() : toOutside(ip));
+                .orElseGet(() -> target.isUrl() && hasIngressFor(target.host())
+                        ? throughIngress(new IngressMatcher(network))
+                        : toOutside(ip));
     }
 
     private List<Branch> toNode(Node node, String address) {
@@ -461,7 +465,7 @@ final class ConnectionTracer {
                 instanceof IngressRoute.NoMatch);
     }
 
-    private List<Branch> throughIngress() {
+    private List<Branch> throughIngress(IngressMatcher matcher) {
         boolean secure = target.scheme().equals("https");
         if (secure) {
             IngressCertificate certificate = IngressCertificate.of(target.host(), network, secrets);
@@ -470,9 +474,10 @@ final class ConnectionTracer {
                             ? new Step("TLS", Result.PASSES, "the certificate is in the Secret " + certificate.secret())
                             : new Step("TLS", Result.UNSURE, certificate.problem()));
         }
-        IngressRoute route = new IngressMatcher(network).route(new Request(secure, target.host(), target.path()));
+        IngressRoute route = matcher.route(new Request(secure, target.host(), target.path()));
         return switch (route) {
             case IngressRoute.NoMatch noMatch -> end("Ingress", noMatch.because());
+            case IngressRoute.Blocked blocked -> end("Ingress", blocked.toString());
             case IngressRoute.ToResource resource -> {
                 steps.add(new Step("Ingress", Result.UNSURE, resource.toString()));
                 yield List.of();

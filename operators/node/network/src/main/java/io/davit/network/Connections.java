@@ -1,5 +1,6 @@
 package io.davit.network;
 
+import io.davit.network.ingress.IngressMatcher;
 import io.davit.network.ingress.Request;
 import io.davit.network.service.NodeRules;
 import io.davit.network.service.RuleFormat;
@@ -75,10 +76,15 @@ public final class Connections {
      * @param client the client's IP address
      */
     public Way way(String client, Request request) {
+        return way(client, request, new IngressMatcher(network));
+    }
+
+    /** Traces an HTTP request through the Ingresses of a matcher. */
+    public Way way(String client, Request request, IngressMatcher matcher) {
         ConnectionTarget target = new ConnectionTarget(
                 request.secure() ? "https" : "http", request.host(), request.secure() ? "443" : "80", request.path());
         return new ConnectionTracer(network, secrets, ConnectionSource.find(client, "", network), target, "TCP")
-                .findRequest();
+                .findRequest(matcher);
     }
 
     private Way way(ConnectionSource client, String to, String protocol) {

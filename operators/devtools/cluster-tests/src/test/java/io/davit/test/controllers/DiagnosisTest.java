@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.davit.await.Await;
+import io.davit.balancer.IngressController;
 import io.davit.balancer.LoadBalancerController;
 import io.davit.balancer.LoopbackRange;
 import io.davit.controllers.ControlPlane;
@@ -39,6 +40,9 @@ import java.net.ConnectException;
 import java.net.SocketException;
 import java.net.URI;
 import java.net.URLConnection;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -201,6 +205,7 @@ class DiagnosisTest {
         all.add(new Scheduler(Scheduler.DEFAULT));
         all.add(KubeletController.impersonated(KubeletController.alike(1), RUNTIME));
         all.add(new LoadBalancerController(LoopbackRange.parse("127.8.0.0/24")));
+        all.add(new IngressController(LoopbackRange.parse("127.8.0.0/24")));
         controllers = ControlPlane.start(davit.running().config("admin"), all);
         kubectl.withStdin(PODS, "apply", "-f", "-").ok();
         ok("wait --for=condition=Ready pod/web --timeout=60s");
@@ -382,6 +387,44 @@ class DiagnosisTest {
         assertThat(kubectl.run("get", "--raw", "/api/v1/namespaces/default/services/web:1/proxy/")
                         .err())
                 .isEqualTo("Error from server (ServiceUnavailable): no service port 1 found for service \"web\"\n");
+    }
+
+    @Test
+    void anIngressIsServedOnlyWithoutAccessControls() throws Exception {
+        String addresses = "get ingress web -o jsonpath={.status.loadBalancer.ingress[*].ip}";
+        ok("create ingress web --class=davit --default-backend=web:8080");
+        Await.atMost(Duration.ofMinutes(1)).untilAsserted(() -> {
+            assertThat(ok(addresses)).isEqualTo("127.8.0.1");
+            assertThat(throughIngress()).isEqualTo("200 welcome\n");
+        });
+
+        ok("annotate ingress web nginx.ingress.kubernetes.io/auth-type=basic");
+
+        Await.atMost(Duration.ofMinutes(1)).untilAsserted(() -> {
+            assertThat(ok(addresses)).isEmpty();
+            assertThat(ok("events --for ingress/web")).contains("UnsupportedAccessControl", "auth-type");
+        });
+        assertThat(throughIngress()).startsWith("503 Ingress default/web is not served");
+
+        ok("patch ingress web -p {\"spec\":{\"ingressClassName\":\"other\"}}");
+        ok(
+                "patch ingress web --subresource=status -p {\"status\":{\"loadBalancer\":{\"ingress\":[{\"ip\":\"127.8.0.9\"}]}}}");
+        // The second Event shows that the reconciliation of the first has finished.
+        for (String name : List.of("second", "third")) {
+            ok("patch ingress web -p {\"spec\":{\"ingressClassName\":\"" + name + "\"}}");
+            Await.atMost(Duration.ofMinutes(1))
+                    .until(() -> ok("events --for ingress/web").contains("IngressClass " + name));
+        }
+        assertThat(ok(addresses)).as("the address of another controller").isEqualTo("127.8.0.9");
+    }
+
+    private static String throughIngress() throws IOException, InterruptedException {
+        try (HttpClient client = HttpClient.newHttpClient()) {
+            HttpResponse<String> response = client.send(
+                    HttpRequest.newBuilder(URI.create("http://127.8.0.1/")).build(),
+                    HttpResponse.BodyHandlers.ofString());
+            return response.statusCode() + " " + response.body();
+        }
     }
 
     @Test

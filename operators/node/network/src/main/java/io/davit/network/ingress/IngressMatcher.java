@@ -7,14 +7,15 @@ import io.davit.operator.cache.Key;
 import io.fabric8.kubernetes.api.model.networking.v1.HTTPIngressPath;
 import io.fabric8.kubernetes.api.model.networking.v1.Ingress;
 import io.fabric8.kubernetes.api.model.networking.v1.IngressBackend;
+import io.fabric8.kubernetes.api.model.networking.v1.IngressClass;
 import io.fabric8.kubernetes.api.model.networking.v1.IngressRule;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,16 +26,39 @@ import org.jspecify.annotations.Nullable;
  */
 public final class IngressMatcher {
 
+    /** The {@code spec.controller} of the IngressClasses that Davit's Ingress controller implements. */
+    public static final String BUILT_IN_CONTROLLER = "davit.io/ingress-controller";
+
     private static final String CLASS = "kubernetes.io/ingress.class";
+    private static final String DEFAULT_CLASS = "ingressclass.kubernetes.io/is-default-class";
 
     private final NetworkState network;
-    private final Set<String> classes;
+    private final boolean onlyBuiltIn;
+    private final Map<String, String> controllersByClass = new HashMap<>();
+    private final boolean builtInIsDefault;
 
+    /** Creates a matcher for the Ingresses of all controllers. */
     public IngressMatcher(NetworkState network) {
+        this(network, false);
+    }
+
+    private IngressMatcher(NetworkState network, boolean onlyBuiltIn) {
         this.network = network;
-        this.classes = network.ingressClasses().stream()
-                .map(each -> each.getMetadata().getName())
-                .collect(Collectors.toSet());
+        this.onlyBuiltIn = onlyBuiltIn;
+        boolean otherIsDefault = false;
+        for (IngressClass each : network.ingressClasses()) {
+            String controller = each.getSpec() == null ? "" : each.getSpec().getController();
+            controllersByClass.put(each.getMetadata().getName(), controller);
+            otherIsDefault |= !BUILT_IN_CONTROLLER.equals(controller)
+                    && "true".equals(each.getMetadata().getAnnotations().get(DEFAULT_CLASS));
+        }
+        this.builtInIsDefault =
+                !otherIsDefault && (onlyBuiltIn || controllersByClass.containsValue(BUILT_IN_CONTROLLER));
+    }
+
+    /** Returns a matcher for the Ingresses of Davit's controller. */
+    public static IngressMatcher builtIn(NetworkState network) {
+        return new IngressMatcher(network, true);
     }
 
     /** A host and path, with the Ingress that defines them. */
@@ -45,12 +69,39 @@ public final class IngressMatcher {
         }
     }
 
+    /**
+     * Routes a request. A blocked Ingress keeps its paths in every spelling, because a shorter path of another Ingress
+     * often leads to the same backend.
+     */
     public IngressRoute route(Request request) {
+        Request normalized = request.normalized();
+        return !normalized.equals(request) && match(normalized) instanceof IngressRoute.Blocked blocked
+                ? blocked
+                : match(request);
+    }
+
+    /** Returns why Davit's controller does not serve one of its own Ingresses. */
+    public Optional<IngressRoute> blocked(Ingress ingress) {
+        List<String> annotations = isBuiltIn(ingress) ? IngressAnnotations.accessControls(ingress) : List.of();
+        return annotations.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new IngressRoute.Blocked(Key.of(ingress), annotations));
+    }
+
+    private IngressRoute match(Request request) {
         List<Ingress> served = served();
         List<Place> places = places(served);
         for (String host : hosts(request.host())) {
             List<Place> ofHost =
                     places.stream().filter(each -> each.host().equals(host)).toList();
+            Optional<IngressRoute> blocked = ofHost.stream()
+                    .map(Place::ingress)
+                    .filter(IngressAnnotations::restrictWholeHosts)
+                    .flatMap(each -> blocked(each).stream())
+                    .findFirst();
+            if (blocked.isPresent()) {
+                return blocked.get();
+            }
             boolean patterns = ofHost.stream().anyMatch(each -> PathRewrite.usesPatterns(each.ingress()));
             Optional<Place> found = ofHost.stream()
                     .filter(each -> each.path().matches(request.path(), patterns))
@@ -75,7 +126,11 @@ public final class IngressMatcher {
                 .orElseGet(() -> new IngressRoute.NoMatch(nothing(request, places)));
     }
 
-    private static IngressRoute to(Ingress ingress, String rule, IngressBackend backend, String path) {
+    private IngressRoute to(Ingress ingress, String rule, IngressBackend backend, String path) {
+        return blocked(ingress).orElseGet(() -> toBackend(ingress, rule, backend, path));
+    }
+
+    private static IngressRoute toBackend(Ingress ingress, String rule, IngressBackend backend, String path) {
         return backend.getService() != null
                 ? new IngressRoute.ToService(Key.of(ingress), rule, backend.getService(), path)
                 : new IngressRoute.ToResource(
@@ -108,7 +163,7 @@ public final class IngressMatcher {
         return places;
     }
 
-    /** Returns the Ingresses with an existing class or none, oldest first, because the oldest wins a conflict. */
+    /** Returns the matcher's Ingresses, oldest first, because the oldest wins a conflict. */
     private List<Ingress> served() {
         return network.ingresses().stream()
                 .filter(this::serves)
@@ -117,10 +172,20 @@ public final class IngressMatcher {
                 .toList();
     }
 
-    /** Returns whether the Ingress's class exists or is unset. */
+    /** Returns whether the Ingress belongs to one of the matcher's controllers. */
     public boolean serves(Ingress ingress) {
+        return onlyBuiltIn ? isBuiltIn(ingress) : !hasUnknownClass(ingress);
+    }
+
+    /** Returns whether the Ingress specifies a class that does not exist. */
+    public boolean hasUnknownClass(Ingress ingress) {
         String name = classOf(ingress);
-        return name == null || classes.contains(name);
+        return name != null && !controllersByClass.containsKey(name);
+    }
+
+    private boolean isBuiltIn(Ingress ingress) {
+        String name = classOf(ingress);
+        return name == null ? builtInIsDefault : BUILT_IN_CONTROLLER.equals(controllersByClass.get(name));
     }
 
     /** Returns the Ingress's class, or null if it has none. */
@@ -133,7 +198,7 @@ public final class IngressMatcher {
 
     private String nothing(Request request, List<Place> places) {
         String unserved = network.ingresses().stream()
-                .filter(each -> !serves(each))
+                .filter(this::hasUnknownClass)
                 .filter(each -> each.getSpec().getRules().stream()
                         .anyMatch(
                                 rule -> hosts(request.host()).contains(Objects.requireNonNullElse(rule.getHost(), ""))))

@@ -2,6 +2,7 @@ package io.davit.network.ingress;
 
 import io.davit.operator.cache.Key;
 import io.fabric8.kubernetes.api.model.networking.v1.IngressServiceBackend;
+import java.util.List;
 
 /** The result of routing a request. */
 public sealed interface IngressRoute {
@@ -30,6 +31,16 @@ public sealed interface IngressRoute {
         @Override
         public String toString() {
             return "Ingress %s, %s, sends it to %s".formatted(ingress, rule, resource);
+        }
+    }
+
+    /** An Ingress with access controls that Davit's controller cannot enforce. */
+    record Blocked(Key ingress, List<String> annotations) implements IngressRoute {
+
+        @Override
+        public String toString() {
+            return "Ingress %s is not served, because Davit's Ingress controller cannot enforce %s"
+                    .formatted(ingress, String.join(", ", annotations));
         }
     }
 

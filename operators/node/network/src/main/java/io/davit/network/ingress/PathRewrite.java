@@ -5,6 +5,7 @@ import com.google.re2j.Pattern;
 import io.fabric8.kubernetes.api.model.networking.v1.Ingress;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 
 /**
  * Implements ingress-nginx's path rewriting. An annotation on one Ingress turns all paths of its hosts into regular
@@ -16,6 +17,8 @@ final class PathRewrite {
 
     private static final String TARGET = "nginx.ingress.kubernetes.io/rewrite-target";
     private static final String PATTERNS = "nginx.ingress.kubernetes.io/use-regex";
+
+    static final Set<String> ANNOTATIONS = Set.of(TARGET, PATTERNS);
 
     private PathRewrite() {}
 

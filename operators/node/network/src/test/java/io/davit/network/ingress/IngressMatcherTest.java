@@ -125,6 +125,57 @@ class IngressMatcherTest {
         assertThat(route(networkFixture, "a.example", "/")).isInstanceOf(IngressRoute.ToService.class);
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "nginx.ingress.kubernetes.io/auth-type: basic, /admin, true",
+        "nginx.ingress.kubernetes.io/auth-type: basic, /, false",
+        "nginx.ingress.kubernetes.io/auth-url: x, //admin/, true",
+        "nginx.ingress.kubernetes.io/whitelist-source-range: x, /x/../%61dmin/%, true",
+        "nginx.ingress.kubernetes.io/allowlist-source-range: x, /admin, true",
+        "nginx.ingress.kubernetes.io/denylist-source-range: x, /admin, true",
+        "nginx.ingress.kubernetes.io/configuration-snippet: x, /admin, true",
+        "nginx.ingress.kubernetes.io/auth-tls-secret: x, /, true",
+        "traefik.ingress.kubernetes.io/router.middlewares: x, /admin, true",
+        "nginx.org/basic-auth-secret: x, /admin, true",
+        "nginx.ingress.kubernetes.io/enable-global-auth: \"false\", /admin, false",
+        "nginx.ingress.kubernetes.io/rewrite-target: /, /admin, false",
+        "example.com/author: jane, /admin, false"
+    })
+    void accessControlsBlockOnlyDavitsController(String annotation, String path, boolean blocked) {
+        NetworkFixture cluster = new NetworkFixture()
+                .yaml(ingress("open", "", rule("a.example", path("/", "Prefix", "s"))))
+                .yaml(ingress(
+                        "admin",
+                        ", annotations: {" + annotation + "}",
+                        rule("a.example", path("/admin", "Prefix", "s"))));
+
+        assertThat(IngressMatcher.builtIn(cluster.network()).route(new Request(false, "a.example", path)))
+                .isInstanceOf(blocked ? IngressRoute.Blocked.class : IngressRoute.ToService.class);
+        assertThat(route(cluster, "a.example", path)).isInstanceOf(IngressRoute.ToService.class);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "nginx, davit.io/ingress-controller, false, true",
+        "nginx, k8s.io/ingress-nginx, false, false",
+        "null, k8s.io/ingress-nginx, false, true",
+        "null, k8s.io/ingress-nginx, true, false"
+    })
+    void davitsControllerServesOnlyItsOwnClasses(String name, String controller, boolean isDefault, boolean served) {
+        NetworkFixture cluster = new NetworkFixture()
+                .yaml(ingress(
+                        "a", "", "ingressClassName: " + name + ", " + rule("a.example", path("/", "Prefix", "s"))))
+                .yaml("""
+                        apiVersion: networking.k8s.io/v1
+                        kind: IngressClass
+                        metadata: {name: nginx, annotations: {ingressclass.kubernetes.io/is-default-class: "%s"}}
+                        spec: {controller: %s}
+                        """.formatted(isDefault, controller));
+
+        assertThat(IngressMatcher.builtIn(cluster.network()).route(new Request(false, "a.example", "/")))
+                .isInstanceOf(served ? IngressRoute.ToService.class : IngressRoute.NoMatch.class);
+    }
+
     @Test
     void certificatesComeFromSecrets() {
         NetworkFixture networkFixture = new NetworkFixture()
